@@ -66,8 +66,8 @@ function sideOf(read: () => AsyncIterable<Buffer>): Side {
     open,
     async endsByItself(endsBeforeMs) {
       const { signal } = new AbortController();
-      return (await readRestoreFacts({ open, inThread: false, signal, sampleKeys: 1, endsBeforeMs }))
-        .endsByItself;
+      const facts = await readRestoreFacts({ open, inThread: false, signal, sampleKeys: 1, endsBeforeMs });
+      return [...facts.endsByItself, ...facts.issuedTokens];
     },
   };
 }

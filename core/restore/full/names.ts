@@ -68,6 +68,7 @@ export const preflightNames = [
   "fewer",
   "node_ids",
   "datacenter_name",
+  "workloads",
 ] as const;
 export type PreflightName = (typeof preflightNames)[number];
 /**

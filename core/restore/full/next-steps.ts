@@ -2,6 +2,8 @@ import { toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
 import type { CheckResult } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/target-lines.ts";
+import type { WorkloadImpact } from "./preflight/workloads.ts";
+import { workloadSteps } from "./preflight/workloads-line.ts";
 
 /**
  * The next steps after data was or may have been replaced. Empty if nothing was sent.
@@ -10,12 +12,13 @@ import { otherTrustDomain } from "./preflight/target-lines.ts";
 export function nextStepsOf(
   { state, openRepairs }: Pick<RestoreDetail, "state" | "openRepairs">,
   lines: readonly CheckResult[],
+  workloads?: WorkloadImpact,
 ): RestoreDetail["nextSteps"] {
   if (state !== "succeeded" && state !== "unknown") return [];
   const warnings = lines.filter(({ result }) => result === "warning");
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");
-  return toNextSteps({
+  const steps = toNextSteps({
     leader: has("primary"),
     snapkeepToken: isTokenGone && !has("primary"),
     replicatedToken: has("token") && has("primary"),
@@ -24,4 +27,6 @@ export function nextStepsOf(
     mesh: warnings.some(({ reason }) => reason === otherTrustDomain),
     sessions: has("sessions"),
   });
+  // Workloads come last, because they need agents and Vault to start.
+  return [...steps, ...workloadSteps(workloads)];
 }

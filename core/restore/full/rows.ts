@@ -22,6 +22,7 @@ import { type CheckResult, warningsBut } from "./preflight/line.ts";
 import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { acceptedOf } from "./run/outcome-words.ts";
+import { workloadsOf } from "./run/replaced-workloads.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
 
 const iso = (date: Date | null): string | null => date?.toISOString() ?? null;
@@ -87,7 +88,11 @@ export function toDetail(
     leaderChanges: leaderChanges(samples),
     outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
     watch: watchOf(row, samples),
-    nextSteps: nextStepsOf({ ...shown, openRepairs: parts.openRepairs }, parts.undoneLines ?? parts.lines),
+    nextSteps: nextStepsOf(
+      { ...shown, openRepairs: parts.openRepairs },
+      parts.undoneLines ?? parts.lines,
+      workloadsOf(row, parts.lines),
+    ),
     canReturn: whyNoReturn === null,
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),

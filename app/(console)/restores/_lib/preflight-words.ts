@@ -115,6 +115,7 @@ const lineNames: Record<PreflightName, string> = {
   fewer: "Fewer records",
   node_ids: "Node IDs",
   datacenter_name: "Datacenter name",
+  workloads: "Workloads",
 };
 
 export function acceptedWords(accepted: RestoreDetail["accepted"]): string {

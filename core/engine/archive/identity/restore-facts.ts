@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { VerifyReport } from "../contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
+import { textOf } from "../records/identity.ts";
 import { type KvRecord, type OtherRecord, type RecordVisitor, zeroTime } from "../records/visitor.ts";
 import { createVaultFinder } from "../vault-storage.ts";
 
@@ -25,6 +26,8 @@ export type RestoreFacts = {
   readonly vaults: readonly string[];
   /** Records that Consul removes automatically, with names from `idOfRecord`. */
   readonly endsByItself: readonly string[];
+  /** The same for the tokens of workloads, which only disappear from a datacenter that is in use, and not in a drill. */
+  readonly issuedTokens: readonly string[];
   /**
    * Identities of nodes without an agent. They have no serfHealth check, with which the leader detects lost agents, so
    * they stay in the catalog until a user removes them.
@@ -63,6 +66,7 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
   const inspector = createInspector();
   const sampler = createSampler(options.sampleKeys);
   const ends: string[] = [];
+  const issued: string[] = [];
   const nodes = createExternalNodes();
   const vaults = createVaultFinder();
   const visitor: RecordVisitor = {
@@ -74,6 +78,8 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
     other: (record) => {
       inspector.other?.(record);
       nodes.take(record);
+      if (issued.length < endsMax && isIssuedToken(record))
+        issued.push(idOfRecord(record.kind, record.identity));
       if (ends.length < endsMax && mayEnd(record, options.endsBeforeMs))
         ends.push(idOfRecord(record.kind, record.identity));
     },
@@ -91,6 +97,7 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
         hasAclTokens: counts.aclTokens + counts.legacyAcls > 0,
         vaults: vaults.result(),
         endsByItself: ends,
+        issuedTokens: issued,
         externalNodes: nodes.result(),
         sample: sampler.result(),
       };
@@ -112,6 +119,15 @@ export function mayEnd(
     expires !== zeroTime &&
     Date.parse(expires) < endsBeforeMs
   );
+}
+
+/** How Nomad without workload identities, and Vault's secrets engine for Consul, describe the tokens that they create. */
+const issuedDescription = /^_nomad_si |^Vault .* \d{19}$/;
+
+/** Whether a token belongs to one run of a workload. A logout or a controller deletes it when that has ended. */
+export function isIssuedToken({ kind, fields }: Pick<OtherRecord, "kind" | "fields">): boolean {
+  if (kind !== "acl-token") return false;
+  return textOf(fields, "AuthMethod") !== "" || issuedDescription.test(textOf(fields, "Description"));
 }
 
 function createExternalNodes() {

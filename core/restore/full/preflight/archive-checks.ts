@@ -1,15 +1,13 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type StoredArchive, verifyStored } from "#core/backup/snapshots/index.ts";
-import { countRecords } from "#core/engine/archive/changes/index.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { damagedLine, unreadableLine } from "./archive-lines.ts";
 import type { Found, PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
-import { fewerLine } from "./fewer-line.ts";
 import { readImpact } from "./impact.ts";
 import { pass } from "./line.ts";
-import { loadFaultsIn, wayBackLine } from "./load-line.ts";
+import { liveLines } from "./live-lines.ts";
 
 /** The slow checks, which read the whole archive and compare it with the live data. */
 export function createArchiveChecks(deps: PreflightDeps) {
@@ -24,15 +22,15 @@ export function createArchiveChecks(deps: PreflightDeps) {
     return comparisons.get(id);
   }
 
-  /** Compares the number of records in the selected archive and in the live state. */
-  async function fewerThan({ clusterId, datacenter, snapshotId }: PreflightTarget, archive: StoredArchive) {
-    const { removalPercent } = await clusters.get(clusterId);
-    const [snapshot, live] = [
-      await countRecords(await contents.indexOf(await snapshots.stored(snapshotId))),
-      await countRecords(await contents.indexOf(archive)),
-    ];
-    // Even if alerts are disabled, the restore can be a mistake.
-    return fewerLine(datacenter, { snapshot, live }, removalPercent || 50);
+  async function checkLive(target: PreflightTarget, live: StoredArchive, targetVersion: string | null) {
+    return liveLines({
+      snapshot: await contents.indexOf(await snapshots.stored(target.snapshotId)),
+      live: await contents.indexOf(live),
+      datacenter: target.datacenter,
+      targetVersion,
+      removalPercent: (await clusters.get(target.clusterId)).removalPercent,
+      nowMs: deps.clock.nowMs(),
+    });
   }
 
   /** Checks the archive, and the changes that a restore would make. */
@@ -58,10 +56,8 @@ export function createArchiveChecks(deps: PreflightDeps) {
       if (ready.state === "ready") {
         const impact = await readImpact(comparisons, ready);
         const [live] = comparisons.archives(ready.id);
-        const wayBack = wayBackLine(loadFaultsIn(await contents.indexOf(live)), current.consulVersion);
-        const fewer = await fewerThan(target, live);
         const compared = pass("impact", "Compared with the live data");
-        const lines = [verified, compared, wayBack, ...(fewer === null ? [] : [fewer])];
+        const lines = [verified, compared, ...(await checkLive(target, live, current.consulVersion))];
         return { lines, impact, liveIndex: ready.a.raftIndex, comparisonId: ready.id, liveBytes };
       }
       problem = ready.failureText;

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { replacedNode } from "#core/restore/new-servers/index.ts";
 import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
+import { workloadImpact } from "./workloads.ts";
 
 /** A check with stored data that is never shown. */
 export const checkResult = preflightLine.extend({
@@ -13,6 +14,8 @@ export const checkResult = preflightLine.extend({
   extent: z.number().default(0),
   /** For `node_ids`: the nodes with a new ID, which the catalog no longer has after the restore. */
   replaced: replacedNode.array().optional(),
+  /** For `workloads`. */
+  workloads: workloadImpact.optional(),
 });
 export type CheckResult = z.output<typeof checkResult>;
 

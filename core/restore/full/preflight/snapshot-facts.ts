@@ -85,7 +85,7 @@ async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<
   return found;
 }
 
-async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
+export async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
   const nodes = new Set<string>();
   for await (const { fields } of records(index, "check", "serfHealth")) {
     const check = fields.Check;
@@ -108,7 +108,7 @@ export async function* records(
   } while (after !== undefined);
 }
 
-function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: number): boolean {
+export function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: number): boolean {
   return typeof expires === "string" && expires !== zeroTime && Date.parse(expires) <= nowMs;
 }
 

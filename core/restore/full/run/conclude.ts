@@ -9,6 +9,7 @@ import {
   type Unexamined,
 } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
+import type { WorkloadImpact } from "../preflight/workloads.ts";
 import { readPreviousToken } from "../repairs/previous-token.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
@@ -17,6 +18,7 @@ import { endRestore } from "./end.ts";
 import { keepCompared } from "./keep-compared.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
+import { findReplacedWorkloads } from "./replaced-workloads.ts";
 import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
 import { tellToken } from "./token-step.ts";
 import { sample } from "./watch.ts";
@@ -76,8 +78,11 @@ export function createConclusion(deps: RunDeps) {
     const words = "Comparing a new snapshot with the restored one";
     const { found, outcome } = await steps.take("compared", words, async (say) => {
       const { signal } = job;
-      const found = await examine(about, { clock, signal, say: steps.log });
-      const outcome = await keepFinding(restoring, found);
+      const [found, workloads] = await Promise.all([
+        examine(about, { clock, signal, say: steps.log }),
+        findReplacedWorkloads(deps, row),
+      ]);
+      const outcome = await keepFinding(restoring, found, workloads);
       say(outcome.text);
       if (!("problem" in found) && found.tokenAt > 0)
         await steps.log("the first token was denied; used another one");
@@ -118,7 +123,11 @@ export function createConclusion(deps: RunDeps) {
     return snapshot?.stateBytes ?? Number(row.bytesTotal);
   }
 
-  async function keepFinding({ row, job }: Restoring, found: Found | Unexamined): Promise<Outcome> {
+  async function keepFinding(
+    { row, job }: Restoring,
+    found: Found | Unexamined,
+    workloads: WorkloadImpact | undefined,
+  ): Promise<Outcome> {
     if ("problem" in found) {
       const seen = `could not be compared: ${found.problem}`;
       return isProvenBefore(row) ? stillProven(row, seen) : notCompared(row, found);
@@ -126,7 +135,7 @@ export function createConclusion(deps: RunDeps) {
     const { verdict, snapshot, safety } = found;
     if (isProvenBefore(row) && verdict === "neither") return stillProven(row, `has ${holds[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
-    const verdictJson = JSON.stringify({ snapshot, safety });
+    const verdictJson = JSON.stringify({ snapshot, safety, workloads });
     await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
     return fromExamination(row, found);
   }

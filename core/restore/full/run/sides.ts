@@ -1,5 +1,5 @@
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
-import { idOfRecord, mayEnd } from "#core/engine/archive/identity/index.ts";
+import { idOfRecord, isIssuedToken, mayEnd } from "#core/engine/archive/identity/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Side } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
@@ -16,7 +16,8 @@ export function sideOf({ snapshots, contents }: Pick<RunDeps, "snapshots" | "con
       const found: string[] = [];
       for (const kind of ["acl-token", "prepared-query", "ca-root"] as const) {
         for await (const record of records(index, kind))
-          if (mayEnd(record, endsBeforeMs)) found.push(idOfRecord(record.kind, record.identity));
+          if (mayEnd(record, endsBeforeMs) || isIssuedToken(record))
+            found.push(idOfRecord(record.kind, record.identity));
       }
       return found;
     },

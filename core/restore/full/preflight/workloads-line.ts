@@ -1,0 +1,49 @@
+import { countOf, someOf } from "#core/kernel/words.ts";
+import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
+import { type CheckResult, warning } from "./line.ts";
+import type { WorkloadImpact } from "./workloads.ts";
+
+const manual = "/manual/restores#workloads";
+const namesInWarning = 10;
+const namesInStep = 100;
+
+/** Warns if workloads started or stopped after the snapshot, and Consul doesn't correct that. */
+export function workloadLines(workloads: WorkloadImpact): CheckResult[] {
+  const { cutOff, tokens, registrations, stopped } = workloads;
+  if (cutOff.count + stopped.count === 0) return [];
+  const dead = countOf(stopped.count, "stopped service instance comes", "stopped service instances come");
+  const lost = `They started after the snapshot: ${someOf(cutOff.names, namesInWarning)}. The restore removes ${countOf(tokens, "token")} and ${countOf(registrations, "registration")}.`;
+  const back = `${dead} back, and lookups can return dead addresses for ${someOf(stopped.names, namesInWarning)}.`;
+  const isCutOff = cutOff.count > 0;
+  const title = isCutOff
+    ? `${countOf(cutOff.count, "workload loses its", "workloads lose their")} ACL token or registration`
+    : `${dead} back`;
+  const act = isCutOff ? "restart these workloads" : "deregister the stopped instances";
+  const line = warning("workloads", title, {
+    reason: "changed",
+    extent: cutOff.count + stopped.count,
+    detail: [...(isCutOff ? [lost] : []), ...(stopped.count > 0 ? [back] : [])].join(" "),
+    todo: `If you only need keys, config entries or ACL records back, use a partial restore, which leaves workloads alone. Otherwise, ${act} after the restore.`,
+    accept: `I will ${act} after the restore`,
+  });
+  return [{ ...line, workloads }];
+}
+
+export const workloadsIn = (lines: readonly CheckResult[]): WorkloadImpact | undefined =>
+  lines.find(({ name }) => name === "workloads")?.workloads;
+
+/** What to do for these workloads after the restore. */
+export function workloadSteps(workloads: WorkloadImpact | undefined): ExplainedStep[] {
+  if (workloads === undefined) return [];
+  const { cutOff, stopped } = workloads;
+  const restart = {
+    title: `Restart ${countOf(cutOff.count, "workload")} that started after the snapshot`,
+    text: `The snapshot lacks their ACL token or registration: ${someOf(cutOff.names, namesInStep)}. On Nomad, replace their allocations with "nomad job restart -reschedule". On Kubernetes, replace their pods with "kubectl rollout restart". Register external services again.`,
+  };
+  const remove = {
+    title: `Remove ${countOf(stopped.count, "stopped service instance")} from the catalog`,
+    text: `No agent checks them, so lookups can return dead addresses for ${someOf(stopped.names, namesInStep)}. On Kubernetes, restart Consul's connect-injector, which compares the catalog with the pods. Deregister the instances that are left.`,
+  };
+  const steps = [...(cutOff.count > 0 ? [restart] : []), ...(stopped.count > 0 ? [remove] : [])];
+  return steps.map((step) => ({ ...step, command: null, manual }));
+}

@@ -1,0 +1,95 @@
+import { z } from "zod";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { RecordFields } from "#core/engine/archive/contract.ts";
+import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { findAgentNodes, hasExpired, isMap, records, text } from "./snapshot-facts.ts";
+
+/** A number of tokens or instances, and the names of their services. */
+const affected = z.object({ count: z.number(), names: z.array(z.string()) });
+
+/** What a restore does to the workloads that started or stopped after its snapshot. */
+export const workloadImpact = z.object({
+  /** Those that lose their token, their registration or both. */
+  cutOff: affected,
+  tokens: z.number(),
+  registrations: z.number(),
+  /** Stopped instances that come back beside or instead of the running ones, and that no agent removes. */
+  stopped: affected,
+});
+export type WorkloadImpact = z.output<typeof workloadImpact>;
+
+type Named = { name: string };
+type Workloads = { tokens: Map<string, Named>; instances: Map<string, Named & { hasAgent: boolean }> };
+
+/** Compares the workloads of the data that a restore replaces with those of its snapshot. */
+export async function findWorkloadImpact(
+  sides: { live: ContentsIndex; snapshot: ContentsIndex },
+  nowMs: number,
+): Promise<WorkloadImpact> {
+  const live = await readWorkloads(sides.live, nowMs);
+  const snapshot = await readWorkloads(sides.snapshot, nowMs);
+  const tokens = onlyIn(live.tokens, snapshot.tokens);
+  const tokensOf = byName(tokens);
+  // An agent registers its services again, unless their token is gone.
+  const instances = onlyIn(live.instances, snapshot.instances).filter(
+    ({ name, hasAgent }) => !hasAgent || tokensOf.has(name),
+  );
+  const instancesOf = byName(instances);
+  // A service without any instance may be what the user wants to have back.
+  const running = byName([...live.instances.values()]);
+  const stopped = onlyIn(snapshot.instances, live.instances).filter(
+    ({ name, hasAgent }) => !hasAgent && running.has(name),
+  );
+  const names = namesOf([...tokens, ...instances]);
+  // Consul doesn't record which instance uses which token. Usually, each has its own.
+  const counts = names.map((name) =>
+    Math.max(tokensOf.get(name)?.length ?? 0, instancesOf.get(name)?.length ?? 0),
+  );
+  return {
+    cutOff: { count: counts.reduce((sum, count) => sum + count, 0), names },
+    tokens: tokens.length,
+    registrations: instances.length,
+    stopped: { count: stopped.length, names: namesOf(stopped) },
+  };
+}
+
+const byName = (all: readonly Named[]) => groupBy(all, ({ name }) => name);
+const namesOf = (all: readonly Named[]): string[] => [...byName(all).keys()].sort();
+const onlyIn = <One>(these: ReadonlyMap<string, One>, others: ReadonlyMap<string, One>): One[] =>
+  [...these].filter(([id]) => !others.has(id)).map(([, one]) => one);
+
+async function readWorkloads(index: ContentsIndex, nowMs: number): Promise<Workloads> {
+  const found: Workloads = { tokens: new Map(), instances: new Map() };
+  for await (const token of records(index, "acl-token"))
+    if (isIssuedToken(token) && !hasExpired(token.fields, nowMs))
+      found.tokens.set(token.identity, { name: holderOf(token.fields) });
+  const agents = new Set((await findAgentNodes(index)).map((node) => node.toLowerCase()));
+  for await (const { identity, fields } of records(index, "service")) {
+    const { Service: service } = fields;
+    // A sidecar is a part of its workload, and a peer sends its services again.
+    if (!isMap(service) || service.Kind === "connect-proxy" || text(service.PeerName) !== "") continue;
+    // A pod of a StatefulSet keeps its ID, but gets a new address.
+    const id = `${identity} ${text(service.Address) || text(fields.Address)} ${service.Port}`;
+    found.instances.set(id, {
+      name: text(service.Service),
+      hasAgent: agents.has(text(fields.Node).toLowerCase()),
+    });
+  }
+  return found;
+}
+
+/** The service of a token, or else where it is from. */
+function holderOf({ ServiceIdentities, TemplatedPolicies, AuthMethod, Description }: RecordFields): string {
+  const [identity] = mapsIn(ServiceIdentities);
+  const variables = mapsIn(TemplatedPolicies).find(
+    ({ TemplateName }) => TemplateName === "builtin/service",
+  )?.TemplateVariables;
+  const service = text(identity?.ServiceName) || (isMap(variables) ? text(variables.Name) : "");
+  if (service !== "") return service;
+  if (text(AuthMethod) !== "") return `logins with ${text(AuthMethod)}`;
+  return text(Description).startsWith("Vault") ? "tokens from Vault" : "tokens from Nomad";
+}
+
+const mapsIn = (value: RecordFields[string] | undefined): RecordFields[] =>
+  Array.isArray(value) ? value.filter(isMap) : [];

@@ -1,0 +1,30 @@
+import { z } from "zod";
+import type { PreflightDeps } from "../preflight/deps.ts";
+import type { CheckResult } from "../preflight/line.ts";
+import { findWorkloadImpact, type WorkloadImpact, workloadImpact } from "../preflight/workloads.ts";
+import { workloadsIn } from "../preflight/workloads-line.ts";
+import type { RestoreRecord } from "../store.ts";
+
+/**
+ * Finds the affected workloads in the safety snapshot, because more can have started since the preflight, and a
+ * rollback has no preflight. undefined: the snapshots can't be read.
+ */
+export async function findReplacedWorkloads(
+  { snapshots, contents, clock }: Pick<PreflightDeps, "snapshots" | "contents" | "clock">,
+  { snapshotId, safetySnapshotId }: RestoreRecord,
+): Promise<WorkloadImpact | undefined> {
+  if (safetySnapshotId === null) return undefined;
+  const indexOf = async (id: string) => contents.indexOf(await snapshots.stored(id));
+  try {
+    const sides = { live: await indexOf(safetySnapshotId), snapshot: await indexOf(snapshotId) };
+    return await findWorkloadImpact(sides, clock.nowMs());
+  } catch {
+    return undefined;
+  }
+}
+
+const stored = z.object({ workloads: workloadImpact.optional() });
+
+/** The workloads that were saved with the verdict, or else those of the preflight. */
+export const workloadsOf = ({ verdictJson }: RestoreRecord, lines: readonly CheckResult[]) =>
+  stored.parse(JSON.parse(verdictJson ?? "{}")).workloads ?? workloadsIn(lines);
