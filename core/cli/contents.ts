@@ -2,13 +2,13 @@ import { type FileHandle, open } from "node:fs/promises";
 import {
   type ContentsIndex,
   ContentsIndexError,
-  createContentsIndexWriter,
   type IndexSource,
   openContentsIndex,
 } from "#core/engine/archive/contents-index/index.ts";
 import { createArchiveVerifier, type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
+import { createIndexing } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
-import { createRunFingerprinter } from "./fingerprinter.ts";
+import { runKey } from "./fingerprinter.ts";
 
 export type OpenContents =
   | { readonly index: ContentsIndex; readonly report: null; readonly close: () => Promise<void> }
@@ -80,16 +80,15 @@ async function isOf(index: ContentsIndex, archive: ArchiveFile): Promise<boolean
   return meta !== null && lastIndex === facts.lastIndex && meta.sizeBytes === stateBytes;
 }
 
-async function makeInMemory(archive: ArchiveFile): Promise<OpenContents> {
+/** Its secrets have the fingerprints of this run. */
+export async function makeInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenContents> {
   const chunks: Uint8Array[] = [];
-  const writer = createContentsIndexWriter({
-    onBytes: (chunk) => chunks.push(chunk),
-    fingerprintOf: createRunFingerprinter(),
-  });
-  const report = await verifyArchive(archive.open(), { visitor: writer });
+  const indexing = createIndexing(runKey, { put: (chunk) => chunks.push(chunk), flush: () => undefined });
+  const report = await verifyArchive(archive.open(), { visitor: indexing.visitor });
   const close = async () => undefined;
   if (!report.ok) return { index: null, report, close };
-  writer.finish({ stateSha256: report.digests.stateSha256 ?? "", lastIndex: report.lastIndex ?? 0 });
+  const { indexFault } = indexing.finish(report);
+  if (indexFault !== null) throw new Error(indexFault);
   const bytes = Buffer.concat(chunks);
   const read = async (offset: number, length: number) => bytes.subarray(offset, offset + length);
   return { index: await openContentsIndex({ bytes: bytes.length, read }), report: null, close };

@@ -131,6 +131,8 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
     datacenter: valued("NAME", "default: the agent's datacenter"),
     dc: valued("NAME", "the same, also as -dc"),
     confirm: valued("NAME", "confirm with the datacenter name instead of typing it"),
+    strict: toggle("send nothing if there is a warning that --accept doesn't name"),
+    accept: valued("NAMES", "with --strict: the accepted warnings, such as age,sessions"),
     "safety-out": valued("FILE", "where to save the safety snapshot; default ./before-restore-DC-TIME.snap"),
     "without-safety": valued("REASON", "skip the safety snapshot, if no snapshot can be taken"),
     "token-after": valued(
@@ -150,7 +152,7 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
     "snapkeep restore backup.snap",
     "snapkeep restore --token-after old-token -dc dc1 --confirm dc1 backup.snap",
   ],
-  notes: `Exit codes: 0 restored and verified. 1 no data was replaced: invalid file, no leader, rejected by Consul or no safety
-snapshot. 2 usage error, nothing was sent. 3 data was sent, but the datacenter doesn't provably match FILE, or
---repair-nodes failed: check it before you do anything else. 130 and 143 after Ctrl-C and SIGTERM.`,
+  notes: `Exit codes: 0 restored and verified. 1 no data was replaced: invalid file, no leader, rejected by Consul, no safety
+snapshot, or a warning with --strict. 2 usage error, nothing was sent. 3 data was sent, but the datacenter doesn't
+provably match FILE, or --repair-nodes failed: check it before you do anything else. 130 and 143 after Ctrl-C and SIGTERM.`,
 } as const satisfies Command;

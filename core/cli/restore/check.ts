@@ -1,7 +1,4 @@
-import { createReadStream, rmSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import path from "node:path";
+import { rm } from "node:fs/promises";
 import { readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
@@ -14,9 +11,8 @@ import {
   type Unexamined,
 } from "#core/restore/verdict/index.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
+import { readFile, withScratchFile } from "./scratch-file.ts";
 import type { RestoreTarget } from "./target.ts";
-
-const readBytes = 1024 * 1024;
 
 export type CheckOptions = Omit<
   Examined,
@@ -31,12 +27,10 @@ export type CheckOptions = Omit<
 };
 
 /** Compares a new snapshot of the target with the sent file and with the previous data. */
-export async function checkRestore(options: CheckOptions): Promise<Found | Unexamined> {
+export const checkRestore = (options: CheckOptions) => withScratchFile((file) => examineIn(file, options));
+
+function examineIn(file: string, options: CheckOptions): Promise<Found | Unexamined> {
   const { target, open, safetyFile, say, ...about } = options;
-  const folder = await mkdtemp(path.join(tmpdir(), "snapkeep-check-"));
-  const onExit = () => rmSync(folder, { recursive: true, force: true });
-  process.on("exit", onExit);
-  const file = path.join(folder, "fresh.snap");
   const fresh = {
     take: (token: string | undefined, signal: AbortSignal) => fetchSnapshot(target, file, token, signal),
     open: async () => readFile(file),
@@ -47,18 +41,11 @@ export async function checkRestore(options: CheckOptions): Promise<Found | Unexa
   const before = safetyFile === null ? null : sideOf(() => readFile(safetyFile));
   const { settleMs } = target.timeouts;
   const { signal } = new AbortController();
-  try {
-    return await examine(
-      { ...about, fresh, readPrimary: primary, sent, before, settleMs, inProcess: true },
-      { clock: systemClock, signal, say },
-    );
-  } finally {
-    process.off("exit", onExit);
-    await rm(folder, { recursive: true, force: true });
-  }
+  return examine(
+    { ...about, fresh, readPrimary: primary, sent, before, settleMs, inProcess: true },
+    { clock: systemClock, signal, say },
+  );
 }
-
-const readFile = (file: string) => createReadStream(file, { highWaterMark: readBytes });
 
 function sideOf(read: () => AsyncIterable<Buffer>): Side {
   const open = async () => ownFile(read());

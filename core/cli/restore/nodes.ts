@@ -6,12 +6,10 @@ import {
   type Archived,
   createArchived,
   findReplaced,
-  otherNameWarning,
   planRepair,
   type RepairPlan,
   type ReplacedNode,
   repairNodes,
-  replacedWarning,
   staleText,
   type Where,
 } from "#core/restore/new-servers/index.ts";
@@ -41,15 +39,6 @@ export async function readKnownNodes(archive: ArchiveFile, where: Where): Promis
   const archived = collector.result();
   const found = await findReplaced(where, archived).catch(() => null);
   return { archived, replaced: found?.replaced ?? [] };
-}
-
-export function nodeWarnings(
-  { archived, replaced }: KnownNodes,
-  names: { from: string | null; to: string },
-): string[] {
-  return [replacedWarning(replaced), otherNameWarning(archived.bound, names)].flatMap((warning) =>
-    warning === null ? [] : [`${warning.title}: ${warning.detail}`],
-  );
 }
 
 /** Repairs the nodes if that was asked for, and finds out what is left to do. */

@@ -1,8 +1,11 @@
 import { readSecretFile } from "#core/kernel/secret-file.ts";
+import { anyOf } from "#core/kernel/words.ts";
+import { preflightNames } from "#core/restore/full/names.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { hasTerminal } from "../ask.ts";
 import { restore } from "../commands/files.ts";
 import { UsageError } from "../exit.ts";
+import { visible } from "../visible-text.ts";
 
 export type RestoreOptions = {
   readonly name: string;
@@ -17,6 +20,9 @@ export type RestoreOptions = {
   /** Whether nodes with old addresses are repaired: after the restore, or without one. */
   readonly repair: "no" | "afterwards" | "only";
   readonly endSessions: boolean;
+  /** Whether a warning that isn't among `accepted` stops the restore. */
+  readonly isStrict: boolean;
+  readonly accepted: readonly string[];
   readonly format: "pretty" | "json";
 };
 
@@ -57,6 +63,23 @@ export function readRestoreOptions(args: readonly string[]): RestoreOptions {
       tokenFile === undefined ? null : readSecretFile("--token-after", tokenFile, { isToken: true }),
     repair,
     endSessions,
+    isStrict: values.strict === true,
+    accepted: acceptedIn(values),
     format,
   };
+}
+
+function acceptedIn({
+  accept = "",
+  strict,
+}: {
+  accept?: string | undefined;
+  strict?: boolean | undefined;
+}): string[] {
+  const accepted = accept.split(/[\s,]+/).filter((name) => name !== "");
+  if (accepted.length > 0 && strict !== true) throw new UsageError("--accept requires --strict.");
+  const unknown = accepted.find((name) => !preflightNames.some((known) => known === name));
+  if (unknown !== undefined)
+    throw new UsageError(`Unknown warning '${visible(unknown)}'. Use ${anyOf(preflightNames)}.`);
+  return accepted;
 }

@@ -15,6 +15,7 @@ import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { visible } from "../visible-text.ts";
 import type { NodesFound } from "./nodes.ts";
+import type { Warning } from "./warnings.ts";
 
 /** The outcome of a restore. `restored` requires a matching comparison with a new snapshot. */
 export type RestoreEnd = Proof["end"] | "not_sent" | "refused";
@@ -31,6 +32,7 @@ export type RestoreFound = {
   readonly report: IdentityReport | null;
   /** null: the datacenter doesn't provably have the data of the file. */
   readonly nodes: NodesFound | null;
+  readonly warnings: readonly Warning[];
   readonly nextSteps: readonly string[];
 };
 
@@ -72,7 +74,7 @@ export function fromCheck(
 /** The user's next steps, in order. Empty if nothing was replaced. */
 export function nextSteps(
   { outcome, safetyFile }: Pick<RestoreFound, "outcome" | "safetyFile">,
-  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps }: Replaced,
+  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloadSteps = [] }: Replaced,
 ): string[] {
   if (outcome !== "restored" && outcome !== "unproven") return [];
   const compare: NextStep = {
@@ -97,6 +99,7 @@ export function nextSteps(
       mesh: hasOtherCa,
       sessions: hasSessions,
     }),
+    ...workloadSteps,
     ...(safetyFile === null ? [] : [back]),
   ];
   return steps.map(stepText);
@@ -117,4 +120,5 @@ type Replaced = {
   isSecondary: boolean;
   hasOtherCa: boolean;
   nodeSteps: readonly NextStep[];
+  workloadSteps?: readonly NextStep[];
 };

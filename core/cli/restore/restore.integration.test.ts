@@ -214,9 +214,23 @@ describe("nothing is sent", () => {
     const { code, errors } = await fixture.run(args, { env: env() });
     expect(code).toBe(1);
     expect(errors).toMatch(
-      /Consul [\d.]+ crashes when it loads this file\. It doesn't know these record types: .*type 60.* Nothing was sent to Consul\.\n$/,
+      /Consul [\d.]+ can't load this snapshot: Unknown record types: .*type 60.* Nothing was sent to Consul\.\n$/,
     );
     expect(putRequests()).toEqual([]);
+  });
+
+  it("with --strict, until --accept names each warning of the preflight", async () => {
+    const pod = { Node: "pods", Address: "192.0.2.1", Service: { Service: "checkout" } };
+    await askConsul(server.target(), "PUT", "/v1/catalog/register", pod);
+    const { code, errors } = await restore(["--strict", "--accept", "age, vault"]);
+    expect([code, putRequests()]).toEqual([1, []]);
+    expect(errors).toMatch(/Missing: .*"sessions".*"workloads" \(1 workload loses its/);
+    expect((await restore(["--strict", "--accept", "workload"])).code).toBe(2);
+    const names = [...errors.matchAll(/^Warning: .* \[(\w+)\]$/gm)].map(([, name]) => name);
+    const told = found((await restore(["--strict", "--accept", names.join(), "--json"])).out);
+    expect(told.outcome).toBe("restored");
+    expect(told.warnings.map(({ name }) => name)).toContain("workloads");
+    expect(told.nextSteps).toContainEqual(expect.stringMatching(/^Restart 1 workload .*: checkout\./));
   });
 
   it("over a file that is there", async () => {

@@ -1,10 +1,15 @@
 import { writeSync } from "node:fs";
 import { Readable } from "node:stream";
 import { type RestoreFacts, readRestoreFacts } from "#core/engine/archive/identity/index.ts";
-import { inspectArchive } from "#core/engine/archive/index.ts";
-import { assertUnchanged, type Outcome, readClusterId, sendArchive } from "#core/engine/consul/index.ts";
+import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
+import {
+  type CheckResult,
+  otherTrustDomain,
+  workloadSteps,
+  workloadsIn,
+} from "#core/restore/full/preflight/index.ts";
 import { type ArchiveFile, findArchive, unreadable } from "../archive-file.ts";
 import { askOnTerminal } from "../ask.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -13,14 +18,14 @@ import { type CommandIo, complain } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
 import { checkRestore } from "./check.ts";
-import { assertLoadable, crashesOf } from "./crashes.ts";
-import { checkNodes, type KnownNodes, nodeWarnings, readKnownNodes, repairText } from "./nodes.ts";
+import { checkNodes, type KnownNodes, readKnownNodes, repairText } from "./nodes.ts";
 import { type RestoreOptions, readRestoreOptions } from "./options.ts";
 import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound, writeNextSteps } from "./outcome.ts";
+import { runPreflight } from "./preflight.ts";
 import { repairOnly } from "./repair-only.ts";
 import { assertFree, type Safety, safetyFileOf, takeSafety } from "./safety.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
-import { warningsOf } from "./warnings.ts";
+import { assertAccepted, toText, warningsIn } from "./warnings.ts";
 
 const terminated = 143;
 
@@ -54,16 +59,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await say(
       `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${indexText(target)}`,
     );
-    const { inspection } = await inspectArchive(archive.open());
-    const crashes = crashesOf(facts, inspection, target.version);
-    if (target.isServer) assertLoadable(crashes, target.version);
-    before = await readBefore(archive, target, inspection.clusterId);
-    for (const warning of [
-      ...crashes.map((why) => `Consul ${target.version} may crash when it loads this file. ${why}`),
-      ...warningsOf(facts, target, inspection.loadFaults),
-      ...nodeWarnings(before.nodes, { from: facts.datacenter, to: target.datacenter }),
-    ])
-      await say(`Warning: ${visible(warning)}`);
+    const lines = await runPreflight({ archive, facts, target, options });
+    before = { lines, nodes: await readKnownNodes(archive, { ...target, token: undefined }) };
+    const warnings = warningsIn(lines);
+    for (const warning of warnings) await say(`Warning: ${visible(toText(warning))} [${warning.name}]`);
+    assertAccepted(warnings, options);
     await confirm(options, target, io);
     safety = await keepSafety(options, target, say);
     await assertUnchanged(sourceOf(archive, facts), new AbortController().signal);
@@ -76,19 +76,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 /** What the target can no longer tell after the restore. */
-type Before = { nodes: KnownNodes; hasOtherCa: boolean };
-
-async function readBefore(
-  archive: ArchiveFile,
-  { client, datacenter }: RestoreTarget,
-  clusterId: string | null,
-): Promise<Before> {
-  const liveId = await readClusterId(client, datacenter).catch(() => null);
-  return {
-    nodes: await readKnownNodes(archive, { client, datacenter, token: undefined }),
-    hasOtherCa: liveId !== null && clusterId !== null && liveId !== clusterId,
-  };
-}
+type Before = { nodes: KnownNodes; lines: CheckResult[] };
 
 /** Consul's words can end with or without a full stop. */
 function notSent(words: string): string {
@@ -170,6 +158,7 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
     datacenter: target.datacenter,
     consulStatus: sent.consulStatus,
     safetyFile,
+    warnings: warningsIn(before.lines),
     nodes: after?.nodes ?? null,
     nextSteps: nextSteps(
       { outcome: outcome.outcome, safetyFile },
@@ -177,7 +166,8 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
         hasAclTokens: facts.hasAclTokens,
         hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
         isSecondary: target.primary !== null,
-        hasOtherCa: before.hasOtherCa,
+        hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
+        workloadSteps: workloadSteps(workloadsIn(before.lines)),
         nodeSteps: after?.steps ?? [],
       },
     ),

@@ -24,6 +24,7 @@ export type RestoreTarget = {
   readonly datacenter: string;
   /** The address in Consul's variables. */
   readonly address: string;
+  readonly hasToken: boolean;
   readonly leader: string;
   /** The version of the connected agent. */
   readonly version: string;
@@ -53,6 +54,7 @@ export async function openTarget(wanted: string | null, { isRestoring = true } =
     client,
     datacenter,
     address,
+    hasToken,
     leader,
     version: self.version,
     isServer,

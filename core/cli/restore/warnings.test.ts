@@ -1,25 +1,20 @@
 import { expect, it } from "vitest";
-import { warningsOf } from "./warnings.ts";
+import { primaryLine, serversLine } from "#core/restore/full/preflight/index.ts";
+import { assertAccepted, toText, warningsIn } from "./warnings.ts";
 
-const file = {
-  datacenter: "dc2",
-  versions: ["1.8.7"],
-  edition: "community",
-  hasAclTokens: false,
-  vaults: [],
-} as const;
-const target = { datacenter: "dc2", version: "1.8.7" };
+const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
+const warnings = warningsIn([serversLine(3, 3), primaryLine("dc2", primary, 2)]);
 
-it("names the datacenter that the ACLs belong to", () => {
-  const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
-  expect(warningsOf(file, { ...target, primary }, [])).toEqual([
-    "ACLs and config entries belong to dc1, and the file may have outdated ones. Restart the leader of dc2 after the restore.",
+it("names the datacenter that the ACLs belong to, and leaves out the checks that pass", () => {
+  expect(warnings.map(toText)).toEqual([
+    expect.stringMatching(
+      /^ACLs and config entries belong to dc1: .* Restart the leader of dc2 after the restore\.$/,
+    ),
   ]);
-  expect(warningsOf(file, { ...target, primary: null }, [])).toEqual([]);
 });
 
-it("names Vault's storage and says what to do", () => {
-  expect(warningsOf({ ...file, vaults: ["secrets/vault/"] }, { ...target, primary: null }, [])).toEqual([
-    expect.stringMatching(/Under secrets\/vault\/\..* Seal or stop Vault before the restore/),
-  ]);
+it("stops only a strict caller that hasn't accepted the warning", () => {
+  expect(() => assertAccepted(warnings, { isStrict: true, accepted: ["age"] })).toThrow('Missing: "primary"');
+  expect(() => assertAccepted(warnings, { isStrict: true, accepted: ["primary"] })).not.toThrow();
+  expect(() => assertAccepted(warnings, { isStrict: false, accepted: [] })).not.toThrow();
 });

@@ -1,47 +1,48 @@
-import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
-import type { LoadFault } from "#core/engine/archive/index.ts";
-import { describeLoadFaults, downgradeMode, judgeLoad } from "#core/engine/archive/loadable/index.ts";
-import { vaultWarning } from "#core/engine/consul/index.ts";
-import { enterpriseFault } from "./crashes.ts";
-import type { RestoreTarget } from "./target.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { PreflightLine, PreflightName } from "#core/restore/full/contract.ts";
+import { type CheckResult, warningText } from "#core/restore/full/preflight/index.ts";
+import { visible } from "../visible-text.ts";
+import type { RestoreOptions } from "./options.ts";
 
-type Known = Pick<RestoreFacts, "datacenter" | "versions" | "edition" | "hasAclTokens" | "vaults">;
+export type Warning = Pick<PreflightLine, "name" | "title" | "detail" | "todo">;
 
-/** The known problems of this restore, according to the file and one response of the target. They don't stop it. */
-export function warningsOf(
-  { datacenter, versions, edition, hasAclTokens, vaults }: Known,
-  target: Pick<RestoreTarget, "datacenter" | "version" | "primary">,
-  loadFaults: readonly LoadFault[],
-): string[] {
-  const isOther = versions.length > 0 && !versions.includes(target.version);
-  const { mayStop } = judgeLoad(loadFaults, target.version);
-  return [
-    ...(mayStop.length > 0
-      ? [`Consul ${target.version} may crash when it loads this file. ${describeLoadFaults(mayStop).detail}`]
-      : []),
-    ...(datacenter !== null && datacenter !== target.datacenter
-      ? [`The file is from ${datacenter}, but the target is ${target.datacenter}.`]
-      : []),
-    ...(isOther
-      ? [
-          `The file is from Consul ${versions.join(", ")}, but the target runs ${target.version}. Consul only supports restoring into the same version.`,
-        ]
-      : []),
-    ...(enterpriseFault(edition, target.version) === "needs downgrade mode"
-      ? [
-          `The file contains Consul Enterprise records. Consul ${target.version} crashes at them, unless every server was started with ${downgradeMode}.`,
-        ]
-      : []),
-    ...(target.primary === null
-      ? []
-      : [
-          `ACLs and config entries belong to ${target.primary.datacenter}, and the file may have outdated ones. Restart the leader of ${target.datacenter} after the restore.`,
-        ]),
-    ...vaults
-      .map((path) => vaultWarning(path, null))
-      .map(({ title, detail, todo }) => `${title}. ${detail} ${todo}`),
-    ...(hasAclTokens
-      ? ["ACL tokens that aren't in the file stop working. This may include the one you are using."]
-      : []),
-  ];
+/** For the checks whose own advice is about the console. */
+const todos: Partial<Record<PreflightName, string>> = {
+  token: "Restore with a management token, and give --token-after one that is in FILE.",
+  auth_methods: 'Save each with "consul acl auth-method read" first, and create it again after the restore.',
+  age: 'To see what changes, compare FILE with a new snapshot by "snapkeep diff".',
+  impact: "Snapkeep can't tell which records and workloads the restore removes.",
+  node_ids: "This is expected after rebuilding a cluster. --repair-nodes repairs them.",
+};
+
+/** Also has the blockers that the command can't be certain of. */
+export const warningsIn = (lines: readonly CheckResult[]): Warning[] =>
+  lines
+    .filter(({ result }) => result !== "pass")
+    .map(({ name, title, detail, todo }) => ({ name, title, detail, todo: todos[name] ?? todo }));
+
+export const toText = ({ title, detail, todo }: Warning): string => `${title}: ${sentence(detail)} ${todo}`;
+
+/**
+ * The leader would crash, then the next one, and each again whenever it starts.
+ * @param lines the checks of the file's contents.
+ * @throws AppError `archive_invalid`
+ */
+export function assertLoadable(lines: readonly CheckResult[]): void {
+  const blockers = lines.filter(({ result }) => result === "block");
+  if (blockers.length > 0)
+    throw new AppError({ code: "archive_invalid", userMessage: visible(blockers.map(toText).join(" ")) });
+}
+
+/** Warnings only stop callers that have asked for it, because a script must not fail at a new one in an emergency. */
+export function assertAccepted(
+  warnings: readonly Warning[],
+  { isStrict, accepted }: Pick<RestoreOptions, "isStrict" | "accepted">,
+): void {
+  const open = warnings.filter(({ name }) => !accepted.includes(name));
+  if (isStrict && open.length > 0)
+    throw conflict(
+      `With --strict, --accept must name all warnings. Missing: ${open.map(warningText).join("; ")}.`,
+    );
 }

@@ -3,3 +3,4 @@ export { createFingerprinter } from "./fingerprint.ts";
 export { type ArchiveThread, openArchiveThread } from "./host.ts";
 export type { DifferenceSection } from "./messages.ts";
 export { readInThread } from "./read-in-thread.ts";
+export { createIndexing } from "./verify-job.ts";

@@ -47,7 +47,10 @@ type Indexing = {
 };
 
 /** A failed index says nothing about the archive. It is dropped and can be created again later. */
-function createIndexing(fingerprintKey: string, output: ThreadOutput): Indexing {
+export function createIndexing(
+  fingerprintKey: string,
+  output: Pick<ThreadOutput, "put" | "flush">,
+): Indexing {
   // The index has the totals of every prefix, so there is no need to collect a hundred thousand of them here.
   const inspector = createInspector({ kvDepth: 0 });
   const writer = createContentsIndexWriter({

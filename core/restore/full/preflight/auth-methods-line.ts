@@ -49,8 +49,8 @@ export async function authMethodLines(question: {
       {
         reason: "lost",
         extent: lost.length,
-        detail: `${someOf(lost, 10)}. ${fault}, including the safety snapshot. Snapkeep saves all of them separately.`,
-        todo: "Recreate them from the restore page after the restore.",
+        detail: `${someOf(lost, 10)}. ${fault}, including the safety snapshot.`,
+        todo: "Snapkeep saves all of them separately. Recreate them from the restore page after the restore.",
         accept: `Logins with ${lost.length === 1 ? "this auth method fail until it is" : "these auth methods fail until they are"} recreated`,
       },
     ),

@@ -44,7 +44,7 @@ export function healthLines(now: DatacenterHealth): CheckResult[] {
   }
 }
 
-function serversLine(healthy: number | null, total: number | null): CheckResult {
+export function serversLine(healthy: number | null, total: number | null): CheckResult {
   if (healthy === null || total === null)
     return warning("servers", "Server health unknown", {
       reason: "unknown",
@@ -68,17 +68,19 @@ function serversLine(healthy: number | null, total: number | null): CheckResult 
 /** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */
 export const otherTrustDomain = "other trust domain";
 
-/** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
-export async function sameClusterLine(about: {
-  client: ConsulClient;
-  datacenter: string;
+/** Where a snapshot is from. `clusterName` is that of the target. */
+export type Origin = {
   clusterName: string;
   isSameCluster: boolean;
-  facts: SnapshotFacts;
   snapshot: { clusterName: string };
   /** The datacenter of the snapshot. */
   from: string | null;
-}): Promise<CheckResult> {
+};
+
+/** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
+export async function sameClusterLine(
+  about: Origin & { client: ConsulClient; datacenter: string; facts: SnapshotFacts },
+): Promise<CheckResult> {
   const { client, datacenter, facts, snapshot, from, isSameCluster } = about;
   const liveId = await readClusterId(client, datacenter).catch(() => null);
   const { clusterId } = facts.inspection;

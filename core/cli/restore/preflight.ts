@@ -1,0 +1,117 @@
+import { compareArchives } from "#core/engine/archive/compare/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
+import { newestOf } from "#core/engine/archive/loadable/index.ts";
+import { isEnterprise } from "#core/kernel/consul-version.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { readHealth } from "#core/platform/clusters/index.ts";
+import {
+  aclLines,
+  ageLine,
+  type CheckResult,
+  contentLines,
+  liveLines,
+  primaryLine,
+  readSnapshotFacts,
+  serversLine,
+  unreadableLine,
+} from "#core/restore/full/preflight/index.ts";
+import type { ArchiveFile } from "../archive-file.ts";
+import { makeInMemory } from "../contents.ts";
+import { createRunFingerprinter } from "../fingerprinter.ts";
+import { fetchSnapshot } from "./fetch-snapshot.ts";
+import type { RestoreOptions } from "./options.ts";
+import { readFile, withScratchFile } from "./scratch-file.ts";
+import type { RestoreTarget } from "./target.ts";
+import { assertLoadable } from "./warnings.ts";
+
+type Question = { archive: ArchiveFile; facts: RestoreFacts; target: RestoreTarget; options: RestoreOptions };
+type Known = { index: ContentsIndex; targetVersion: string; createdAt: string | null };
+
+/**
+ * Runs the checks of the console's preflight that need no database.
+ * @throws AppError if the target's servers would crash.
+ */
+export async function runPreflight(question: Question): Promise<CheckResult[]> {
+  const { archive, facts: file, target } = question;
+  const { client, datacenter } = target;
+  const index = await indexOf(archive);
+  const facts = await readSnapshotFacts(index, Date.now());
+  const {
+    consulVersion = null,
+    serversHealthy = null,
+    serversTotal = null,
+  } = await readHealth(client, datacenter);
+  const targetVersion = versionOf(target, consulVersion);
+  const snapshotVersion = newestOf(file.versions);
+  const fit = { client, datacenter, token: undefined, index, facts, snapshotVersion, targetVersion };
+  // Clusters have no names here, so only the datacenter and the ID of its CA tell them apart.
+  const names = { clusterName: target.address, snapshot: { clusterName: archive.name } };
+  const origin = { ...names, isSameCluster: true, from: file.datacenter };
+  const vaults = file.vaults.map((path) => ({ path, isWhole: true }));
+  const lines = await contentLines(fit, { origin, vaults, hasLeader: true });
+  // The agent that Snapkeep talks to can have another version or edition than the servers.
+  const isCertain = target.isServer || (consulVersion !== null && file.edition === "community");
+  if (isCertain) assertLoadable(lines);
+  const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
+  const known = { index, targetVersion, createdAt: facts.inspection.createdAt };
+  return [
+    ...lines,
+    serversLine(serversHealthy, serversTotal),
+    ...(await aclLines(fit, { ...target, fingerprintOf: createRunFingerprinter() })),
+    ...(await impactLines(question, known, isSameHistory)),
+  ];
+}
+
+/** Autopilot knows the version of the servers, but only an agent names its edition. */
+function versionOf({ version, isServer }: RestoreTarget, ofServers: string | null): string {
+  if (isServer || ofServers === null) return version;
+  return isEnterprise(version) && !isEnterprise(ofServers) ? `${ofServers}+ent` : ofServers;
+}
+
+async function indexOf(archive: Pick<ArchiveFile, "open">): Promise<ContentsIndex> {
+  const { index } = await makeInMemory(archive);
+  if (index !== null) return index;
+  throw new AppError({
+    code: "archive_invalid",
+    userMessage: "The archive has changed since it was verified.",
+  });
+}
+
+async function impactLines(question: Question, known: Known, isSameHistory: boolean): Promise<CheckResult[]> {
+  const { facts, target, options } = question;
+  const unread = (problem: string) => ({
+    lines: [unreadableLine(problem)],
+    total: null,
+    liveIndex: target.appliedIndex,
+  });
+  // That flag is for a datacenter whose snapshots fail, which can take minutes each time.
+  const { lines, total, liveIndex } =
+    options.withoutSafety === null
+      ? await withScratchFile((file) => compareWithLive(file, question, known)).catch((error: unknown) =>
+          unread(toAppError(error).message),
+        )
+      : unread("--without-safety takes no snapshot.");
+  const age = ageLine({
+    ageMs: known.createdAt === null ? 0 : Math.max(0, Date.now() - Date.parse(known.createdAt)),
+    snapshotIndex: facts.report.meta?.index ?? null,
+    liveIndex,
+    changes: total && { comesBack: total.added, reverts: total.changed, disappears: total.removed },
+    isSameHistory,
+  });
+  if (target.primary === null) return [...lines, age];
+  return [...lines, age, primaryLine(target.datacenter, target.primary, total?.replicated ?? null)];
+}
+
+async function compareWithLive(file: string, { archive, target }: Question, { index, targetVersion }: Known) {
+  const { datacenter, primary } = target;
+  const report = await fetchSnapshot(target, file, undefined, new AbortController().signal);
+  const open = () => readFile(file);
+  const { summary } = await compareArchives(open, () => archive.open(), { primary });
+  const sides = { snapshot: index, live: await indexOf({ open }) };
+  return {
+    lines: await liveLines({ ...sides, datacenter, targetVersion, nowMs: Date.now() }),
+    total: summary?.total ?? null,
+    liveIndex: report.meta?.index ?? null,
+  };
+}

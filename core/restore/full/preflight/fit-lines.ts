@@ -1,0 +1,73 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
+import { isVaultActive, type Primary } from "#core/engine/consul/index.ts";
+import type { Where } from "#core/restore/new-servers/index.ts";
+import { sessionsLine } from "./archive-lines.ts";
+import { authMethodLines } from "./auth-methods-line.ts";
+import type { CheckResult } from "./line.ts";
+import { loadFaultsIn, loadLine } from "./load-line.ts";
+import { newServersLines } from "./new-servers-lines.ts";
+import { findTokenBySecret, hasToken, type SnapshotFacts } from "./snapshot-facts.ts";
+import { nodesLine, type Origin, sameClusterLine } from "./target-lines.ts";
+import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
+import { type VaultSearch, vaultLines } from "./vault.ts";
+import { versionLines } from "./version-lines.ts";
+
+/** A snapshot and the datacenter that it should replace. A null version is unknown. */
+type Fit = Where & {
+  index: ContentsIndex;
+  facts: SnapshotFacts;
+  snapshotVersion: string | null;
+  targetVersion: string | null;
+};
+
+/** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster and nodes. */
+export async function contentLines(
+  fit: Fit,
+  { origin, vaults, hasLeader }: { origin: Origin; vaults: readonly VaultSearch[]; hasLeader: boolean },
+): Promise<CheckResult[]> {
+  const { client, datacenter, token, index, facts } = fit;
+  const lines = [...(await versionLines(fit)), loadLine(loadFaultsIn(index), fit.targetVersion)];
+  for (const vault of vaults) {
+    const isLocked =
+      hasLeader && vault.path !== null ? await isVaultActive(client, datacenter, vault.path, token) : null;
+    lines.push(...vaultLines(vault, (await index.kv.stats("")).keys, isLocked));
+  }
+  lines.push(sessionsLine(facts));
+  if (!hasLeader) return lines;
+  return [
+    ...lines,
+    await sameClusterLine({ ...fit, ...origin }),
+    await nodesLine(client, datacenter, facts, token),
+    ...(await newServersLines(fit, index, origin.from)),
+  ];
+}
+
+/**
+ * Whether the token can restore, and which tokens and auth methods still work afterwards.
+ * @param about.fingerprintOf has made the fingerprints in the index.
+ */
+export async function aclLines(
+  fit: Fit,
+  about: { hasToken: boolean; primary: Primary | null; fingerprintOf: Fingerprinter },
+): Promise<CheckResult[]> {
+  const inUse = await readTokenInUse(fit.client, fit.datacenter, fit.token);
+  const lines = tokenLines(inUse, await accessorIn(fit.index, inUse, about.fingerprintOf), {
+    ...fit.facts,
+    hasToken: about.hasToken,
+    targetVersion: fit.targetVersion,
+    primary: about.primary?.isReplicating === true ? about.primary : null,
+  });
+  if (!inUse.acl || inUse.mayRestore === false) return lines;
+  return [...lines, ...(await authMethodLines(fit))];
+}
+
+/** The accessor of the token in the snapshot, or null if the snapshot doesn't contain it. */
+async function accessorIn(
+  index: ContentsIndex,
+  { accessorId, secretId }: TokenInUse,
+  fingerprintOf: Fingerprinter,
+) {
+  if (secretId !== null) return findTokenBySecret(index, fingerprintOf(Buffer.from(secretId)));
+  return accessorId !== null && (await hasToken(index, accessorId)) ? accessorId : null;
+}

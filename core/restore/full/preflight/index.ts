@@ -1,0 +1,9 @@
+// The checks that need no database, for `snapkeep restore`.
+export { ageLine, unreadableLine } from "./archive-lines.ts";
+export { aclLines, contentLines } from "./fit-lines.ts";
+export { type CheckResult, warningText } from "./line.ts";
+export { liveLines } from "./live-lines.ts";
+export { primaryLine } from "./primary-line.ts";
+export { readSnapshotFacts } from "./snapshot-facts.ts";
+export { otherTrustDomain, serversLine } from "./target-lines.ts";
+export { workloadSteps, workloadsIn } from "./workloads-line.ts";
