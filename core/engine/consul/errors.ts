@@ -3,6 +3,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { faultWords, innermostFault, type NetworkFault } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { toRefusal } from "./consul-refusals.ts";
+import { withoutForwarding } from "./consul-texts.ts";
 import { type ConsulAnswer, foreignWords, gatewayWords } from "./gateway-answers.ts";
 import { closedAfterHandshake, tlsWords } from "./tls-faults.ts";
 
@@ -17,7 +18,8 @@ export function fromAnswer(answer: ConsulAnswer): AppError {
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
   }
   const refusal = foreignWords(text) === null ? toRefusal(said, answer.isSnapshot ?? false) : null;
-  if (refusal !== null) return fail(refusal.code, sentences(said, refusal.help), refusal.retryable);
+  if (refusal !== null)
+    return fail(refusal.code, sentences(withoutForwarding(said), refusal.help), refusal.retryable);
   const isBusy = status === 429 || status === 503;
   const gateway = gatewayWords(answer);
   if (gateway !== null) return fail("consul_error", gateway, isBusy || status === 502 || status === 504);

@@ -1,4 +1,10 @@
-import { consulSays, faultWords, isBeforeWork, isNeverConnected } from "#core/engine/consul/index.ts";
+import {
+  consulSays,
+  faultWords,
+  isBeforeWork,
+  isNeverConnected,
+  withoutForwarding,
+} from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { KeyChange } from "./key-changes.ts";
@@ -49,5 +55,5 @@ export function toOtherAnswer({ status, text }: { status: number; text: string }
   // Without a leader, nothing can have been written.
   if (!isRefusal && (isRateLimited({ status, text }) || isBeforeWork({ status, text })))
     return { kind: "unsent", text: said };
-  return { kind: isRefusal ? "refused" : "lost", text: said };
+  return isRefusal ? { kind: "refused", text: withoutForwarding(said) } : { kind: "lost", text: said };
 }

@@ -1,4 +1,4 @@
-import { consulSays } from "#core/engine/consul/index.ts";
+import { consulSays, withoutForwarding } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { type Answer, toLost, toOtherAnswer } from "./answers.ts";
 import { type KeyChange, settle } from "./key-changes.ts";
@@ -26,7 +26,7 @@ export async function sendByPath(reading: Reading, change: KeyChange): Promise<A
     const word = said.text.trim();
     // An error about the path only concerns this key, and so does a missing permission.
     if (said.status === 400 || consulSays("denied", said.text))
-      return { kind: "apart", text: cleanText(said.text) || pathText };
+      return { kind: "apart", text: cleanText(withoutForwarding(said.text)) || pathText };
     if (said.status !== 200 || (word !== "true" && word !== "false")) return toOtherAnswer(said);
     if (word === "false")
       return { kind: "answered", outcomes: [{ change, kind: "stale", index: 0, text: "" }] };
