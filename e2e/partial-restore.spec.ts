@@ -107,7 +107,10 @@ test("keys written after the plan was created aren't changed, and the page shows
   await writeKey(world.dc1, "shop/config/limits", "written by somebody else");
   await page.getByLabel("Reason").fill("bring it back");
   await page.getByRole("button", { name: "Restore 5 keys in dc1" }).click();
-  await expect(page.getByRole("heading", { name: "Only 4 keys restored" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "shop/config/limits wasn't restored" })).toBeVisible();
+  await expect(page.getByLabel("Result", { exact: true })).toContainText(
+    "Only 4 keys restored. Check what others have changed",
+  );
   await page.getByRole("button", { name: /^Skipped/ }).click();
   const items = page.getByRole("list", { name: "Planned changes" }).getByRole("listitem");
   await expect(items).toHaveCount(1);

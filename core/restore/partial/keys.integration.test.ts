@@ -172,7 +172,7 @@ describe("plan, apply, undo", () => {
     ]);
 
     const applied = await fixture.apply(plan.id);
-    expect(applied).toMatchObject({ state: "applied", reason: "a test", canUndo: true, canApply: false });
+    expect(applied).toMatchObject({ state: "partial", reason: "a test", canUndo: true, canApply: false });
     expect(
       Object.fromEntries(
         [...(await contents("app/"))].map(([key, { value, flags }]) => [key, `${value} ${flags}`]),

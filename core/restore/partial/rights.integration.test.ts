@@ -73,7 +73,7 @@ it.each([
     ["app/a", "create"],
     ["app/b", "unchanged"],
   ]);
-  expect(await words.apply(plan.id)).toMatchObject({ state: "applied", counts: { applied: 1 } });
+  expect(await words.apply(plan.id)).toMatchObject({ state: "partial", counts: { applied: 1 } });
   expect([...(await readTree(target, "app/")).keys()]).toEqual(keys.map(({ key }) => key));
 });
 

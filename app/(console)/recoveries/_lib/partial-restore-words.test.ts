@@ -119,3 +119,14 @@ describe("the selected items", () => {
     expect(keyTextOf("%%%")).toBe("%%%");
   });
 });
+
+it.each([
+  ["planned", ["a"], 1, "The plan lacks a"],
+  ["failed", ["a"], 1, "a wasn't restored"],
+  ["partial", ["a", "b", "c"], 1_202, "a, b and 1,200 more weren't restored"],
+] as const)("names what is missing in the state %s, and what to do", (state, names, count, headline) => {
+  const missing = { count, names: [...names], todos: ["Create a new plan."] };
+  const row = { state, missing, counts: none, selections: [], datacenter: "dc1" };
+  expect(partialRestoreVerdict(row)).toBe(headline);
+  expect(partialRestoreMeaning(row)).toMatch(/\. Create a new plan\.$/);
+});

@@ -184,7 +184,12 @@ it("a deleted role and auth method work again, for tokens and for logins", async
   await acl.remove("auth-method/cluster");
   expect(await acl.logIn("cluster")).toBeNull();
   const selections = [one("acl-auth-method", "cluster"), one("acl-token", loggedIn?.AccessorID ?? "")];
-  const method = await snapshot.restore(...selections);
+  const method = await snapshot.apply((await snapshot.plan(selections)).id);
+  expect(method).toMatchObject({
+    state: "partial",
+    missing: { count: 1 },
+    nextSteps: [{ title: expect.stringContaining("still denied") }],
+  });
   expect(method.counts.applied).toBe(2);
   expect(method.notes.join()).toContain("The application has to log in again.");
   expect(await acl.reads("logins", await acl.logIn("cluster"))).toEqual([200]);
@@ -222,7 +227,8 @@ describe("deleted tokens", () => {
     await acl.remove(`policy/${policy}`);
     const other = await acl.token([], [], { SecretID: taken.SecretID });
 
-    const { id, notes, warnings } = await snapshot.restore(missing("acl-token"));
+    const { id, notes, warnings } = await snapshot.plan([missing("acl-token")]);
+    expect(await snapshot.apply(id)).toMatchObject({ state: "partial", counts: { applied: 2 } });
     expect(await acl.reads("needed", expiring, ending, admin, taken)).toEqual([200, 403, 403, 403]);
     const why = ({ AccessorID }: AppToken) =>
       notes.find((note) => note.startsWith(`ACL token ${AccessorID}`));

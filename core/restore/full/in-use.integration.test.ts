@@ -1,0 +1,240 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { createConsulClient, renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
+import { readEnv } from "#core/kernel/env.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { type AppToken, aclWords } from "#testing/consul/consul-acls.ts";
+import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
+import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul } from "#testing/consul-http.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
+import { alwaysRequired, type RestoreDetail } from "./contract.ts";
+import { createCheckCounter } from "./run/check-counter.ts";
+
+// Restores through a client agent, into a datacenter whose workloads come and go.
+
+let consul: SingleServer;
+let agent: ConsulAgent;
+let proxy: FaultProxy;
+let snapkeep: TestRuntime;
+let acls: ReturnType<typeof aclWords>;
+let words: ReturnType<typeof restoreWords>;
+let tokens: { saved: AppToken; typed: AppToken; oldPod: AppToken | null };
+const dc = { clusterId: "", datacenter: "dc1" };
+let archiveDisk: "same" | "other" | "failing" = "same";
+
+const put = (path: string, body: object) => callConsul(consul.target(), "PUT", `/v1/${path}`, body);
+const connection = ({ SecretID }: AppToken) => ({
+  name: "prod",
+  addresses: [proxy.address],
+  token: SecretID,
+});
+const save = (token: AppToken) =>
+  snapkeep.execute("clusters.update", { id: dc.clusterId, ...connection(token) });
+const page = () => snapkeep.execute("datacenters.get", dc);
+const accessorOf = async (id = "") =>
+  (await askRecords(snapkeep.dataFolder, 'SELECT "tokenAccessorId" FROM "Snapshot" WHERE "id" = ?', id))[0]
+    ?.tokenAccessorId;
+const keptBy = async ({ id }: RestoreDetail) =>
+  (await snapkeep.execute("snapshots.list", {})).rows.filter(({ note }) => note === `after restore ${id}`);
+
+/** As consul-k8s does it: on a node without an agent, and with a token from a login. */
+async function startPod(name: string): Promise<AppToken | null> {
+  await put("catalog/register", { Node: name, Address: "192.0.2.1", Service: { ID: name, Service: "web" } });
+  return acls.logIn("pods");
+}
+
+beforeAll(async () => {
+  consul = await startConsulServer({ acl: true, dev: true });
+  agent = await startConsulClient(consul);
+  proxy = await startFaultProxy({ target: agent.httpAddress });
+  acls = aclWords(consul.target());
+  await acls.authMethod("pods", "none");
+  await acls.put("binding-rule", { AuthMethod: "pods", BindType: "service", BindName: "web" });
+  const management = () => acls.token(["global-management"]);
+  tokens = { saved: await management(), typed: await management(), oldPod: await startPod("old") };
+  snapkeep = await startRuntime({
+    consulAddress: "",
+    env: quickRestores,
+    aroundStore: (store) => ({
+      ...store,
+      async link(id, file) {
+        if (archiveDisk === "failing")
+          throw new AppError({ code: "storage_full", userMessage: "The disk is full." });
+        return archiveDisk === "same" ? store.link(id, file) : null;
+      },
+    }),
+  });
+  dc.clusterId = (await snapkeep.execute("clusters.create", connection(tokens.saved))).id;
+  words = restoreWords(() => snapkeep, (await snapkeep.take(dc)).id);
+});
+afterAll(async () => {
+  await snapkeep?.remove();
+  await proxy?.stop();
+  await agent?.stop();
+  await consul?.stop();
+});
+beforeEach(async () => {
+  archiveDisk = "same";
+  await proxy.clear();
+});
+
+describe("workloads", () => {
+  const warning = async () => (await words.preflight(dc)).lines.find(({ name }) => name === "workloads");
+  const titlesOf = ({ nextSteps }: RestoreDetail) => nextSteps.map(({ title }) => title);
+
+  it("cause no warning if their agent registers them again, or if a whole service comes back", async () => {
+    await put("catalog/register", { Node: agent.name, SkipNodeUpdate: true, Service: { Service: "db" } });
+    await put("catalog/deregister", { Node: "old" });
+    expect(await warning()).toBeUndefined();
+  });
+
+  it("are named before a restore, after it and after its rollback, and stop only strict callers", async () => {
+    await acls.remove(`token/${tokens.oldPod?.AccessorID}`);
+    await startPod("new");
+    expect(await warning()).toMatchObject({
+      title: "1 workload loses its ACL token or registration",
+      detail: expect.stringMatching(/: web\. .* 1 token and 1 registration\. 1 stopped service instance/),
+      todo: expect.stringContaining("partial restore"),
+    });
+    const input = await words.input({ ...dc, accepted: [...alwaysRequired] });
+    await expect(words.begin({ ...input, strict: true })).rejects.toThrow('Missing: "workloads"');
+    await startPod("after-the-preflight");
+    const row = await words.restore(input);
+    expect(titlesOf(row)).toEqual([
+      "Restart 2 workloads that started after the snapshot",
+      "Remove 1 stopped service instance from the catalog",
+    ]);
+    const back = await snapkeep.execute("restores.returnToSafety", {
+      id: row.id,
+      confirmDatacenter: "dc1",
+      reason: "a test",
+    });
+    expect(titlesOf(await words.ended(back.id))).toContain(
+      "Restart 1 workload that started after the snapshot",
+    );
+  });
+
+  it.each([
+    ["a login token", "oldPod", "succeeded", 1],
+    ["any other token", "typed", "unknown", 0],
+  ] as const)("deleting %s before the comparison (%s) ends as %s", async (_, token, state, kept) => {
+    const input = await words.input(dc);
+    const sending = await proxy.hold("answer", { method: "PUT", path: "/v1/snapshot" });
+    const id = await words.begin(input);
+    await sending.reached;
+    await acls.remove(`token/${tokens[token]?.AccessorID}`);
+    sending.release();
+    const row = await words.ended(id);
+    expect(row.state).toBe(state);
+    expect(await keptBy(row)).toHaveLength(kept);
+    expect((await page()).lastGood?.id).not.toBe(row.safetySnapshot?.id);
+  });
+});
+
+describe("the snapshot of the comparison", () => {
+  it.each(["same", "other"] as const)(
+    "becomes the latest good one, with archives on the %s disk",
+    async (disk) => {
+      archiveDisk = disk;
+      const [kept] = await keptBy(await words.restore(dc));
+      expect(kept).toMatchObject({ state: "verified", mode: "consistent", pinned: false });
+      expect(await page()).toMatchObject({ lastGood: { id: kept?.id }, pickedId: kept?.id });
+      expect(await accessorOf(kept?.id)).toBe(tokens.saved.AccessorID);
+      // The preflight, the safety snapshot and the comparison.
+      expect(
+        proxy.requests.filter(({ method, url }) => method === "GET" && url.startsWith("/v1/snapshot")),
+      ).toHaveLength(3);
+      const { lines } = await words.preflight({ ...dc, snapshotId: kept?.id ?? "" });
+      expect(lines.find(({ name }) => name === "archive")?.result).toBe("pass");
+    },
+  );
+
+  it("can fail to be stored without changing the result, or making the safety snapshot the suggested one", async () => {
+    const { lastGood } = await page();
+    archiveDisk = "failing";
+    const row = await words.restore(dc);
+    expect(row.state).toBe("succeeded");
+    expect(await keptBy(row)).toMatchObject([{ state: "failed", failureText: "The disk is full." }]);
+    expect(await page()).toMatchObject({ lastGood, pickedId: lastGood?.id });
+  });
+
+  it("doesn't record an entered token, and doesn't hide that the saved one is gone", async () => {
+    const newer = await acls.token(["global-management"]);
+    await save(newer);
+    const row = await words.restore({ ...dc, tokenAfter: tokens.typed.SecretID });
+    expect(row).toMatchObject({ state: "succeeded", openRepairs: { isTokenRejected: true } });
+    const [kept] = await keptBy(row);
+    expect(await accessorOf(kept?.id)).toBeNull();
+    expect(await page()).toMatchObject({
+      lastGood: { id: kept?.id },
+      health: { tokenProblem: expect.stringContaining("ACL not found") },
+    });
+    expect((await page()).verdict.label).toBe("ACL token rejected");
+    await save(tokens.saved);
+  });
+
+  it("doesn't end the failure of a saved token that can't take snapshots", async () => {
+    const weak = await acls.token([]);
+    const snapshotId = (await snapkeep.take(dc)).id;
+    await save(weak);
+    const input = await words.input({ ...dc, snapshotId, token: tokens.typed.SecretID });
+    const sending = await proxy.hold("answer", { method: "PUT", path: "/v1/snapshot" });
+    const id = await words.begin(input);
+    await sending.reached;
+    await snapkeep.take(dc);
+    sending.release();
+    expect(await keptBy(await words.ended(id))).toMatchObject([
+      { failureCode: "consul_denied" },
+      { state: "verified" },
+    ]);
+    await save(tokens.saved);
+  });
+});
+
+describe("more than 16 MiB of health checks", () => {
+  const register = (node: number, Status: string) => {
+    const Node = `host-${node}`;
+    const Checks = Array.from({ length: 10 }, (_, at) => ({
+      Node,
+      Name: `page-${at}`,
+      Status,
+      Output: "up ".repeat(14_000),
+    }));
+    return put("catalog/register", { Node, Address: "192.0.2.1", Checks });
+  };
+  beforeAll(async () => {
+    for (let node = 0; node < 42; node++) await register(node, "passing");
+  });
+
+  it("don't hide the members from the preflight", async () => {
+    expect((await words.preflight(dc)).lines.find(({ name }) => name === "nodes")?.result).toBe("pass");
+  });
+
+  it("are counted, and only downloaded again after a change and a pause", async () => {
+    const direct = await startFaultProxy({ target: agent.httpAddress });
+    const found = renewedConnectionFromEnv(readEnv({ CONSUL_HTTP_ADDR: direct.address }));
+    if (found === null) throw new Error("An address was given.");
+    const client = createConsulClient(found.read, createTargetPolicy(true));
+    let nowMs = 0;
+    const count = createCheckCounter({ nowMs: () => nowMs, monotonicMs: () => nowMs });
+    async function countAt(seconds: number) {
+      nowMs = seconds * 1_000;
+      const counts = await count(client, { datacenter: "dc1", token: tokens.saved.SecretID });
+      return { ...counts, downloads: direct.requests.filter(({ url }) => url.includes("/any")).length };
+    }
+    try {
+      expect(await countAt(0)).toEqual({ total: 422, passing: 422, downloads: 1 });
+      await register(0, "critical");
+      expect(await countAt(5)).toEqual({ total: 422, passing: 422, downloads: 1 });
+      expect(await countAt(10)).toEqual({ total: 422, passing: 412, downloads: 2 });
+      expect(await countAt(600)).toEqual({ total: 422, passing: 412, downloads: 2 });
+    } finally {
+      await client.close();
+      await direct.stop();
+    }
+  });
+});
