@@ -8,7 +8,6 @@ import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
@@ -17,15 +16,6 @@ import { finishWatch } from "../actions.ts";
 
 /** The next useful step after any outcome. */
 export function NextPanels({ row }: { row: RestoreDetail }) {
-  return (
-    <>
-      <Ending row={row} />
-      <NextSteps steps={row.nextSteps} />
-    </>
-  );
-}
-
-function Ending({ row }: { row: RestoreDetail }) {
   switch (row.state) {
     case "waiting":
     case "running":
@@ -83,7 +73,9 @@ function TakeAgain({ row }: { row: RestoreDetail }) {
     <Panel>
       <PanelHeader title="If everything looks good" />
       <div className={layout.confirm}>
-        <p className="t2">Take a new snapshot so that {datacenterLabel(row)} meets its objective again.</p>
+        <p className="t2">
+          Take a new snapshot to keep what has changed in {datacenterLabel(row)} since the restore.
+        </p>
         <GuardedButton
           permission="snapshot.take"
           scopes={[row]}

@@ -5,6 +5,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { restoreStages, stageOf } from "#app/_ui/restores/restore-words.ts";
@@ -84,6 +85,7 @@ function Body({ row }: { row: Detail }) {
           <ApprovalImpact preflightId={row.preflightId} name={datacenterLabel(row)} />
         )}
         <RepairsPanel row={row} />
+        <NextSteps steps={row.nextSteps} />
         <Steps row={row} />
         <IdentityPanel row={row} />
         <LogPanel row={row} />
