@@ -8,6 +8,7 @@ import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
@@ -116,6 +117,24 @@ describe("workloads", () => {
     expect(titlesOf(await words.ended(back.id))).toContain(
       "Restart 1 workload that started after the snapshot",
     );
+  });
+
+  it("can be refused by their agent's cache after an intention is back, which both kinds of restore say", async () => {
+    const intention = { SourceName: "web", DestinationName: "db", SourceType: "consul", Action: "allow" };
+    await callConsul(consul.target(), "POST", "/v1/connect/intentions", intention);
+    const snapshotId = (await snapkeep.take(dc)).id;
+    const step = expect.stringContaining("restart the client agent");
+    expect(titlesOf(await words.restore(dc))).not.toContainEqual(step);
+    const selections = (["intention", "config-entry"] as const).map((kind) => ({
+      kind,
+      onlyMissing: true as const,
+    }));
+    const partial = partialRestoreWords(() => snapkeep, snapshotId);
+    const { id } = await snapkeep.execute("recoveries.plan", { ...dc, snapshotId, selections });
+    await partial.settled(id);
+    expect(await partial.apply(id)).toMatchObject({ nextSteps: [{ title: step }] });
+    expect(await partial.undo(id)).toMatchObject({ nextSteps: [] });
+    expect(titlesOf(await words.restore({ ...dc, snapshotId }))).toContainEqual(step);
   });
 
   it.each([

@@ -26,6 +26,7 @@ export function nextStepsOf(
     vault: has("vault"),
     mesh: warnings.some(({ reason }) => reason === otherTrustDomain),
     sessions: has("sessions"),
+    cachedIntentions: workloads?.hasIntentionsBack === true,
   });
   // Workloads come last, because they need agents and Vault to start.
   return [...steps, ...workloadSteps(workloads)];

@@ -16,11 +16,17 @@ export const workloadImpact = z.object({
   registrations: z.number(),
   /** Stopped instances that come back beside or instead of the running ones, and that no agent removes. */
   stopped: affected,
+  /** Deleted intentions come back. The agents of workloads can keep refusing their connections. */
+  hasIntentionsBack: z.boolean().default(false),
 });
 export type WorkloadImpact = z.output<typeof workloadImpact>;
 
 type Named = { name: string };
-type Workloads = { tokens: Map<string, Named>; instances: Map<string, Named & { hasAgent: boolean }> };
+type Workloads = {
+  tokens: Map<string, Named>;
+  instances: Map<string, Named & { hasAgent: boolean }>;
+  intentions: Set<string>;
+};
 
 /** Compares the workloads of the data that a restore replaces with those of its snapshot. */
 export async function findWorkloadImpact(
@@ -51,6 +57,7 @@ export async function findWorkloadImpact(
     tokens: tokens.length,
     registrations: instances.length,
     stopped: { count: stopped.length, names: namesOf(stopped) },
+    hasIntentionsBack: [...snapshot.intentions].some((id) => !live.intentions.has(id)),
   };
 }
 
@@ -60,7 +67,10 @@ const onlyIn = <One>(these: ReadonlyMap<string, One>, others: ReadonlyMap<string
   [...these].filter(([id]) => !others.has(id)).map(([, one]) => one);
 
 async function readWorkloads(index: ContentsIndex, nowMs: number): Promise<Workloads> {
-  const found: Workloads = { tokens: new Map(), instances: new Map() };
+  const found: Workloads = { tokens: new Map(), instances: new Map(), intentions: new Set() };
+  for await (const { identity } of records(index, "intention")) found.intentions.add(identity);
+  for await (const { identity } of records(index, "config-entry", "service-intentions/"))
+    found.intentions.add(identity);
   for await (const token of records(index, "acl-token"))
     if (isIssuedToken(token) && !hasExpired(token.fields, nowMs))
       found.tokens.set(token.identity, { name: holderOf(token.fields) });
