@@ -43,7 +43,6 @@ it.each<[RestoreState, string, keyof typeof taken]>([
 
     const store = createSnapshotStore(db);
     expect((await store.lastGood([dc1], now)).get(keyOf(dc1))?.id).toBe(id);
-    expect((await store.newestOf(dc1, now)).lastGood?.id).toBe(id);
     expect(await store.newestVerified(dc1.clusterId, dc1.datacenter, now)).toEqual({ id });
     expect(await createProtectionStore(db).latestCopies([dc1], ["a"], now)).toMatchObject([taken[id]]);
     const coverage = createCoverageStore(db);

@@ -77,8 +77,7 @@ export function createSummaryStore(db: Database) {
       const last = await newest({});
       const ahead = last !== null && last.takenAt > now ? last : null;
       const lastAttempt = ahead === null ? last : await newest({ takenAt: { lte: now } });
-      const isGood =
-        lastAttempt === null || (lastAttempt.state === "verified" && lastAttempt.source !== "safety");
+      const isGood = lastAttempt === null || lastAttempt.state === "verified";
       const lastGood = isGood ? lastAttempt : await lastGoodRow(dc, now);
       return { ahead, lastAttempt, lastGood };
     },
