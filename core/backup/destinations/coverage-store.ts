@@ -1,4 +1,3 @@
-import { notReplacedSql } from "#core/backup/snapshots/index.ts";
 import type { Database, SqlWords, Tx } from "#core/engine/db/index.ts";
 import { badCopyStates, type CopyState } from "./names.ts";
 
@@ -47,7 +46,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
     datacenters: (offHostIds: readonly string[], now: Date) =>
       prisma.$queryRawUnsafe<DatacenterRow[]>(
         `SELECT "clusterId", "datacenter", MAX("clusterName") AS "clusterName", COUNT(*) AS "snapshots",
-          MAX(CASE WHEN "state" = 'verified' AND "takenAt" <= ? AND ${notReplacedSql('"id"')} THEN "takenAt" END) AS "latestAt",
+          MAX(CASE WHEN "state" = 'verified' AND "takenAt" <= ? THEN "takenAt" END) AS "latestAt",
           COUNT(*) FILTER (WHERE NOT EXISTS (SELECT 1 FROM "Copy" AS "c" WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good'
             AND "c"."destinationId" IN (${words.texts("?")}))) AS "onlyHere"
         FROM "Snapshot" AS "s" WHERE "state" IN ('verified', 'stale')
@@ -57,12 +56,10 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
       ),
     /** The latest good copy of each datacenter in each destination. */
     latest: (now: Date) =>
-      prisma.$queryRawUnsafe<LatestRow[]>(
-        `SELECT "destinationId", "clusterId", "datacenter", MAX("takenAt") AS "latestAt" FROM "Copy"
-        WHERE "state" = 'good' AND "leftAt" IS NULL AND NOT "isStale" AND "takenAt" <= ? AND ${notReplacedSql('"snapshotId"')}
+      prisma.$queryRaw<LatestRow[]>`
+        SELECT "destinationId", "clusterId", "datacenter", MAX("takenAt") AS "latestAt" FROM "Copy"
+        WHERE "state" = 'good' AND "leftAt" IS NULL AND NOT "isStale" AND "takenAt" <= ${now}
         GROUP BY "destinationId", "clusterId", "datacenter"`,
-        now,
-      ),
     /**
      * The copies that are missing after the latest one, without those that the destination's rules deleted. `position`:
      * the index of the gap.
@@ -76,7 +73,6 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
         JOIN "Snapshot" AS "s" ON ${words.sameName('"s"."clusterId"', `"g"."value" ->> 'clusterId'`)}
           AND ${words.sameName('"s"."datacenter"', `"g"."value" ->> 'datacenter'`)}
           AND "s"."takenAt" > ${words.toTime(`"g"."value" ->> 'latestAt'`)} AND "s"."state" = 'verified'
-          AND ${notReplacedSql('"s"."id"')}
         LEFT JOIN "Copy" AS "c" ON "c"."snapshotId" = "s"."id" AND "c"."destinationId" = "g"."value" ->> 'destinationId'
         WHERE "c"."state" IS DISTINCT FROM 'expired' GROUP BY "g"."value" ->> 'position'`,
         JSON.stringify(

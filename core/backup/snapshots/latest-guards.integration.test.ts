@@ -1,5 +1,4 @@
 import { expect, it } from "vitest";
-import { createCoverageStore } from "#core/backup/destinations/coverage-store.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { createProtectionStore } from "#core/monitoring/protection/store.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";
@@ -45,14 +44,5 @@ it.each<[RestoreState, string, keyof typeof taken]>([
     expect((await store.lastGood([dc1], now)).get(keyOf(dc1))?.id).toBe(id);
     expect(await store.newestVerified(dc1.clusterId, dc1.datacenter, now)).toEqual({ id });
     expect(await createProtectionStore(db).latestCopies([dc1], ["a"], now)).toMatchObject([taken[id]]);
-    const coverage = createCoverageStore(db);
-    const latest = [...(await coverage.latest(now)), ...(await coverage.datacenters(["a"], now))];
-    expect(latest.map(({ latestAt }) => new Date(latestAt ?? 0))).toEqual([
-      taken[id].takenAt,
-      taken[id].takenAt,
-    ]);
-    expect(
-      await coverage.gaps([{ ...dc1, destinationId: "a", latestAt: latest[0]?.latestAt ?? null }]),
-    ).toEqual([]);
   },
 );

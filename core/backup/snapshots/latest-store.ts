@@ -61,6 +61,8 @@ export function createLatestStore({ prisma, words }: Database) {
   return {
     /** The latest good snapshots up to a time. */
     lastGood: latest(`"state" = 'verified' AND "takenAt" <= ? AND ${notReplacedSql('"id"')}`),
+    /** The same with all safety snapshots. For alerts and metrics, they also show that snapshots succeed. */
+    lastVerified: latest(`"state" = 'verified' AND "takenAt" <= ?`),
     /** The latest finished attempts up to a time. Cancelled ones have no result. */
     lastAttempts: latest(`"state" NOT IN ('taking', 'deleting', 'cancelled') AND "takenAt" <= ?`, index),
     /** The latest snapshots that a wrong clock has dated after a time. */

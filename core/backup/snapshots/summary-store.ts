@@ -28,7 +28,7 @@ export function createSummaryStore(db: Database) {
   const { ask, askJson } = createAsk(prisma);
 
   async function lastGoodRow(dc: Datacenter, now: Date) {
-    const good = (await latest.lastGood([dc], now)).get(keyOf(dc));
+    const good = (await latest.lastVerified([dc], now)).get(keyOf(dc));
     return good === undefined ? null : prisma.snapshot.findUnique({ where: { id: good.id } });
   }
 

@@ -59,7 +59,7 @@ export const withSlack = (nowMs: number): Date => new Date(nowMs + slackMs);
 export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost: number) {
   const datacenters = await store.datacenters(null);
   return {
-    good: await store.lastGood(datacenters, withSlack(nowMs)),
+    good: await store.lastVerified(datacenters, withSlack(nowMs)),
     attempts: await store.lastAttempts(datacenters, new Date(nowMs)),
     ahead: await store.ahead(datacenters, withSlack(nowMs)),
     sizes: await store.lastSizes(datacenters, historySpan(nowMs), sizesMost),
