@@ -1,23 +1,48 @@
 import { expect, it } from "vitest";
 import { keyOf } from "#core/kernel/permission.ts";
-import { dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
-import { createSnapshotStore, type SnapshotStore } from "./store.ts";
-import { readLatest } from "./summary.ts";
+import { createProtectionStore } from "#core/monitoring/protection/store.ts";
+import type { RestoreState } from "#core/restore/full/names.ts";
+import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
+import { createSnapshotStore } from "./store.ts";
 
 const newFixture = prepareDeletionFixtures();
+const now = daysAgo(0);
+const taken = { earlier: { takenAt: daysAgo(2) }, safety: { takenAt: daysAgo(1) } };
 
-it.each(["lastAttempts", "lastGood"] as const)(
-  "a first snapshot that ends right after the query %s isn't an attempt without a good snapshot",
-  async (query) => {
-    const { db, clock, addSnapshots } = await newFixture();
-    await addSnapshots({ first: { state: "taking" } });
+it.each<[RestoreState, string, keyof typeof taken]>([
+  ["succeeded", "sent", "earlier"],
+  ["unknown", "sent", "earlier"],
+  ["interrupted", "sent", "earlier"],
+  ["running", "sent", "earlier"],
+  ["running", "not sent", "safety"],
+  ["failed", "sent", "safety"],
+])(
+  "with a restore that is %s and has %s data, the latest good snapshot and copy are the %s ones",
+  async (state, sent, id) => {
+    const { db, addSnapshots, addDestinations, addCopies } = await newFixture();
+    await addSnapshots({ earlier: taken.earlier, safety: { ...taken.safety, source: "safety" } });
+    await addDestinations({ a: {} });
+    await addCopies({ "earlier@a": taken.earlier, "safety@a": taken.safety });
+    const restore = {
+      ...dc1,
+      state,
+      phase: "done",
+      snapshotId: "earlier",
+      clusterName: "prod",
+      reason: "a test",
+      byName: "ada",
+      startedAt: now,
+      firstByteSentAt: sent === "sent" ? now : null,
+      bytesTotal: 1,
+      correlationId: "x",
+    } as const;
+    await db.prisma.restore.deleteMany();
+    await db.prisma.restore.create({ data: { ...restore, id: "with", safetySnapshotId: "safety" } });
+    await db.prisma.restore.create({ data: { ...restore, id: "without" } });
+
     const store = createSnapshotStore(db);
-    const thenEnd: SnapshotStore[typeof query] = async (...args) => {
-      const rows = await store[query](...args);
-      await db.prisma.snapshot.updateMany({ data: { state: "verified" } });
-      return rows;
-    };
-    const { attempts, good } = await readLatest({ ...store, [query]: thenEnd }, clock.nowMs(), 1);
-    expect([attempts.has(keyOf(dc1)), good.has(keyOf(dc1))]).not.toEqual([true, false]);
+    expect((await store.lastGood([dc1], now)).get(keyOf(dc1))?.id).toBe(id);
+    expect(await store.newestVerified(dc1.clusterId, dc1.datacenter, now)).toEqual({ id });
+    expect(await createProtectionStore(db).latestCopies([dc1], ["a"], now)).toMatchObject([taken[id]]);
   },
 );

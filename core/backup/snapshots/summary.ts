@@ -61,7 +61,7 @@ export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost:
   // Read first: a snapshot that ends between the queries would otherwise be an attempt that left no good snapshot.
   const attempts = await store.lastAttempts(datacenters, new Date(nowMs));
   return {
-    good: await store.lastGood(datacenters, withSlack(nowMs)),
+    good: await store.lastVerified(datacenters, withSlack(nowMs)),
     attempts,
     ahead: await store.ahead(datacenters, withSlack(nowMs)),
     sizes: await store.lastSizes(datacenters, historySpan(nowMs), sizesMost),

@@ -1,6 +1,7 @@
 import { z } from "zod";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import type { ConsulClient } from "./client.ts";
+import { consulSays } from "./consul-texts.ts";
 
 /**
  * Requests for Consul's data about itself. Each function gets the client and the datacenter, and validates the response
@@ -160,7 +161,7 @@ export async function readTokenSelf(
       expiresAt: self.ExpirationTime ?? null,
     };
   } catch (error) {
-    if (isAppError(error) && /ACL support disabled/i.test(error.userMessage)) return null;
+    if (consulSays("aclsDisabled", error)) return null;
     throw error;
   }
 }
@@ -195,17 +196,4 @@ export async function readClusterId(client: ConsulClient, datacenter: string): P
   const roots = parseAs(z.object({ TrustDomain: z.string().nullish() }), await client.getJson(path), path);
   const [id = ""] = (roots.TrustDomain ?? "").split(".");
   return id === "" ? null : id;
-}
-
-export type HealthCheckState = { node: string; checkId: string; status: string };
-const checksSchema = z.array(z.object({ Node: z.string(), CheckID: z.string(), Status: z.string() }));
-/** `/v1/health/state/any`: every check of the datacenter that the token can read. */
-export async function readChecks(
-  client: ConsulClient,
-  datacenter: string,
-  token?: string,
-): Promise<HealthCheckState[]> {
-  const path = `/v1/health/state/any?${dcQuery(datacenter)}`;
-  const checks = parseAs(checksSchema, await client.getJson(path, { token }), path);
-  return checks.map(({ Node, CheckID, Status }) => ({ node: Node, checkId: CheckID, status: Status }));
 }

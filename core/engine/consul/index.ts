@@ -14,6 +14,7 @@ export { type ConsulClient, createConsulClient } from "./client.ts";
 export type { SnapshotAnswer } from "./client-types.ts";
 export { assertTarget, type ConsulConnection } from "./connection.ts";
 export { tokenHelp } from "./consul-refusals.ts";
+export { consulSays, unknownFieldsIn, withoutForwarding } from "./consul-texts.ts";
 export { caOfFile, caOfFolder, readPem } from "./credential-files.ts";
 export { fromAnswer, fromFault } from "./errors.ts";
 export {
@@ -21,7 +22,6 @@ export {
   readAgentSelf,
   readAuthorized,
   readAutopilot,
-  readChecks,
   readClock,
   readClusterId,
   readDatacenters,
@@ -32,6 +32,7 @@ export {
 export type { HeaderPair } from "./headers.ts";
 export { jsonItems } from "./json-items.ts";
 export { readJsonTexts } from "./json-texts.ts";
+export { type CheckCounts, countChecks, readAgentNodes, readChecksIndex, readList } from "./lists.ts";
 export { isBeforeWork } from "./no-work.ts";
 export { type Primary, readPrimary } from "./primary.ts";
 export { type Proxies, readProxies } from "./proxies.ts";

@@ -1,3 +1,4 @@
+import { consulSays, withoutForwarding } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { ValueReader } from "./files.ts";
@@ -16,8 +17,12 @@ import { accepted } from "./records/kind.ts";
 import type { ItemResult } from "./results.ts";
 import { movedSinceText, movedText, unknownIndexText } from "./run.ts";
 
-/** `stops`: Consul doesn't respond, so each further record would only wait for that, too. */
-export type RecordResult = ItemResult & { stops?: boolean };
+export type RecordResult = ItemResult & {
+  /** Consul doesn't respond, so each further record would only wait for that, too. */
+  stops?: boolean;
+  /** Also set for an undo, whose item then stays `applied`. */
+  isRefused?: boolean;
+};
 
 async function open(reading: Reading, item: PlanItem, values: ValueReader) {
   if (item.kind === "kv" || item.want === null) throw new Error("Not a record to write.");
@@ -36,7 +41,8 @@ async function open(reading: Reading, item: PlanItem, values: ValueReader) {
         return { result: "refused", index: 0, text, stops: code === "consul_unreachable" };
       });
       if (found.result !== "refused") return found;
-      return { ...found, text: await withMissingRules(reading, found.text, endpoint.rights(wanted.body)) };
+      const text = await withMissingRules(reading, found.text, endpoint.rights(wanted.body));
+      return { ...found, text, isRefused: true };
     },
   };
 }
@@ -104,7 +110,7 @@ export async function undoRecord(
     return undone(applied, before !== null && isWritten(now, before, applied.index) ? now : null);
   });
   // If Consul refuses to undo it, the record is still there, and another attempt is possible.
-  return found.result === "refused" ? { ...applied, text: found.text, stops: found.stops === true } : found;
+  return found.result === "refused" ? { ...found, ...applied, text: found.text } : found;
 }
 
 /** Its ID and its index tell later plans which links it had. */
@@ -169,8 +175,10 @@ function idIn(said: Said): string | undefined {
 
 const toSaid = (error: unknown): Said => ({ status: 0, text: toAppError(error).userMessage });
 
-/** Consul also responds with 500 to invalid records. Without a response, the result is unknown. */
-function refusedOr(said: Said, otherwise: "unknown"): ItemResult {
-  const text = cleanText(said.text) || `Consul responded with ${said.status} and no message`;
-  return { result: said.status === 0 ? otherwise : "refused", index: 0, text };
+/** Consul also responds with 500 to invalid records. Without a response from the leader, the result is unknown. */
+function refusedOr({ status, text }: Said, otherwise: "unknown"): ItemResult {
+  if (status === 0 || consulSays("serverLost", text))
+    return { result: otherwise, index: 0, text: cleanText(text) };
+  const words = cleanText(withoutForwarding(text)) || `Consul responded with ${status} and no message`;
+  return { result: "refused", index: 0, text: words };
 }

@@ -1,4 +1,12 @@
-import { type ConsulClient, readChecks, readClusterId, readRights } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  consulSays,
+  readAgentNodes,
+  readClusterId,
+  readRights,
+} from "#core/engine/consul/index.ts";
+import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
@@ -21,7 +29,7 @@ export function healthLines(now: DatacenterHealth): CheckResult[] {
       return [
         block("target", `${datacenter} is unreachable`, {
           detail: problem ?? "No response.",
-          todo: /no path to datacenter/i.test(problem ?? "")
+          todo: consulSays("unknownDatacenter", problem)
             ? "If the datacenter was renamed, choose its new name as the target."
             : "Check the cluster's addresses, then run the checks again.",
         }),
@@ -36,7 +44,7 @@ export function healthLines(now: DatacenterHealth): CheckResult[] {
   }
 }
 
-function serversLine(healthy: number | null, total: number | null): CheckResult {
+export function serversLine(healthy: number | null, total: number | null): CheckResult {
   if (healthy === null || total === null)
     return warning("servers", "Server health unknown", {
       reason: "unknown",
@@ -60,17 +68,19 @@ function serversLine(healthy: number | null, total: number | null): CheckResult 
 /** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */
 export const otherTrustDomain = "other trust domain";
 
-/** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
-export async function sameClusterLine(about: {
-  client: ConsulClient;
-  datacenter: string;
+/** Where a snapshot is from. `clusterName` is that of the target. */
+export type Origin = {
   clusterName: string;
   isSameCluster: boolean;
-  facts: SnapshotFacts;
   snapshot: { clusterName: string };
   /** The datacenter of the snapshot. */
   from: string | null;
-}): Promise<CheckResult> {
+};
+
+/** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
+export async function sameClusterLine(
+  about: Origin & { client: ConsulClient; datacenter: string; facts: SnapshotFacts },
+): Promise<CheckResult> {
   const { client, datacenter, facts, snapshot, from, isSameCluster } = about;
   const liveId = await readClusterId(client, datacenter).catch(() => null);
   const { clusterId } = facts.inspection;
@@ -102,9 +112,11 @@ export async function nodesLine(
   facts: Pick<SnapshotFacts, "agentNodes">,
   token: string | undefined,
 ): Promise<CheckResult> {
-  const checks = await readChecks(client, datacenter, token).catch(() => null);
-  if (checks === null) return unseenLine("Could not read the catalog.");
-  const agents = checks.filter(({ checkId }) => checkId === "serfHealth");
+  const agents = await readAgentNodes(client, { datacenter, token }).catch(toAppError);
+  if (isAppError(agents)) {
+    const detail = `Could not read the catalog. ${sentence(agents.userMessage)}`;
+    return unseenLine(detail, agents.code === "consul_denied" ? otherToken : "run the checks again");
+  }
   // Consul ignores the case of node names.
   const members = new Set(agents.map(({ node }) => node.toLowerCase()));
   const missing = facts.agentNodes.filter((node) => !members.has(node.toLowerCase()));
@@ -123,7 +135,7 @@ export async function nodesLine(
   const hidden = missing.filter((_, at) => rights?.[at] === false);
   const gone = missing.filter((_, at) => rights?.[at] !== false);
   const unseen = `The token can't read ${countOf(hidden.length, "node")} in the snapshot: ${someOf(hidden)}.`;
-  if (gone.length === 0) return unseenLine(unseen);
+  if (gone.length === 0) return unseenLine(unseen, otherToken);
   return warning(
     "nodes",
     `${countOf(gone.length, "node")} in the snapshot ${gone.length === 1 ? "is no longer a member" : "are no longer members"}`,
@@ -136,11 +148,13 @@ export async function nodesLine(
   );
 }
 
-const unseenLine = (detail: string) =>
+const otherToken = "use a token that can read all nodes";
+
+const unseenLine = (detail: string, remedy: string) =>
   warning("nodes", "Current members unknown", {
     reason: "unknown",
     detail,
-    todo: "Compare the members with the snapshot manually, or use a token that can read all nodes.",
+    todo: `Compare the members with the snapshot manually, or ${remedy}.`,
     accept: "Nodes that no longer exist may be reaped",
   });
 

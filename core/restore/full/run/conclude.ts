@@ -9,18 +9,23 @@ import {
   type Unexamined,
 } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
+import type { WorkloadImpact } from "../preflight/workloads.ts";
 import { readPreviousToken } from "../repairs/previous-token.ts";
 import type { RestoreRecord } from "../store.ts";
+import type { CheckCounter } from "./check-counter.ts";
 import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
+import { keepCompared } from "./keep-compared.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
-import { createFresh, sideOf } from "./sides.ts";
+import { findReplacedWorkloads } from "./replaced-workloads.ts";
+import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
 import { tellToken } from "./token-step.ts";
 import { sample } from "./watch.ts";
 
 /** A leader is usually elected within moments. If not, the comparison shows the problem, too. */
 const leaderForMs = 30_000;
+const withoutChecks: CheckCounter = async () => null;
 
 /** The second half of a restore, which also runs after a restart: compare, save the outcome, monitor. */
 export function createConclusion(deps: RunDeps) {
@@ -31,7 +36,8 @@ export function createConclusion(deps: RunDeps) {
   async function conclude(restoring: Restoring): Promise<void> {
     const { row, steps } = restoring;
     await waitForLeader(restoring);
-    const { outcome, tokenAfter } = await compare(restoring);
+    const fresh = createFresh(deps, row);
+    const { outcome, tokenAfter } = await compare(restoring, fresh).finally(fresh.discard);
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
     if (outcome.state === "succeeded") await restoring.job.write(() => deps.checkRepairs(row.id, tokenAfter));
     if (outcome.state === "unknown")
@@ -47,7 +53,8 @@ export function createConclusion(deps: RunDeps) {
     const untilMs = clock.monotonicMs() + leaderForMs;
     const work = steps.take("leader", `Waiting for a leader of ${row.datacenter}`, async (say) => {
       for (;;) {
-        const { problem, leader, serversHealthy, serversTotal } = await lookAt(row, secrets.tokenAfter);
+        const seen = await lookAt(row, secrets.tokenAfter, withoutChecks);
+        const { problem, leader, serversHealthy, serversTotal } = seen;
         const servers = serversTotal === null ? "" : `, ${serversHealthy} of ${serversTotal} servers healthy`;
         if (problem === null) return say(`Leader: ${leader}${servers}`);
         say(problem);
@@ -61,17 +68,21 @@ export function createConclusion(deps: RunDeps) {
   /** @returns also the token for the monitoring. */
   async function compare(
     restoring: Restoring,
+    fresh: FreshSnapshots,
   ): Promise<{ outcome: Outcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
     const tokens = tokensOf(secrets);
     let previous: Promise<string | null> | null = null;
     const lastToken = () => (previous ??= readPreviousToken(deps, row));
-    const about = { ...(await examinedOf(row)), tokens, lastToken };
+    const about = { ...(await examinedOf(row)), fresh, tokens, lastToken };
     const words = "Comparing a new snapshot with the restored one";
     const { found, outcome } = await steps.take("compared", words, async (say) => {
       const { signal } = job;
-      const found = await examine(about, { clock, signal, say: steps.log });
-      const outcome = await keepFinding(restoring, found);
+      const [found, workloads] = await Promise.all([
+        examine(about, { clock, signal, say: steps.log }),
+        findReplacedWorkloads(deps, row),
+      ]);
+      const outcome = await keepFinding(restoring, found, workloads);
       say(outcome.text);
       if (!("problem" in found) && found.tokenAt > 0)
         await steps.log("the first token was denied; used another one");
@@ -83,17 +94,18 @@ export function createConclusion(deps: RunDeps) {
     await tellToken(told, { row, secrets, tokens, previousToken }, found).catch((error: unknown) =>
       log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
     );
+    const compared = fresh.last();
+    if (outcome.state === "succeeded" && compared !== null) await keepCompared(deps, restoring, compared);
     return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
   }
 
-  async function examinedOf(row: RestoreRecord): Promise<Omit<Examined, "tokens">> {
+  async function examinedOf(row: RestoreRecord): Promise<Omit<Examined, "fresh" | "tokens">> {
     // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
     const snapshot = await snapshots.openArchive(row.snapshotId).catch((error: unknown) => {
       if (isAppError(error)) return null;
       throw error;
     });
     return {
-      fresh: createFresh(deps, row),
       readPrimary: async () => readPrimary(await clusters.client(row.clusterId ?? ""), row.datacenter),
       sent: sideOf(deps, row.snapshotId),
       before: row.safetySnapshotId === null ? null : sideOf(deps, row.safetySnapshotId),
@@ -111,7 +123,11 @@ export function createConclusion(deps: RunDeps) {
     return snapshot?.stateBytes ?? Number(row.bytesTotal);
   }
 
-  async function keepFinding({ row, job }: Restoring, found: Found | Unexamined): Promise<Outcome> {
+  async function keepFinding(
+    { row, job }: Restoring,
+    found: Found | Unexamined,
+    workloads: WorkloadImpact | undefined,
+  ): Promise<Outcome> {
     if ("problem" in found) {
       const seen = `could not be compared: ${found.problem}`;
       return isProvenBefore(row) ? stillProven(row, seen) : notCompared(row, found);
@@ -119,19 +135,23 @@ export function createConclusion(deps: RunDeps) {
     const { verdict, snapshot, safety } = found;
     if (isProvenBefore(row) && verdict === "neither") return stillProven(row, `has ${holds[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
-    const verdictJson = JSON.stringify({ snapshot, safety });
+    const verdictJson = JSON.stringify({ snapshot, safety, workloads });
     await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
     return fromExamination(row, found);
   }
 
-  async function lookAt(row: RestoreRecord, token: string | undefined) {
+  async function lookAt(row: RestoreRecord, token: string | undefined, count?: CheckCounter) {
     const client = await clusters.client(row.clusterId ?? "");
-    return sample(client, row.datacenter, token, clock.nowMs());
+    return sample(client, row.datacenter, token, clock.nowMs(), count);
   }
 
   /** Checks the datacenter and saves the result for the chart. Returns the result even if saving fails. */
-  async function keepSample(row: RestoreRecord, token: string | undefined): Promise<RestoreSample> {
-    const seen = await lookAt(row, token);
+  async function keepSample(
+    row: RestoreRecord,
+    token: string | undefined,
+    count?: CheckCounter,
+  ): Promise<RestoreSample> {
+    const seen = await lookAt(row, token, count);
     const { at, raftIndex, ...rest } = seen;
     const index = raftIndex === null ? null : BigInt(raftIndex);
     await store

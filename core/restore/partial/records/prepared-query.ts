@@ -1,4 +1,5 @@
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { consulSays } from "#core/engine/consul/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
@@ -13,11 +14,10 @@ export const preparedQuery: KindEndpoint = {
   label: (body) => `Prepared query ${textIn(body, "Name") || "without a name"}`,
   rights: (body) => [{ Resource: "query", Segment: textIn(body, "Name"), Access: "write" }],
   find: async (reading, body, ref) => {
-    const all = await getList(reading, "/v1/query");
     const name = textIn(body, "Name");
-    const found =
-      all.find((one) => textIn(one, "ID") === ref) ??
-      all.find((one) => name !== "" && textIn(one, "Name") === name);
+    const isSame = ({ ID, Name }: PlainFields) => ID === ref || (name !== "" && Name === name);
+    const same = await getList(reading, "/v1/query", isSame);
+    const found = same.find(({ ID }) => ID === ref) ?? same[0];
     if (found === undefined) {
       await assertNotHidden(reading, [ref, name]);
       return null;
@@ -56,6 +56,6 @@ export const preparedQuery: KindEndpoint = {
 async function assertNotHidden(reading: Reading, idsOrNames: readonly string[]): Promise<void> {
   for (const one of idsOrNames.filter((text) => text !== ""))
     await getOne(reading, `/v1/query/${encodeURIComponent(one)}/explain`).catch((error: unknown) => {
-      if (!isAppError(error) || !/query not found/i.test(error.userMessage)) throw error;
+      if (!consulSays("queryNotFound", error)) throw error;
     });
 }
