@@ -18,7 +18,7 @@ const onBoth = [
   "core/monitoring/datacenters/{fleet,page,year}",
   "core/monitoring/evidence/year",
   "core/backup/retention/{holds,retention}",
-  "core/runtime/{limited-roles,never-lose}",
+  "core/runtime/{limited-roles,moved-database,never-lose}",
   "core/runtime/keyring/rotate",
   "core/backup/schedules/schedules",
   "core/backup/snapshots/{delete,large-history}",

@@ -17,14 +17,17 @@ export async function isOnlyMoved({
 }: Services): Promise<boolean> {
   const found = await oldDatabase.read();
   if (found === null || clock.seenMs() - found.seenMs < proofMs) return false;
+  // Only a backup of the database shows a later pin. Markers and copies don't.
+  let hasBackups = false;
   for (const id of found.witnesses) {
     const destination = await stores.copies.findDestination(id);
     if (!destination?.enabled || !ownership.isFresh(destination) || !listingTimes.hasSucceeded(destination))
       return false;
     const { backup, databaseUse } = await backups.viewOf(destination);
-    const hasSeenBackups = databaseUse === "none" || Date.parse(backup?.lastAt ?? "") > found.atMs;
-    if (!hasSeenBackups) return false;
+    if (databaseUse === "none") continue;
+    hasBackups = Date.parse(backup?.lastAt ?? "") > found.atMs;
+    if (!hasBackups) return false;
   }
   // Read again, because one of those looks may just have ended.
-  return ((await oldDatabase.read())?.witnesses.length ?? 0) > 0;
+  return hasBackups && ((await oldDatabase.read())?.witnesses.length ?? 0) > 0;
 }

@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type CopyFixture, copyDataFolder, prepareCopyFixtures } from "#testing/fixtures/copy-fixture.ts";
 import type { TestRuntime } from "#testing/runtime.ts";
+import { isOnPostgresql } from "#testing/test-records.ts";
 
 const newFixture = prepareCopyFixtures();
 
@@ -42,17 +43,16 @@ async function move({ before, after, later }: Story) {
   await moved.runtime.watch();
   const { alarms } = await moved.execute("alerts.list", {});
   return {
-    fixture,
     moved,
     kept,
     alert: alarms.find(({ condition, endedAt }) => condition === "records" && endedAt === null),
   };
 }
 
-it("a database that was only moved releases its snapshots after 30 days", async () => {
+it("a database that was only moved releases its snapshots after 30 days, if it has backups that prove it", async () => {
   const { kept, alert } = await move({});
-  expect(await kept()).toEqual({ count: 0, bytes: 0, rows: [] });
-  expect(alert).toBeUndefined();
+  // Snapkeep doesn't back up PostgreSQL.
+  expect([(await kept()).count, alert?.severity]).toEqual(isOnPostgresql ? [2, "notice"] : [0, undefined]);
 });
 
 it.each<[string, Story]>([
@@ -86,13 +86,11 @@ it("and if the original starts again", async () => {
 });
 
 it("and if the original has backed up a later pin", async () => {
-  const { fixture, moved, kept } = await move({
+  const { kept } = await move({
     async after(original) {
       await original.snapkeep.execute("snapshots.pin", { id: original.onDisk()[0] ?? "", pinned: true });
       await work(original, hourMs);
     },
   });
-  // Snapkeep doesn't back up PostgreSQL.
-  const hasBackups = (await fixture.destination(moved))?.backup !== null;
-  expect((await kept()).count).toBe(hasBackups ? 2 : 0);
+  expect((await kept()).count).toBe(2);
 });
