@@ -39,6 +39,9 @@ beforeAll(async () => {
     await snapkeep.runtime.summarize();
     await snapkeep.runtime.sweep();
   }
+  // The first deletions in jobs/ weren't routine yet, so their losses have kept snapshots from retention.
+  for (const { id } of (await snapkeep.listRows()).slice(2))
+    await snapkeep.execute("snapshots.delete", { id });
 });
 afterAll(async () => {
   await snapkeep?.remove();

@@ -151,6 +151,6 @@ it("counts that one snapshot of the month proves to be full are full by the whol
       fc.pre(samples.some((sample) => isCertainlyFull(latest, sample.counts)));
       expect(hasUsual(latest, referencesAt(now, history, []).usual)).toBe(true);
     }),
-    { seed: 53, numRuns: 2_000 },
+    { numRuns: 2_000 },
   );
 });
