@@ -69,6 +69,8 @@ export function createHistory(deps: {
       return { ...latest, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
     },
     lastGood: (datacenters: readonly Datacenter[]) => store.lastGood(datacenters, withSlack(clock.nowMs())),
+    lastVerified: (datacenters: readonly Datacenter[]) =>
+      store.lastVerified(datacenters, withSlack(clock.nowMs())),
     lastAttempts: (datacenters: readonly Datacenter[]) =>
       store.lastAttempts(datacenters, withSlack(clock.nowMs())),
 

@@ -12,7 +12,10 @@ const alert = alertList.shape.alarms.element;
 const fleetRow = datacenterRef.extend({
   verdict: verdict.pick({ kind: true, tone: true, isInTrouble: true, label: true, headline: true }),
   facts: z.array(fact.pick({ name: true, state: true, title: true, short: true, at: true })),
+  /** When a snapshot last succeeded, as in the list of alerts and the metrics. That can be a safety snapshot. */
   lastGoodAt: z.string().nullable(),
+  /** The time of the snapshot that Snapkeep suggests for a restore. */
+  suggestedAt: z.string().nullable(),
 });
 export type FleetRow = z.infer<typeof fleetRow>;
 

@@ -21,7 +21,8 @@ function rowOf(known: Known): FleetRow {
     ...{ clusterId, clusterName, datacenter },
     verdict: { kind, tone, isInTrouble, label, headline },
     facts: known.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
-    lastGoodAt: known.lastGood?.takenAt ?? null,
+    lastGoodAt: known.lastVerifiedAt,
+    suggestedAt: known.lastGood?.takenAt ?? null,
   };
 }
 

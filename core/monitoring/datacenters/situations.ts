@@ -18,10 +18,10 @@ import { type Quorum, readQuorum } from "./quorum.ts";
 import type { Situation } from "./situation.ts";
 
 export type Known = Omit<Situation, "facts" | "lastGood"> &
-  Pick<DatacenterRow, "lastGood"> & { facts: Fact[] };
+  Pick<DatacenterRow, "lastGood"> & { facts: Fact[]; lastVerifiedAt: string | null };
 
 export type SituationDeps = {
-  snapshots: Pick<SnapshotService, "lastAttempts" | "lastGood" | "lastProven">;
+  snapshots: Pick<SnapshotService, "lastAttempts" | "lastGood" | "lastProven" | "lastVerified">;
   clusters: Pick<ClusterService, "client">;
   health: Pick<HealthMonitor, "datacenters">;
   losses: Pick<Losses, "all" | "of">;
@@ -57,8 +57,9 @@ export function createSituations(deps: SituationDeps) {
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
     const nowMs = clock.nowMs();
-    const [good, attempts, proven, lives, alerts] = await Promise.all([
+    const [good, verified, attempts, proven, lives, alerts] = await Promise.all([
       lastGoodOf(wanted),
+      deps.snapshots.lastVerified(wanted),
       deps.snapshots.lastAttempts(wanted),
       deps.snapshots.lastProven(),
       only === undefined ? losses.all("notice") : losses.of(only).then((one) => [one]),
@@ -81,6 +82,7 @@ export function createSituations(deps: SituationDeps) {
       return {
         ...{ name: nameOf(health), health, nowMs },
         lastGood: good.get(keyOf(health)) ?? null,
+        lastVerifiedAt: verified.get(keyOf(health))?.takenAt ?? null,
         denial: denial ?? health.tokenProblem ?? null,
         live: liveOf.get(keyOf(health)) ?? notChecked,
         alerts: scopes.flatMap((scope) => alertsOf.get(keyOf(scope)) ?? []),
