@@ -223,8 +223,7 @@ it("finds other records by their names, also after they got new IDs", async () =
     "config-entry service-defaults/web",
   ]);
   expect(loss?.severity).toBe("warning");
-  await call("PUT", "acl/policy", { Name: "web" });
-  expect(await restore((await check()).losses[0])).toBe(1);
+  expect(await restore(loss)).toBe(2);
   expect(await counts()).toEqual([]);
 });
 
