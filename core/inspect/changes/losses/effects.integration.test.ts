@@ -39,6 +39,25 @@ describe("a channel", () => {
     expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
   });
 
+  it("isn't told that records are back which were written and deleted again between two snapshots", async () => {
+    const usual = await channel("usual");
+    await save({ watchedFolders: ["payments/"] });
+    await remove("payments/");
+    await take();
+    await fill("payments/routes/eu/", 30);
+    expect(await counts(2 * minuteMs)).toEqual([50]);
+    expect(await usual()).toMatchObject(raised("critical"));
+    await remove("payments/");
+    await fill("payments/routes/us/", 30);
+    await fill("payments/limits/", 20);
+    expect((await check()).losses).toMatchObject([{ count: 30, folder: "payments/routes/eu/" }]);
+    expect(await usual()).toEqual([]);
+    // Once a snapshot has them, their deletion is another loss.
+    await take();
+    await remove("payments/limits/");
+    expect(await counts()).toEqual([20, 30]);
+  });
+
   it("gets nothing if a deploy deletes a folder and writes most of it again", async () => {
     const usual = await channel("usual");
     await remove("app/");

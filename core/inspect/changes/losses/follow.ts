@@ -2,10 +2,10 @@ import { isFull, isLargeFall, type Lost } from "../rule.ts";
 import { findAbsent } from "./find-absent.ts";
 import { absentWithin, type Followed, type Look, levelNow } from "./look.ts";
 import { endedAt, isLarge, isLater, partsUnder, rankOf } from "./loss.ts";
-import { type Missing, sizeOf, stillMissing, toParts } from "./missing.ts";
+import { type Missing, sizeOf, stillMissing, together, toParts, without } from "./missing.ts";
 import { snapshotSight } from "./sight.ts";
 
-/** Takes the records that are back out of a loss, and ends it with the last one. Nothing is ever added here. */
+/** Takes the records that are back out of a loss, and ends it with the last one. It never gets other records here. */
 export async function follow(loss: Followed, look: Look): Promise<Followed> {
   // A snapshot takes time, so it can be older than what the live check has seen.
   if (look.snapshotId !== null && loss.isSeenTwice && loss.missingInId === null && look.seenAt < loss.seenAt)
@@ -17,16 +17,29 @@ export async function follow(loss: Followed, look: Look): Promise<Followed> {
   const before = loss.missing ?? (await findExactly(loss, look));
   if (before === null || (sizeOf(before) === 0 && loss.parts.length === 0))
     return followCounts(loss, falls, look);
-  const { left, seen } = await stillMissing(before, look.sight);
-  const isSame = loss.missing !== null && sizeOf(left) === sizeOf(before);
+  const { left, seen, hasChanged } = await missingNow(before, loss, look);
+  const isSame = loss.missing !== null && !hasChanged;
   if (loss.endedAt !== null) return isSame ? loss : { ...loss, missing: left };
   if (sizeOf(left) === 0) return { ...loss, ...endedAt(loss, look), missing: null };
   const next = { ...loss, falls };
   if (!isSame) {
     next.missing = left;
-    next.parts = await toParts(left, await look.open(loss.snapshotId), loss.parts);
+    const index = await look.open(loss.snapshotId);
+    next.parts = await toParts(left, index, index === null ? loss.parts : []);
   }
   return loss.isSeenTwice ? next : lookAgain(next, seen, look);
+}
+
+/** A record that has come back stays in view until a snapshot has it, because it can be deleted again. */
+async function missingNow(before: Missing, loss: Followed, look: Look) {
+  const back = before.back ?? together([]);
+  const still = await stillMissing(before, look.sight);
+  const { seen: again } = await stillMissing(back, look.sight);
+  const left = together([still.left, again]);
+  const isInSnapshot = look.snapshotId !== null || look.base?.id === loss.snapshotId;
+  const hasChanged = sizeOf(still.left) < sizeOf(before) || sizeOf(isInSnapshot ? back : again) > 0;
+  if (hasChanged && !isInSnapshot) left.back = without(together([before, back]), left);
+  return { left, seen: together([still.seen, again]), hasChanged };
 }
 
 /** Until a loss is sent, its level follows what is still missing. A second look has to see the reason for that level. */

@@ -42,13 +42,21 @@ export type Missing = {
   watchedKeys: Buffer;
   records: MissingRecord[];
   shortfalls: Shortfall[];
+  /** What has come back since the latest snapshot. No comparison with that snapshot would miss it if it went again. */
+  back?: Missing;
 };
 
 /** A plan takes 200 selections, and the other types need some of them. */
 const entriesMax = 100;
 
-export const toMissingJson = ({ keys, watchedKeys, ...rest }: Missing): string =>
-  JSON.stringify({ keys: keys.toString("base64"), watchedKeys: watchedKeys.toString("base64"), ...rest });
+const toStored = ({ keys, watchedKeys, back, ...rest }: Missing): object => ({
+  keys: keys.toString("base64"),
+  watchedKeys: watchedKeys.toString("base64"),
+  back: back && toStored(back),
+  ...rest,
+});
+
+export const toMissingJson = (missing: Missing): string => JSON.stringify(toStored(missing));
 
 export const parseMissing = (json: string): Missing =>
   JSON.parse(json, (name, value) =>
@@ -69,6 +77,18 @@ export function toNameSet(hashes: Buffer): NameSet {
   const names = createNameSet();
   names.addHashes(hashes);
   return names;
+}
+
+/** The keys and records that aren't in a part of them. */
+export function without(all: Missing, part: Missing): Missing {
+  const keys = toNameSet(part.keys);
+  const records = new Set(part.records);
+  return {
+    keys: keys.lacking(all.keys),
+    watchedKeys: keys.lacking(all.watchedKeys),
+    records: all.records.filter((one) => !records.has(one)),
+    shortfalls: [],
+  };
 }
 
 export const isLinkable = (kind: RecordKind): boolean => kind === "acl-policy" || kind === "acl-role";
