@@ -58,6 +58,22 @@ describe("a channel", () => {
     expect(await counts()).toEqual([20, 30]);
   });
 
+  it("gets a critical message if a snapshot shows that a warning was a large loss", async () => {
+    const usual = await channel("usual");
+    await call("PUT", "config", { Kind: "service-defaults", Name: "fleet" });
+    for (const at of dozen) await call("PUT", "catalog/register", { Node: `n${at}`, Address: "127.0.0.1" });
+    await take();
+    const full = await take(40 * dayMs);
+    await call("DELETE", "config/service-defaults/fleet");
+    for (const at of dozen) await call("PUT", "catalog/deregister", { Node: `n${at}` });
+    await checkTwice();
+    expect(await usual()).toMatchObject(raised("warning"));
+    await take();
+    await take(10 * minuteMs);
+    expect(await usual()).toMatchObject(raised("critical"));
+    expect((await check()).losses[0]).toMatchObject({ count: 12, snapshot: { snapshotId: full } });
+  });
+
   it("gets nothing if a deploy deletes a folder and writes most of it again", async () => {
     const usual = await channel("usual");
     await remove("app/");

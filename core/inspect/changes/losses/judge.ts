@@ -83,12 +83,16 @@ export function createJudge({ store, usualCounts }: JudgeDeps) {
     }
     // The live check can't count everything, so a snapshot can show that its loss is large.
     losses = losses.map((loss) =>
-      loss.snapshotId === base?.id && loss.missing !== null ? withFalls(loss) : loss,
+      loss.snapshotId === base?.id && loss.missing !== null && !isSentWarning(loss) ? withFalls(loss) : loss,
     );
     if (unexplained.size > 0) losses.unshift(await drainOf([...unexplained], look));
     return { losses, restoreId };
   };
 }
+
+/** Channels wouldn't get it again if it turned critical, so its large fall becomes a loss of its own. */
+const isSentWarning = ({ level, isSeenTwice, endedAt }: Followed): boolean =>
+  level === "warning" && isSeenTwice && endedAt === null;
 
 const begin = (look: Look, snapshot: { id: string; takenAt: Date } | null): Followed => ({
   ...newLoss(look, look),
