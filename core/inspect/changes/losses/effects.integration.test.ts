@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import {
@@ -148,6 +149,32 @@ describe("what applications depend on", () => {
     await restore(loss);
     await take();
     expect(await alerts()).toEqual([]);
+  });
+
+  it("includes one of two binding rules for the same role, and that role", async () => {
+    const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+    const JWTValidationPubKeys = [publicKey.export({ type: "spki", format: "pem" })];
+    const Config = { JWTValidationPubKeys, ClaimMappings: { team: "team" } };
+    await call("PUT", "acl/auth-method", { Name: "ci", Type: "jwt", Config });
+    const role = await call<{ ID: string }>("PUT", "acl/role", { Name: "deploy" });
+    const bind = { AuthMethod: "ci", BindType: "role", BindName: "deploy" };
+    const rule = await call<{ ID: string }>("PUT", "acl/binding-rule", {
+      ...bind,
+      Selector: "value.team == a",
+    });
+    await call("PUT", "acl/binding-rule", { ...bind, Selector: "value.team == b" });
+    await take();
+    await call("DELETE", `acl/binding-rule/${rule.ID}`);
+    await take();
+    await call("DELETE", `acl/role/${role.ID}`);
+    const { losses } = await check();
+    expect(losses).toMatchObject([
+      { severity: "warning", parts: [{ names: ["deploy"] }] },
+      { severity: "warning", parts: [{ names: ["ci: role deploy if value.team == a"] }] },
+    ]);
+    for (const loss of losses) await restore(loss);
+    await take();
+    expect(await counts()).toEqual([]);
   });
 
   it("includes what is inside a config entry", async () => {

@@ -21,7 +21,7 @@ import {
   toNameSet,
 } from "./missing.ts";
 import { namesShown } from "./missing-parts.ts";
-import { isIssuedToken, itemsOf, namedRecords, type RecordKind } from "./record-names.ts";
+import { boundId, isIssuedToken, itemsOf, namedRecords, type RecordKind } from "./record-names.ts";
 import { type Sight, snapshotSight, turnoverKinds } from "./sight.ts";
 
 /** Everything that a snapshot has and a later sight lacks, routine or not. */
@@ -77,12 +77,14 @@ async function absentRecords(
   for await (const { identity, names, fields } of namedRecords(index, kind)) {
     if (kind === "acl-token" && isIssuedToken(fields)) continue;
     had += 1;
-    const [id = ""] = names;
+    const [id = "", name = ""] = names;
     const items = kind === "config-entry" ? itemsOf(fields) : [];
     const records = items.map((item): MissingRecord => ({ ...item, identity, isNeeded: true, isItem: true }));
     if (!present.has(Buffer.from(id))) {
       const linked = isLinkable(kind) ? ((await sight.linkedIds()) ?? (await before.linkedIds())) : null;
-      records.push({ kind, identity, names, isNeeded: linked?.has(id) ?? kind !== "acl-token" });
+      const isNeeded =
+        linked === null ? kind !== "acl-token" : linked.has(id) || linked.has(boundId(kind, name));
+      records.push({ kind, identity, names, isNeeded });
     }
     for (const record of records) if ((await presenceOf(record, sight)) !== "present") absent.push(record);
   }

@@ -49,8 +49,12 @@ function namesOf(kind: RecordKind, fields: unknown): string[] {
       return [text(fields, "AccessorID")];
     case "acl-auth-method":
       return [text(fields, "Name")];
-    case "acl-binding-rule":
-      return [text(fields, "ID"), `${text(fields, "AuthMethod")}: ${text(fields, "BindName")}`];
+    case "acl-binding-rule": {
+      // Several rules often bind the same name, each for other logins.
+      const name = `${text(fields, "AuthMethod")}: ${text(fields, "BindType")} ${text(fields, "BindName")}`;
+      const selector = text(fields, "Selector");
+      return [text(fields, "ID"), selector === "" ? name : `${name} if ${selector}`];
+    }
     default:
       return kind satisfies never;
   }
@@ -96,12 +100,17 @@ export function presentNames(kind: RecordKind, fields: unknown): string[] {
 export const isIssuedToken = (fields: unknown): boolean =>
   /^(?:Vault .* \d+$|_nomad_si )/.test(text(fields, "Description"));
 
-/** The policies and roles that tokens and roles link to. Consul keeps a link after its target was deleted. */
+/** A binding rule links to a role or policy by its name. */
+export const boundId = (kind: string, name: string): string => `${kind} ${name}`;
+
+/** The policies and roles that other records link to. Consul keeps a link after its target was deleted. */
 export async function linkedIdsIn(index: ContentsIndex): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for (const kind of ["acl-token", "acl-role"] as const)
     for await (const { fields } of recordsOf(index, kind))
       for (const link of [...list(fields, "Policies"), ...list(fields, "Roles")]) ids.add(text(link, "ID"));
+  for await (const { fields } of recordsOf(index, "acl-binding-rule"))
+    ids.add(boundId(`acl-${text(fields, "BindType")}`, text(fields, "BindName")));
   return ids;
 }
 
