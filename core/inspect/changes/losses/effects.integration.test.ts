@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import {
@@ -37,6 +38,41 @@ describe("a channel", () => {
     await restore((await check()).losses[0]);
     await check();
     expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
+  });
+
+  it("isn't told that records are back which were written and deleted again between two snapshots", async () => {
+    const usual = await channel("usual");
+    await save({ watchedFolders: ["payments/"] });
+    await remove("payments/");
+    await take();
+    await fill("payments/routes/eu/", 30);
+    expect(await counts(2 * minuteMs)).toEqual([50]);
+    expect(await usual()).toMatchObject(raised("critical"));
+    await remove("payments/");
+    await fill("payments/routes/us/", 30);
+    await fill("payments/limits/", 20);
+    expect((await check()).losses).toMatchObject([{ count: 30, folder: "payments/routes/eu/" }]);
+    expect(await usual()).toEqual([]);
+    // Once a snapshot has them, their deletion is another loss.
+    await take();
+    await remove("payments/limits/");
+    expect(await counts()).toEqual([20, 30]);
+  });
+
+  it("gets a critical message if a snapshot shows that a warning was a large loss", async () => {
+    const usual = await channel("usual");
+    await call("PUT", "config", { Kind: "service-defaults", Name: "fleet" });
+    for (const at of dozen) await call("PUT", "catalog/register", { Node: `n${at}`, Address: "127.0.0.1" });
+    await take();
+    const full = await take(40 * dayMs);
+    await call("DELETE", "config/service-defaults/fleet");
+    for (const at of dozen) await call("PUT", "catalog/deregister", { Node: `n${at}` });
+    await checkTwice();
+    expect(await usual()).toMatchObject(raised("warning"));
+    await take();
+    await take(10 * minuteMs);
+    expect(await usual()).toMatchObject(raised("critical"));
+    expect((await check()).losses[0]).toMatchObject({ count: 12, snapshot: { snapshotId: full } });
   });
 
   it("gets nothing if a deploy deletes a folder and writes most of it again", async () => {
@@ -113,6 +149,32 @@ describe("what applications depend on", () => {
     await restore(loss);
     await take();
     expect(await alerts()).toEqual([]);
+  });
+
+  it("includes one of two binding rules for the same role, and that role", async () => {
+    const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+    const JWTValidationPubKeys = [publicKey.export({ type: "spki", format: "pem" })];
+    const Config = { JWTValidationPubKeys, ClaimMappings: { team: "team" } };
+    await call("PUT", "acl/auth-method", { Name: "ci", Type: "jwt", Config });
+    const role = await call<{ ID: string }>("PUT", "acl/role", { Name: "deploy" });
+    const bind = { AuthMethod: "ci", BindType: "role", BindName: "deploy" };
+    const rule = await call<{ ID: string }>("PUT", "acl/binding-rule", {
+      ...bind,
+      Selector: "value.team == a",
+    });
+    await call("PUT", "acl/binding-rule", { ...bind, Selector: "value.team == b" });
+    await take();
+    await call("DELETE", `acl/binding-rule/${rule.ID}`);
+    await take();
+    await call("DELETE", `acl/role/${role.ID}`);
+    const { losses } = await check();
+    expect(losses).toMatchObject([
+      { severity: "warning", parts: [{ names: ["deploy"] }] },
+      { severity: "warning", parts: [{ names: ["ci: role deploy if value.team == a"] }] },
+    ]);
+    for (const loss of losses) await restore(loss);
+    await take();
+    expect(await counts()).toEqual([]);
   });
 
   it("includes what is inside a config entry", async () => {
