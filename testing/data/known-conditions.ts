@@ -2,7 +2,7 @@ import type { Known } from "#core/monitoring/alerts/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
 export const nobodyAsked: Known["ask"] = {
-  alerts: { actorOf: async () => null, hasPendingCopies: async () => false },
+  alerts: { openAlerts: async () => [], actorOf: async () => null, hasPendingCopies: async () => false },
   copies: { destinations: async () => [] },
   listingTimes: { hasSucceeded: () => true },
   approvals: { list: async () => [] },

@@ -19,6 +19,7 @@ export type Known = SystemStatus & {
   /** Sources for data that only one entry needs. */
   ask: {
     alerts: {
+      openAlerts: () => Promise<readonly { key: string; since: Date }[]>;
       actorOf: (
         actions: string[],
         since: Date,

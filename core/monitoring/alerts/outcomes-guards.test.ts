@@ -320,3 +320,19 @@ it.each<[string, Change]>([
 ])("ordinary life raises nothing: %s", async (_, change) => {
   expect((await find(change)).conditions).toEqual([]);
 });
+
+it.each([
+  [15, "notice"],
+  [30, "critical"],
+  [-3_600, "critical"],
+])(
+  "a rejected token starts as a notice, and after %i seconds its severity is %s",
+  async (seconds, severity) => {
+    const first = await raise("token", rejected);
+    expect(first.severity).toBe("notice");
+    const openAlerts = gives([{ ...first, since: new Date(nowMs - seconds * 1_000) }]);
+    expect(await raise("token", { ...rejected, ...asked("alerts", { openAlerts }) })).toMatchObject({
+      severity,
+    });
+  },
+);

@@ -4,6 +4,9 @@ import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { Found, Known } from "./condition.ts";
 import { endings, inEach, link } from "./condition-words.ts";
 
+/** Two more health checks. A single one can fall between the end of a token and the reading of its renewed file. */
+const renewalMs = 30_000;
+
 /** Finds the datacenters that reject their cluster's ACL token, and the tokens that expire. */
 export async function tokenProblems(known: Known): Promise<Found[]> {
   const { ask, own, nowMs } = known;
@@ -12,11 +15,13 @@ export async function tokenProblems(known: Known): Promise<Found[]> {
     ...(await ask.restores.busyDatacenters()),
     ...(await ask.restores.withOpenRepairs()).map(keyOf),
   ]);
+  const open = new Map((await ask.alerts.openAlerts()).map(({ key, since }) => [key, since.getTime()]));
   const rejected = inEach(({ health: { tokenProblem }, ...dc }, name) => {
     if (tokenProblem === undefined) return null;
     if (restored.has(keyOf(dc))) return "as before";
+    const sinceMs = open.get(`${dc.clusterId}/${dc.datacenter}/token`) ?? nowMs;
     return {
-      severity: "critical",
+      severity: Math.abs(nowMs - sinceMs) < renewalMs ? "notice" : "critical",
       title: `${name} rejects Snapkeep's ACL token.`,
       detail: `${sentence(tokenProblem)} No snapshots can be taken. If the servers were rebuilt, restore a snapshot. Otherwise, replace the token.`,
       action: link("Open", datacenterHref(dc)),
