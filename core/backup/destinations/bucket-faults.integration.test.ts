@@ -101,6 +101,32 @@ describe("a bucket in trouble", () => {
     expect(await copies()).toMatchObject([{ snapshotId: taken.id, state: "good", text: null }]);
   });
 
+  async function alertsAfter(ms: number): Promise<string[]> {
+    nowMs += ms;
+    await snapkeep.runtime.copy();
+    await snapkeep.runtime.watch();
+    const { alarms } = await snapkeep.execute("alerts.list", {});
+    return alarms
+      .filter((one) => one.condition === "copies" && one.endedAt === null)
+      .map(({ title }) => title);
+  }
+
+  it.each([
+    ["everything gets its copies at once", {}, 0],
+    ["copies raises no second alert", { method: "PUT" }, 1],
+  ])("that works again after a day of refusing %s", async (_, requests, alertsLeft) => {
+    await copies();
+    await proxy.use(refusal(403, "AccessDenied"), { ...requests, path: `/${bucket}/` });
+    await snapkeep.take();
+    await copies();
+    const outage = await alertsAfter(25 * hourMs);
+    expect(outage).toEqual([expect.stringContaining("Copies to far have failed")]);
+    await proxy.clear();
+    await snapkeep.take();
+    expect(await alertsAfter(0)).toEqual(outage.slice(0, alertsLeft));
+    expect(await alertsAfter(hourMs)).toEqual([]);
+  });
+
   it("that refuses once is asked again at once", async () => {
     await proxy.use(refusal(503, "SlowDown"), { method: "PUT", path: `/${bucket}/`, times: 1 });
     await snapkeep.take();

@@ -61,7 +61,10 @@ export function createCopier(deps: CopierDeps) {
       throw await noteUnreachable(destination, toAppError(error));
     });
     try {
+      const wasUnreachable = destination.failingSince !== null && !ownership.isRight(destination);
       const canWrite = await isUsable(destination, driver);
+      // After a long outage, the next attempt of a copy can be half a day away.
+      if (wasUnreachable && canWrite) await store.retry(destination.id, now());
       const copy = async () => canWrite && copyWaiting(destination, driver);
       if (!ownership.isRight(destination)) return;
       await listing.run(destination, driver, () => queueCopies(deps, destination).then(copy));

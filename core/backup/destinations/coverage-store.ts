@@ -100,7 +100,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
       return Number(found?.count ?? 0n);
     },
     /** Makes waiting copies due immediately. */
-    retry: (destinationId: string, now: Date, tx: Tx) =>
+    retry: (destinationId: string, now: Date, tx: Tx = prisma) =>
       tx.copy.updateMany({
         where: { destinationId, state: { in: ["waiting", ...badCopyStates] }, nextTryAt: { gt: now } },
         data: { nextTryAt: now },

@@ -7,21 +7,25 @@ const warning = (key: string, words: { title: string; detail: string }): Found =
   said: { severity: "warning", ...words, action: toDestinations },
 });
 
-const badCopies = inEach(({ copies: { bad, text } }, name) => {
-  if (bad === 0) return null;
-  const what = bad === 1 ? `A copy of ${name}` : `${bad} copies of ${name}`;
-  const title = `${what} can't be used.`;
-  return {
-    severity: "warning",
-    title,
-    detail: text ?? "Copying has taken more than a day.",
-    action: toDestinations,
-  };
-});
+const badCopies = (openKeys: ReadonlySet<string>) =>
+  inEach(({ copies: { bad, text }, awaitedDestinations }, name) => {
+    if (bad === 0) return null;
+    // The alert of a destination that works again stays open until its copies have caught up.
+    if (awaitedDestinations?.every((id) => openKeys.has(`destination/${id}`))) return "as before";
+    const what = bad === 1 ? `A copy of ${name}` : `${bad} copies of ${name}`;
+    const title = `${what} can't be used.`;
+    return {
+      severity: "warning",
+      title,
+      detail: text ?? "Copying has taken more than a day.",
+      action: toDestinations,
+    };
+  });
 
 /** The problems of copies, by datacenter, and those of whole destinations. */
-export function copyProblems(known: Known): Found[] {
-  const found = [...badCopies(known)];
+export async function copyProblems(known: Known): Promise<Found[]> {
+  const openKeys = new Set((await known.ask.alerts.openAlerts()).map(({ key }) => key));
+  const found = [...badCopies(openKeys)(known)];
   for (const { id, name, held, failingSince, text } of known.own.destinations) {
     const words =
       held === null

@@ -40,6 +40,8 @@ export type DatacenterStatus = {
   lastProven: { at: string; ms: number | null } | null;
   /** Copies that are bad, or that have failed for a day, and the reason. */
   copies: { bad: number; text: string | null };
+  /** The destinations of those copies, if all of them are only late. */
+  awaitedDestinations?: readonly string[] | undefined;
   /** Copies whose lock ends within a day because it could not be extended. */
   unlocked: { count: number; text: string | null };
 };
@@ -181,6 +183,9 @@ export function createStatusReader(deps: {
         lastAttempt: latest.attempts.get(key) ?? null,
         sizes: latest.sizes.get(key) ?? [],
         copies: { bad: its.length, text: textOf(its) },
+        awaitedDestinations: its.every(({ state }) => state === "waiting" || state === "copying")
+          ? [...new Set(its.map(({ destinationId }) => destinationId))]
+          : undefined,
         unlocked: { count: itsUnlocked.length, text: textOf(itsUnlocked) },
         lastProven: proven.get(key) ?? null,
       };
