@@ -22,7 +22,7 @@ export function summaryPart(found: Evidence): Markup {
 ${rows.length === 0 ? "" : html`<h2>Exceptions</h2>${table(["What", "Where"], rows)}`}
 <h2>The period in figures</h2>
 ${table(["Figure", "Value"], figuresOf(found))}
-<p class="n">Objectives, schedules and retention rules are those of ${day(madeAt)}.${gaps.length === 0 ? "" : ` The data has ${countOf(gaps.length, "limit")}: see “Not covered”, which follows.`}</p>
+<p class="n">Objectives, schedules and retention rules are those of ${day(madeAt)}. An objective counts as met within a margin of a tenth, at most 90 minutes.${gaps.length === 0 ? "" : ` The data has ${countOf(gaps.length, "limit")}: see “Not covered”, which follows.`}</p>
 </section>`;
 }
 

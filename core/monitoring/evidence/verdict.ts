@@ -1,4 +1,6 @@
+import { minuteMs } from "#core/kernel/durations.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { overdueAfterMs } from "#core/platform/clusters/names.ts";
 import type { Evidence } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
 
@@ -27,7 +29,7 @@ const wasCovered = ({ snapshots }: Datacenter): boolean => snapshots.good + snap
 export const missedObjective = ({ objectiveMinutes, snapshots }: Datacenter): boolean =>
   objectiveMinutes === null
     ? snapshots.daysWithout.length > 0
-    : snapshots.longestGapMinutes > objectiveMinutes;
+    : snapshots.longestGapMinutes * minuteMs > overdueAfterMs(objectiveMinutes);
 
 export const isProven = ({ drills, restores }: Datacenter): boolean =>
   drills.some(({ state }) => state === "passed") || restores.some(({ state }) => state === "succeeded");
