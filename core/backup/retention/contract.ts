@@ -189,6 +189,8 @@ export const keptList = z.object({
       takenAt: z.string(),
       bytes: z.number(),
       reason: z.string(),
+      /** False if only copies of it are left. */
+      isInHistory: z.boolean(),
     }),
   ),
 });

@@ -32,10 +32,11 @@ async function listKept({ stores: { retention, copies }, oldDatabase }: Deps): P
   return {
     count: Number(rows[0]?.count ?? 0),
     bytes: Number(rows[0]?.allBytes ?? 0),
-    rows: rows.map(({ id, clusterName, datacenter, takenAt, bytes, foundIn }) => ({
+    rows: rows.map(({ id, clusterName, datacenter, takenAt, bytes, foundIn, inHistory }) => ({
       ...{ id, clusterName, datacenter },
       takenAt: new Date(takenAt).toISOString(),
       bytes: Number(bytes),
+      isInHistory: Number(inHistory) > 0,
       reason: foundIn === null ? (old?.text ?? "") : `Snapkeep found it in ${foundIn}, and didn't know it.`,
     })),
   };

@@ -13,6 +13,7 @@ type KeptRow = {
   takenAt: Date | string;
   bytes: bigint | null;
   foundIn: string | null;
+  inHistory: bigint;
   count: bigint;
   allBytes: bigint | null;
 };
@@ -54,6 +55,7 @@ export function createRetentionStore({ prisma }: Database) {
     kept: (at: Date, seenAt: Date, limit: number) => prisma.$queryRaw<KeptRow[]>`
       SELECT "id", MAX("clusterName") AS "clusterName", MAX("datacenter") AS "datacenter", MAX("takenAt") AS "takenAt",
         MAX("bytes") AS "bytes", MAX("foundIn") AS "foundIn",
+        (SELECT COUNT(*) FROM "Snapshot" WHERE "Snapshot"."id" = "kept"."id") AS "inHistory",
         COUNT(*) OVER () AS "count", CAST(SUM(MAX("bytes")) OVER () AS BIGINT) AS "allBytes"
       FROM (
         SELECT "id", "clusterName", "datacenter", "takenAt", "archiveBytes" AS "bytes", CAST(NULL AS TEXT) AS "foundIn"

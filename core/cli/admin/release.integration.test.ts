@@ -22,3 +22,17 @@ it("lists earlier and unknown snapshots together, and releases them only with --
   expect(await release()).toBe("No snapshots are kept beyond the rules.\n");
   expect(await fixture.alerts(copied)).toEqual([]);
 });
+
+it("the list says which snapshots only have a copy left", async () => {
+  const fixture = await newFixture();
+  const [deleted = "", latest] = await fixture.take(2);
+  await fixture.snapkeep.execute("snapshots.delete", { id: deleted });
+  const copy = path.join(fixture.folder, "copy");
+  copyDataFolder(fixture.dataFolder, copy);
+  await fixture.snapkeep.stop();
+  const copied = await fixture.startOther(copy);
+  expect((await copied.execute("retention.kept", {})).rows).toMatchObject([
+    { id: latest, isInHistory: true },
+    { id: deleted, isInHistory: false },
+  ]);
+});

@@ -6,7 +6,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
@@ -24,11 +24,16 @@ const columns: Column<KeptList["rows"][number]>[] = [
   {
     head: "Snapshot",
     className: "tn",
-    cell: ({ id, takenAt }) => (
-      <Link href={`/snapshots/${id}`} prefetch={false} data-opens>
-        <Utc at={takenAt} as="short" />
-      </Link>
-    ),
+    cell: ({ id, takenAt, isInHistory }) =>
+      isInHistory ? (
+        <Link href={`/snapshots/${id}`} prefetch={false} data-opens>
+          <Utc at={takenAt} as="short" />
+        </Link>
+      ) : (
+        <span>
+          <Utc at={takenAt} as="short" /> <span className="t2">(only a copy)</span>
+        </span>
+      ),
   },
   {
     head: "Datacenter",
@@ -51,16 +56,9 @@ export function KeptPanel() {
             title={title}
             sub={`${formatCount(data.count, "snapshot")}, ${formatBytes(data.bytes)}`}
             actions={
-              <>
-                {data.rows.length > firstRows && (
-                  <Button size="xs" variant="ghost" onClick={() => setLong(!isLong)}>
-                    {isLong ? "Show less" : "Show more"}
-                  </Button>
-                )}
-                <GuardedButton permission="destination.manage" size="xs" onClick={() => dialog.open(data)}>
-                  Release…
-                </GuardedButton>
-              </>
+              <GuardedButton permission="destination.manage" size="xs" onClick={() => dialog.open(data)}>
+                Release…
+              </GuardedButton>
             }
           />
           <DataTable
@@ -69,6 +67,13 @@ export function KeptPanel() {
             rows={isLong ? data.rows : data.rows.slice(0, firstRows)}
             rowKey={({ id }) => id}
           />
+          {data.rows.length > firstRows && (
+            <PanelFooter>
+              <Button size="xs" variant="ghost" onClick={() => setLong(!isLong)}>
+                {isLong ? "Show less" : "Show more"}
+              </Button>
+            </PanelFooter>
+          )}
         </Panel>
       )}
       <DialogSlot dialog={dialog}>
