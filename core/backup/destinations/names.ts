@@ -42,6 +42,8 @@ export type DatabaseUse = (typeof databaseUses)[number];
 /** Why a destination is on hold. `outdated`: another instance uses it. */
 export const heldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
 export type HeldReason = (typeof heldReasons)[number];
+export const heldWords = (reason: HeldReason): string =>
+  reason === "unreachable" ? "Can't be used" : "Wrong location";
 /** `confirmed`: an administrator has confirmed the location. */
 export type HeldFor = HeldReason | "confirmed";
 

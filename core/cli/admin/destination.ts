@@ -1,3 +1,4 @@
+import { heldWords } from "#core/backup/destinations/names.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { destination } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -23,7 +24,11 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
         name,
         location,
         String(counts.good),
-        hold === null ? (enabled ? "in use" : "disabled") : `on hold: ${hold.text}`,
+        hold === null
+          ? enabled
+            ? "in use"
+            : "disabled"
+          : `${heldWords(hold.reason).toLowerCase()}: ${hold.text}`,
       ]);
       await writeTable((text) => io.out.write(text), ["Name", "Location", "Copies", "State"], rows);
     }

@@ -6,6 +6,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { formatBytes, formatCount, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Utc, useNow } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
+import { heldWords } from "#core/backup/destinations/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
 import css from "./destinations.module.css";
@@ -71,9 +72,7 @@ function DestinationName({ destination: { name, kind, place: location, lostWith,
     <Name icon={<Icon aria-hidden />} location={location}>
       <b className="med">{name}</b>
       {!enabled && <b className="c-warn med"> Disabled</b>}
-      {hold !== null && (
-        <b className="c-warn med"> {hold.reason === "unreachable" ? "Can't be used" : "Wrong location"}</b>
-      )}
+      {hold !== null && <b className="c-warn med"> {heldWords(hold.reason)}</b>}
       {lostWith !== null && <small className="c-late">{lostWithWords[lostWith]}</small>}
     </Name>
   );
