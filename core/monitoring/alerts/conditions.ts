@@ -346,7 +346,6 @@ export const conditions = {
   },
   token: {
     label: "ACL token rejected or expiring",
-    worst: "critical",
     find: tokenProblems,
   },
   settings: {

@@ -190,7 +190,11 @@ describe("of restores and drills", () => {
     laterMs += 2 * 60 * minuteMs;
     await snapkeep.runtime.watch();
     expect(await shown(snapkeep)).toContain("warning token");
-    await expect.poll(() => shown(snapkeep)).toContain("critical token");
+    const titles = async () => {
+      await snapkeep.runtime.watch();
+      return (await snapkeep.execute("alerts.list", {})).alarms.map(({ title }) => title).join();
+    };
+    await expect.poll(titles, { interval: 1_000 }).toContain("rejects Snapkeep's ACL token");
     await snapkeep.execute("clusters.remove", { id });
     removeTempFolder(folder);
   });

@@ -323,8 +323,8 @@ it.each<[string, Change]>([
 
 it.each([
   [15, "notice"],
-  [30, "critical"],
-  [-3_600, "critical"],
+  [30, "warning"],
+  [-3_600, "warning"],
 ])(
   "a rejected token starts as a notice, and after %i seconds its severity is %s",
   async (seconds, severity) => {

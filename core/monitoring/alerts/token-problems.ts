@@ -21,7 +21,7 @@ export async function tokenProblems(known: Known): Promise<Found[]> {
     if (restored.has(keyOf(dc))) return "as before";
     const sinceMs = open.get(`${dc.clusterId}/${dc.datacenter}/token`) ?? nowMs;
     return {
-      severity: Math.abs(nowMs - sinceMs) < renewalMs ? "notice" : "critical",
+      severity: Math.abs(nowMs - sinceMs) < renewalMs ? "notice" : "warning",
       title: `${name} rejects Snapkeep's ACL token.`,
       detail: `${sentence(tokenProblem)} No snapshots can be taken. If the servers were rebuilt, restore a snapshot. Otherwise, replace the token.`,
       action: link("Open", datacenterHref(dc)),
