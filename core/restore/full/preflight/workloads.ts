@@ -16,7 +16,7 @@ export const workloadImpact = z.object({
   registrations: z.number(),
   /** Stopped instances that come back beside or instead of the running ones, and that no agent removes. */
   stopped: affected,
-  /** Deleted intentions come back. The agents of workloads can keep refusing their connections. */
+  /** Deleted or overwritten intentions come back. The agents of workloads can keep refusing their connections. */
   hasIntentionsBack: z.boolean().default(false),
 });
 export type WorkloadImpact = z.output<typeof workloadImpact>;
@@ -67,10 +67,11 @@ const onlyIn = <One>(these: ReadonlyMap<string, One>, others: ReadonlyMap<string
   [...these].filter(([id]) => !others.has(id)).map(([, one]) => one);
 
 async function readWorkloads(index: ContentsIndex, nowMs: number): Promise<Workloads> {
-  const found: Workloads = { tokens: new Map(), instances: new Map(), intentions: new Set() };
-  for await (const { identity } of records(index, "intention")) found.intentions.add(identity);
-  for await (const { identity } of records(index, "config-entry", "service-intentions/"))
-    found.intentions.add(identity);
+  const found: Workloads = {
+    tokens: new Map(),
+    instances: new Map(),
+    intentions: await readIntentions(index),
+  };
   for await (const token of records(index, "acl-token"))
     if (isIssuedToken(token) && !hasExpired(token.fields, nowMs))
       found.tokens.set(token.identity, { name: holderOf(token.fields) });
@@ -85,6 +86,19 @@ async function readWorkloads(index: ContentsIndex, nowMs: number): Promise<Workl
       name: text(service.Service),
       hasAgent: agents.has(text(fields.Node).toLowerCase()),
     });
+  }
+  return found;
+}
+
+/** Each intention with its effect. Since Consul 1.9, one config entry has all intentions of a destination. */
+async function readIntentions(index: ContentsIndex): Promise<Set<string>> {
+  const found = new Set<string>();
+  for await (const { identity, fields } of records(index, "intention"))
+    found.add(`${identity} ${text(fields.Action)}`);
+  for await (const { identity, fields } of records(index, "config-entry", "service-intentions/")) {
+    const sources = isMap(fields.Entry) ? mapsIn(fields.Entry.Sources) : [];
+    for (const { Peer, Name, Action } of sources)
+      found.add([identity, Peer, Name, Action].map(text).join(" "));
   }
   return found;
 }
