@@ -52,15 +52,18 @@ export function ageLine({ ageMs, ...since }: Since & { ageMs: number }): CheckRe
 
 function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since): string {
   const entries = snapshotIndex === null || liveIndex === null ? null : liveIndex - snapshotIndex;
-  // The index of live data that can't be read is that of the last health check, which can be behind.
+  // The index of live data that can't be read is that of the last health check, which can be behind. There may
+  // be no safety snapshot of such data.
   const isOld = changes === null;
   if (entries === null || (isOld && entries <= 0))
     return "The number of raft entries committed since then is unknown.";
   if (entries < 0)
     return `The snapshot is at raft index ${formatCount(snapshotIndex ?? 0)}, the target at ${formatCount(liveIndex ?? 0)}. The target is a different or newly created cluster.`;
+  if (!isSameHistory && isOld) return "The restore replaces the target's own data.";
   if (!isSameHistory) return "After the restore, the target's own data exists only in the safety snapshot.";
   const count = countOf(entries, "raft entry has", "raft entries have");
-  return `${isOld ? `At least ${count}` : count} been committed since. After the restore, they exist only in the safety snapshot.`;
+  if (isOld) return `At least ${count} been committed since.`;
+  return `${count} been committed since. After the restore, they exist only in the safety snapshot.`;
 }
 
 /** @param detail the damage. */
