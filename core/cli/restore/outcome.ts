@@ -1,6 +1,7 @@
 import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { Outcome } from "#core/engine/consul/index.ts";
 import { shellQuote } from "#core/kernel/words.ts";
+import { type WorkloadImpact, workloadSteps } from "#core/restore/full/preflight/index.ts";
 import {
   type Found,
   type NextStep,
@@ -74,7 +75,7 @@ export function fromCheck(
 /** The user's next steps, in order. Empty if nothing was replaced. */
 export function nextSteps(
   { outcome, safetyFile }: Pick<RestoreFound, "outcome" | "safetyFile">,
-  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloadSteps = [] }: Replaced,
+  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloads }: Replaced,
 ): string[] {
   if (outcome !== "restored" && outcome !== "unproven") return [];
   const compare: NextStep = {
@@ -98,8 +99,9 @@ export function nextSteps(
       vault: true,
       mesh: hasOtherCa,
       sessions: hasSessions,
+      cachedIntentions: workloads?.hasIntentionsBack === true,
     }),
-    ...workloadSteps,
+    ...workloadSteps(workloads),
     ...(safetyFile === null ? [] : [back]),
   ];
   return steps.map(stepText);
@@ -120,5 +122,5 @@ type Replaced = {
   isSecondary: boolean;
   hasOtherCa: boolean;
   nodeSteps: readonly NextStep[];
-  workloadSteps?: readonly NextStep[];
+  workloads?: WorkloadImpact | undefined;
 };

@@ -10,11 +10,14 @@ import {
   ageLine,
   type CheckResult,
   contentLines,
+  findWorkloadImpact,
   liveLines,
   primaryLine,
   readSnapshotFacts,
   serversLine,
   unreadableLine,
+  type WorkloadImpact,
+  workloadsIn,
 } from "#core/restore/full/preflight/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import { makeInMemory } from "../contents.ts";
@@ -26,13 +29,15 @@ import type { RestoreTarget } from "./target.ts";
 import { assertLoadable } from "./warnings.ts";
 
 type Question = { archive: ArchiveFile; facts: RestoreFacts; target: RestoreTarget; options: RestoreOptions };
+/** `index` is that of the file. */
+export type Preflight = { lines: CheckResult[]; index: ContentsIndex };
 type Known = { index: ContentsIndex; targetVersion: string; createdAt: string | null };
 
 /**
  * Runs the checks of the console's preflight that need no database.
  * @throws AppError if the target's servers would crash.
  */
-export async function runPreflight(question: Question): Promise<CheckResult[]> {
+export async function runPreflight(question: Question): Promise<Preflight> {
   const { archive, facts: file, target } = question;
   const { client, datacenter } = target;
   const index = await indexOf(archive);
@@ -55,12 +60,26 @@ export async function runPreflight(question: Question): Promise<CheckResult[]> {
   if (isCertain) assertLoadable(lines);
   const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
   const known = { index, targetVersion, createdAt: facts.inspection.createdAt };
-  return [
-    ...lines,
+  lines.push(
     serversLine(serversHealthy, serversTotal),
     ...(await aclLines(fit, { ...target, fingerprintOf: createRunFingerprinter() })),
     ...(await impactLines(question, known, isSameHistory)),
-  ];
+  );
+  return { lines, index };
+}
+
+/** Prefers the safety snapshot, because more workloads can have started while the command waited for its confirmation. */
+export async function findReplacedWorkloads(
+  { lines, index }: Preflight,
+  safetyFile: string | null,
+): Promise<WorkloadImpact | undefined> {
+  if (safetyFile === null) return undefined;
+  try {
+    const live = await indexOf({ open: () => readFile(safetyFile) });
+    return await findWorkloadImpact({ live, snapshot: index }, Date.now());
+  } catch {
+    return workloadsIn(lines);
+  }
 }
 
 /** Autopilot knows the version of the servers, but only an agent names its edition. */

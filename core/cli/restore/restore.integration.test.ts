@@ -12,7 +12,7 @@ import {
   startConsulCluster,
   startConsulServer,
 } from "#testing/consul-cluster.ts";
-import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
+import { askConsul, callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
@@ -136,7 +136,24 @@ describe("snapkeep restore", () => {
       told: { outcome: "restored", safetyFile: null, verdict: "snapshot" },
     });
     expect(without.errors).toContain("No safety snapshot: the disk is full");
+    expect(without.errors).not.toContain("in the safety snapshot");
     expect(await restore(["--without-safety", ""])).toMatchObject({ code: 2, out: "" });
+  });
+
+  it("has next steps for intentions that come back, and for workloads that started after the preflight", async () => {
+    const { text } = await askConsul(server.target(), "GET", "/v1/connect/intentions");
+    const [{ ID, SourceName, DestinationName }] = JSON.parse(text);
+    const intention = ID || `exact?source=${SourceName}&destination=${DestinationName}`;
+    await callConsul(server.target(), "DELETE", `/v1/connect/intentions/${intention}`);
+    const preflight = await proxy.hold("answer", { method: "GET", path: "/v1/snapshot" });
+    const running = restore([]);
+    await preflight.reached;
+    const pod = { Node: "pod", Address: "192.0.2.1", Service: { Service: "late" } };
+    await callConsul(server.target(), "PUT", "/v1/catalog/register", pod);
+    preflight.release();
+    const { out, errors } = await running;
+    expect(errors).not.toContain("[workloads]");
+    expect(out).toMatch(/restart the client agent.*Restart 1 workload .*: late\./s);
   });
 });
 

@@ -4,12 +4,7 @@ import { type RestoreFacts, readRestoreFacts } from "#core/engine/archive/identi
 import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
-import {
-  type CheckResult,
-  otherTrustDomain,
-  workloadSteps,
-  workloadsIn,
-} from "#core/restore/full/preflight/index.ts";
+import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { type ArchiveFile, findArchive, unreadable } from "../archive-file.ts";
 import { askOnTerminal } from "../ask.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -21,7 +16,7 @@ import { checkRestore } from "./check.ts";
 import { checkNodes, type KnownNodes, readKnownNodes, repairText } from "./nodes.ts";
 import { type RestoreOptions, readRestoreOptions } from "./options.ts";
 import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound, writeNextSteps } from "./outcome.ts";
-import { runPreflight } from "./preflight.ts";
+import { findReplacedWorkloads, type Preflight, runPreflight } from "./preflight.ts";
 import { repairOnly } from "./repair-only.ts";
 import { assertFree, type Safety, safetyFileOf, takeSafety } from "./safety.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
@@ -59,9 +54,9 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await say(
       `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${indexText(target)}`,
     );
-    const lines = await runPreflight({ archive, facts, target, options });
-    before = { lines, nodes: await readKnownNodes(archive, { ...target, token: undefined }) };
-    const warnings = warningsIn(lines);
+    const preflight = await runPreflight({ archive, facts, target, options });
+    before = { ...preflight, nodes: await readKnownNodes(archive, { ...target, token: undefined }) };
+    const warnings = warningsIn(preflight.lines);
     for (const warning of warnings) await say(`Warning: ${visible(toText(warning))} [${warning.name}]`);
     assertAccepted(warnings, options);
     await confirm(options, target, io);
@@ -76,7 +71,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 /** What the target can no longer tell after the restore. */
-type Before = { nodes: KnownNodes; lines: CheckResult[] };
+type Before = Preflight & { nodes: KnownNodes };
 
 /** Consul's words can end with or without a full stop. */
 function notSent(words: string): string {
@@ -167,7 +162,7 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
         hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
         isSecondary: target.primary !== null,
         hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
-        workloadSteps: workloadSteps(workloadsIn(before.lines)),
+        workloads: isSent ? await findReplacedWorkloads(before, safetyFile) : undefined,
         nodeSteps: after?.steps ?? [],
       },
     ),

@@ -6,4 +6,5 @@ export { liveLines } from "./live-lines.ts";
 export { primaryLine } from "./primary-line.ts";
 export { readSnapshotFacts } from "./snapshot-facts.ts";
 export { otherTrustDomain, serversLine } from "./target-lines.ts";
+export { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";
 export { workloadSteps, workloadsIn } from "./workloads-line.ts";
