@@ -37,7 +37,7 @@ const steps = {
   },
   vault: {
     title: "Start Vault again",
-    text: "If Vault uses this Consul as storage, its cache is from before the restore. Start each Vault server, then unseal it.",
+    text: "If Vault uses this Consul as storage, its cache is from before the restore. Start each Vault server, then unseal it. It can stay in standby for about a minute, until its restored lock has expired.",
     command: null,
     manual: "/manual/restores#next-steps",
   },
