@@ -44,7 +44,8 @@ export async function bundleRecordsCommand(folder) {
  * Creates only the command `snapkeep`. It is distributed as a single file, so it contains the licenses of its packages.
  */
 export async function bundleCommand(folder) {
-  const packages = await bundleInto(folder, lonePrograms);
+  // It uses no database, so it must not need the client that a new checkout hasn't generated yet.
+  const packages = await bundleInto(folder, lonePrograms, ["#core/engine/db/index.ts"]);
   for (const name of Object.keys(lonePrograms)) {
     const file = path.join(folder, `${name}.mjs`);
     appendFileSync(file, `\n/*\n${noticeOf(packages).replaceAll("*/", "* /")}*/\n`);
@@ -68,9 +69,10 @@ function escapeLetters(file) {
  *
  * @param {string} folder
  * @param {Record<string, string>} entries
+ * @param {string[]} [unused] modules that only code imports which the programs leave out
  * @returns {Promise<string[]>} the bundled packages, as paths in the checkout
  */
-export async function bundleInto(folder, entries) {
+export async function bundleInto(folder, entries, unused = []) {
   const { build } = await import("esbuild");
   const { metafile } = await build({
     absWorkingDir: inRepo(),
@@ -81,7 +83,7 @@ export async function bundleInto(folder, entries) {
     platform: "node",
     format: "esm",
     target: "node20",
-    external: outside,
+    external: [...outside, ...unused],
     banner: { js: `${commitLine(currentCommit())}\n${requireBanner}` },
     legalComments: "none",
     minifyWhitespace: true,
@@ -89,5 +91,7 @@ export async function bundleInto(folder, entries) {
     metafile: true,
   });
   for (const name of Object.keys(entries)) escapeLetters(path.join(folder, `${name}.mjs`));
-  return [...new Set(Object.keys(metafile.inputs).flatMap((file) => packageFolderOf(file) ?? []))];
+  // esbuild also reads files of which it then keeps nothing.
+  const kept = Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs));
+  return [...new Set(kept.flatMap((file) => packageFolderOf(file) ?? []))];
 }
