@@ -338,9 +338,11 @@ describe("the watch", () => {
       return now.watch === "steady" && now.samples.length > 1 ? now : null;
     });
     expect(seen).toMatchObject({ phase: "watching", leaderChanges: 0 });
-    expect(seen.log.map(({ text }) => text).join("\n")).toMatch(
-      /checks passing \d+ of \d+, (1 of 1 servers healthy|server health unknown), leader /,
-    );
+    // A sample is saved before its line, and a newer Consul first reports its server as unhealthy.
+    const log = async () => (await fixture.read(id)).log.map(({ text }) => text).join("\n");
+    await expect
+      .poll(log, { interval: 500 })
+      .toMatch(/checks passing \d+ of \d+, (1 of 1 servers healthy|server health unknown), leader /);
     await fixture.snapkeep().execute("restores.finishWatch", { id });
     expect(await fixture.read(id)).toMatchObject({ state: "succeeded", phase: "done", watchUntil: null });
     expect(await refusal(fixture.snapkeep().execute("restores.finishWatch", { id }))).toBe(
