@@ -164,7 +164,17 @@ describe("a second instance takes over all work", () => {
 
     const kept = async (): Promise<string[]> =>
       (await second.listRows()).filter(({ state }) => state === "verified").map(({ id }) => id);
-    const expected = [work.copied.id, work.restored.id, restore.safetySnapshot?.id, run.snapshotId].sort();
+    const comparedId = await waitFor("the snapshot of the restored data", async () => {
+      const { log } = await second.execute("restores.get", { id: work.restoreId });
+      return /is kept as snapshot (\S+)/.exec(log.map(({ text }) => text).join("\n"))?.[1] ?? null;
+    });
+    const expected = [
+      work.copied.id,
+      work.restored.id,
+      restore.safetySnapshot?.id,
+      run.snapshotId,
+      comparedId,
+    ].sort();
     expect((await kept()).sort()).toEqual(expected);
     expect(second.archiveFiles()).toEqual(expected.map((id) => `${id}.snap`));
 
