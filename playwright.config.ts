@@ -12,6 +12,7 @@ const quiet = [
 const frugal = ["--js-flags=--no-opt --no-maglev --single-threaded-gc"];
 const isRoot = process.getuid?.() === 0;
 const chromium = process.env.CHROMIUM_BIN;
+const longest = "{datacenter,destinations,in-trouble,installed,pages,screens,tasks}.spec.ts";
 
 export default defineConfig({
   testDir: "e2e",
@@ -29,6 +30,13 @@ export default defineConfig({
     ["json", { outputFile: "test-results/e2e.json" }],
   ],
   use: {
+    ...devices["Desktop Chrome"],
+    launchOptions: {
+      ...(chromium === undefined ? {} : { executablePath: chromium }),
+      // Chromium's sandbox doesn't work as root.
+      chromiumSandbox: !isRoot,
+      args: [...quiet, ...frugal, ...(isRoot ? ["--no-sandbox"] : [])],
+    },
     baseURL: process.env.SNAPKEEP_E2E_URL,
     // A trace of every test costs a seventh of the time. A failure has its picture; for more: --trace on.
     trace: "on-first-retry",
@@ -38,18 +46,9 @@ export default defineConfig({
     // Without a graphics card, every frame of an animation costs the processor. main-job.spec.ts runs with them.
     contextOptions: { reducedMotion: "reduce" },
   },
+  // Playwright starts the files by project, and then by name.
   projects: [
-    {
-      name: "chromium",
-      use: {
-        ...devices["Desktop Chrome"],
-        launchOptions: {
-          ...(chromium === undefined ? {} : { executablePath: chromium }),
-          // Chromium's sandbox doesn't work as root.
-          chromiumSandbox: !isRoot,
-          args: [...quiet, ...frugal, ...(isRoot ? ["--no-sandbox"] : [])],
-        },
-      },
-    },
+    { name: "longest", testMatch: longest },
+    { name: "others", testIgnore: longest },
   ],
 });

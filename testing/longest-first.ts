@@ -1,7 +1,28 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** From the summary of `npm test -- --all`. Vitest only knows the durations after a first run in the same clone. */
-const longest = ["core/runtime/never-lose", "core/restore/full/restore"];
+const longest = [
+  "core/runtime/never-lose",
+  "core/runtime/two-instances",
+  "core/backup/self/destinations",
+  "server/api",
+  "core/cli/restore/restore",
+  "server/entry-points",
+  "core/restore/full/preflight",
+  "core/restore/partial/acl/acls",
+  "core/inspect/changes/losses/losses",
+  "core/restore/full/killed-after",
+  "core/restore/drills/drills",
+  "core/restore/full/outcomes",
+  "core/restore/full/in-use",
+  "core/restore/full/restore",
+  "core/backup/destinations/reconcile",
+  "core/backup/destinations/second-instance",
+  "core/runtime/keyring/rotate",
+  "core/inspect/changes/losses/large",
+  "core/backup/schedules/schedules",
+  "core/restore/partial/keys",
+];
 
 function rankOf({ moduleId }: TestSpecification): number {
   const rank = longest.findIndex((name) => moduleId.endsWith(`/${name}.integration.test.ts`));
