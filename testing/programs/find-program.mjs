@@ -1,8 +1,8 @@
 import path from "node:path";
 import { withLock } from "../../scripts/lib/lock.mjs";
+import { inRepo } from "../../scripts/lib/paths.mjs";
 import { findOnPath } from "./commands.mjs";
 import { programs } from "./programs.mjs";
-import { checkout } from "./sources.mjs";
 
 /** @typedef {import("./programs.mjs").Program} Program */
 /** @typedef {{ path: string, version: string }} InstalledProgram */
@@ -28,7 +28,7 @@ export class MissingProgram extends Error {}
  * @throws {MissingProgram}
  */
 export async function findProgram(id, options = {}) {
-  const { fetch = false, say = () => {}, cacheFolder = path.join(checkout, ".cache", id) } = options;
+  const { fetch = false, say = () => {}, cacheFolder = inRepo(".cache", id) } = options;
   const program = programs[id];
   const installed = await findInstalled(program, cacheFolder);
   if (installed !== null) return installed;

@@ -3,10 +3,10 @@ import { readdir, readFile, realpath } from "node:fs/promises";
 import { homedir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { inRepo, repoRoot } from "../../scripts/lib/paths.mjs";
 import { findOnPath, outputOf, versionOf } from "./commands.mjs";
 import {
   aptPackage,
-  checkout,
   condaPackage,
   debiansChromium,
   debiansConsul,
@@ -28,7 +28,7 @@ import {
  * @property {boolean} [needsLinux]
  */
 
-const azuriteLists = path.join(checkout, "testing", "azurite");
+const azuriteLists = inRepo("testing", "azurite");
 /** @param {string} name */
 const everywhere = (name) => ({ "apt-get": name, dnf: name, apk: name, pacman: name, brew: name });
 
@@ -171,14 +171,14 @@ async function postgresqlFolders() {
 
 /** @returns {Promise<string | null>} null until the packages are installed */
 function playwrightsBrowser() {
-  const entry = pathToFileURL(path.join(checkout, "node_modules/playwright-core/index.mjs"));
+  const entry = pathToFileURL(inRepo("node_modules/playwright-core/index.mjs"));
   return import(entry.href).then(({ chromium }) => chromium.executablePath()).catch(() => null);
 }
 
 /** @param {string} systemdAnalyze */
 function appliesFilter(systemdAnalyze) {
   const args = ["testing/faults/system-call-filter.py", "deploy/systemd/snapkeep.service", "true"];
-  return outputOf("python3", args, { cwd: checkout, env: { SYSTEMD_ANALYZE: systemdAnalyze } }).then(
+  return outputOf("python3", args, { cwd: repoRoot, env: { SYSTEMD_ANALYZE: systemdAnalyze } }).then(
     () => true,
     () => false,
   );

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { copyFile, rm } from "node:fs/promises";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
+import { repoRoot } from "../../scripts/lib/paths.mjs";
 import { debianKeyring, unpackDebiansConsul, unpackWithApt } from "./apt.mjs";
 import { findOnPath, outputOf } from "./commands.mjs";
 import { consulRelease, downloadConsul } from "./consul-release.mjs";
@@ -15,7 +15,6 @@ import { fillFolder } from "./fill-folder.mjs";
  * @property {(folder: string) => Promise<unknown>} fetch gets the program's folder in the cache
  */
 
-export const checkout = fileURLToPath(new URL("../..", import.meta.url));
 const hasApt = () => findOnPath(["apt-get"]) !== null;
 
 /** @type {Source} */
@@ -81,7 +80,7 @@ export const debiansChromium = {
 /** @type {Source} */
 export const playwrightsChromium = {
   name: "Playwright",
-  fetch: () => outputOf("npx", ["--no-install", "playwright", "install", "chromium"], { cwd: checkout }),
+  fetch: () => outputOf("npx", ["--no-install", "playwright", "install", "chromium"], { cwd: repoRoot }),
 };
 
 /** @type {(lists: string) => Source} for a folder with a package.json and its lock file */

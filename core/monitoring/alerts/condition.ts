@@ -117,7 +117,5 @@ export type ConditionKind = {
   isShared?: true;
   /** For how long after its start channels get reminders. Default: until it ends. */
   remindsForMs?: number;
-  /** The sentence that channels get with its end. null: nothing is resolved, so they get no message. */
-  whyEnded?: (key: string, known: Known) => Promise<string | null>;
   find: (known: Known) => readonly Found[] | Promise<readonly Found[]>;
 };

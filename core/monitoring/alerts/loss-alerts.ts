@@ -2,10 +2,10 @@ import { isLarge, missingWords, type StoredLoss } from "#core/inspect/changes/in
 import { dayMs } from "#core/kernel/durations.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
-import type { ConditionKind, Found, Known } from "./condition.ts";
+import type { ConditionKind, Found, Known, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 
-/** After this time, a loss that nobody has dealt with was probably intended. It stays, but no longer disturbs. */
+/** After this time, an open loss was probably intended. It stays, without reminders or an effect on heartbeats. */
 export const lossUrgentMs = dayMs;
 
 /** Both conditions of one check read the same list, because a loss that becomes large in between would be in neither. */
@@ -36,18 +36,15 @@ export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "
       return [{ key, clusterId, clusterName, datacenter, said }];
     });
   },
-
-  async whyEnded(key, { ask, datacenters }) {
-    const loss = await ask.losses.ofAlert(key);
-    // It was forgotten after 30 days, and its records may still be missing.
-    if (loss === null) return null;
-    if (loss.markedBy !== null) return `${loss.markedBy} marked the loss as intended.`;
-    if (loss.endedAt !== null) return "The records are back.";
-    if (datacenters.some((one) => keyOf(one) === keyOf(loss)))
-      return "All but a few of the records are back.";
-    return "The datacenter was removed from Snapkeep. The records may still be missing.";
-  },
 });
+
+export const afterLoss: OutcomeRule = async ({ key }, { ask }) => {
+  const loss = await ask.losses.ofAlert(key);
+  // It was forgotten after 30 days, and its records may still be missing.
+  if (loss === null) return { why: null };
+  if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.` };
+  return { why: loss.endedAt === null ? "All but a few of the records are back." : "The records are back." };
+};
 
 function detailOf({
   snapshotAt,

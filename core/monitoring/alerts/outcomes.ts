@@ -7,7 +7,8 @@ import {
   afterLocks,
   releaseActions,
 } from "./destination-outcomes.ts";
-import { type ConditionName, kindOf } from "./find-conditions.ts";
+import type { ConditionName } from "./find-conditions.ts";
+import { afterLoss } from "./loss-alerts.ts";
 
 const lastPart = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
 /** For conditions whose every check sees the subject itself, or keeps the alert as before. */
@@ -25,8 +26,8 @@ const rules: Record<ConditionName, OutcomeRule> = {
     ({ health }) => health.serversHealthy !== null && health.state === "ok",
     "Snapkeep can't check the servers now.",
   ),
-  removal: seen,
-  loss: seen,
+  removal: afterLoss,
+  loss: afterLoss,
   async size(alert, known) {
     const outcome = await hasGoodSnapshot(alert, known);
     return outcome === "works"
@@ -52,7 +53,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
       const who = await ask.alerts.actorOf(actions, alert.since, { targetId: lastPart(alert) });
       if (who !== null) return { why: `${who} ${verb} the request.` };
     }
-    return { why: "The request no longer waits. The audit log says what became of it." };
+    return { why: "The request no longer waits. The audit log has its outcome." };
   },
   copies: afterCopies,
   locks: afterLocks,
@@ -79,10 +80,7 @@ export async function outcomeOf(
   alert: OpenAlert & { condition: ConditionName },
   known: Known,
 ): Promise<Outcome> {
-  const removal = await afterRemoval(alert, known);
-  if (removal !== null) return removal;
-  const { whyEnded } = kindOf(alert.condition);
-  return whyEnded ? { why: await whyEnded(alert.key, known) } : rules[alert.condition](alert, known);
+  return (await afterRemoval(alert, known)) ?? rules[alert.condition](alert, known);
 }
 
 /** null: Snapkeep still monitors the alert's cluster and datacenter. */

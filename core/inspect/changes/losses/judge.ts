@@ -60,7 +60,7 @@ export function createJudge({ store, usualCounts }: JudgeDeps) {
     if (look.snapshotId === null && isQuiet) return { losses, restoreId: null };
     const { falls, restoreId } = await fallsIn(look);
     const unexplained = new Set(falls);
-    /** Gives a loss the falls that it alone explains. */
+    /** Gives a loss the falls that its own records explain. */
     const withFalls = (loss: Followed): Followed => {
       const own = [...unexplained].filter(
         (fall) =>

@@ -79,7 +79,7 @@ export function partsUnder(name: string, parts: readonly MissingPart[]): Missing
   );
 }
 
-/** Whether these parts alone are as large as a fall. Otherwise the fall is the sum of several removals. */
+/** Whether these parts are as large as a fall. Otherwise the fall is the sum of several removals. */
 export function explains(parts: readonly MissingPart[], { name, left }: Lost, percent: number): boolean {
   return isLargeFall(left + countOfParts(partsUnder(name, parts)), left, percent);
 }
@@ -97,7 +97,7 @@ const areaOf = (part: MissingPart): string => `${part.kind} ${/^[^/]*\//.exec(pa
 
 /**
  * Whether newly missing records belong to a loss: its deletion is still running, or a folder goes on losing a few. What
- * was sent takes in nothing worse and nothing from elsewhere, because that would reach nobody.
+ * was sent takes in nothing worse and nothing of another folder or record type, because no channel would get that.
  */
 export function continues(loss: StoredLoss, next: StoredLoss): boolean {
   if (loss.endedAt !== null || loss.snapshotId !== next.snapshotId) return false;

@@ -23,7 +23,7 @@ export function workloadLines(workloads: WorkloadImpact): CheckResult[] {
     reason: "changed",
     extent: cutOff.count + stopped.count,
     detail: [...(isCutOff ? [lost] : []), ...(stopped.count > 0 ? [back] : [])].join(" "),
-    todo: `If you only need keys, config entries or ACL records back, use a partial restore, which leaves workloads alone. Otherwise, ${act} after the restore.`,
+    todo: `If you only need keys, config entries or ACL records back, use a partial restore, which doesn't cut off workloads. Otherwise, ${act} after the restore.`,
     accept: `I will ${act} after the restore`,
   });
   return [{ ...line, workloads }];
