@@ -2,24 +2,22 @@ import type { Rules } from "#core/backup/retention/index.ts";
 import type { Timetable } from "#core/kernel/cron.ts";
 import type { Datacenter, Scope } from "#core/kernel/permission.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
+import { holdsFor, type MonitoringSettings } from "#core/platform/clusters/names.ts";
 
 /** `updatedAt`: an ISO time. */
 export type Stored = { id: string; updatedAt: string };
 type InCluster = Stored & { clusterId: string; datacenter: string | null };
 
-export type ClusterSettings = Stored & {
-  name: string;
-  /** The Consul that snapshots come from, and that restores go to. */
-  addresses: readonly string[];
-  tlsServerName: string;
-  tlsVerify: boolean;
-  objectiveMinutes: number;
-  requiresApproval: boolean;
-  removalPercent: number;
-  watchedFolders: readonly string[];
-  liveCheck: boolean;
-};
+export type ClusterSettings = Stored &
+  MonitoringSettings & {
+    name: string;
+    /** The Consul that snapshots come from, and that restores go to. */
+    addresses: readonly string[];
+    tlsServerName: string;
+    tlsVerify: boolean;
+    requiresApproval: boolean;
+    watchedFolders: readonly string[];
+  };
 export type ScheduleSettings = InCluster & Timetable & { enabled: boolean };
 export type RetentionSettings = InCluster & Rules & { enabled: boolean };
 

@@ -21,6 +21,7 @@ import {
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { monitoringOf } from "#core/platform/clusters/names.ts";
 import type {
   ChannelSettings,
   ClusterSettings,
@@ -69,8 +70,8 @@ const stored = ({ id, updatedAt }: { id: string; updatedAt: Date }): Stored => (
 });
 
 const toCluster = (cluster: ClusterView): ClusterSettings => ({
-  ...pick(cluster, "id", "updatedAt", "name", "addresses", "tlsServerName", "tlsVerify"),
-  ...pick(cluster, "objectiveMinutes", "removalPercent", "watchedFolders", "liveCheck"),
+  ...pick(cluster, "id", "updatedAt", "name", "addresses", "tlsServerName", "tlsVerify", "watchedFolders"),
+  ...monitoringOf(cluster),
   requiresApproval: cluster.restoreApproval === "second-person",
 });
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { tidyAddress } from "#core/kernel/typed-text.ts";
-import { healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
+import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
 
 export * from "./names.ts";
 
@@ -39,15 +39,15 @@ export const clusterInput = z.object({
   clientCertPem: pem.optional(),
   /** Write-only, like the token. */
   clientKeyPem: pem.optional(),
-  tlsServerName: z.string().trim().max(253).default(""),
-  tlsVerify: z.boolean().default(true),
+  tlsServerName: z.string().trim().max(253).default(clusterDefaults.tlsServerName),
+  tlsVerify: z.boolean().default(clusterDefaults.tlsVerify),
   /** The maximum age of the latest good snapshot. */
   objectiveMinutes: z
     .number()
     .int()
     .min(5)
     .max(60 * 24 * 366)
-    .default(60 * 24),
+    .default(clusterDefaults.objectiveMinutes),
   /** Whether restores into this cluster require approval. undefined keeps the value; initially `none`. */
   restoreApproval: z.enum(restoreApprovals).optional(),
   /**

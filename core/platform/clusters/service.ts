@@ -14,7 +14,8 @@ import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
 import { createExaminer } from "./examiner.ts";
 import { assertConnectionKept, assertRemovable, assertSecretsStayHome, checkInput } from "./input-checks.ts";
-import { type ClusterRow, type ClusterStore, firstWatching } from "./store.ts";
+import { monitoringOf, settingsOf } from "./names.ts";
+import type { ClusterRow, ClusterStore } from "./store.ts";
 import { toView } from "./view.ts";
 
 type Input = z.output<typeof clusterInput>;
@@ -70,8 +71,11 @@ export function createClusterService(deps: {
   async function updateBesideConnection(before: ClusterRow, input: Input, tx: Tx): Promise<ClusterView> {
     assertConnectionKept(view(before), input);
     await assertNameFree(input.name, before.id);
-    const { name, objectiveMinutes } = input;
-    const changes = { name, objectiveMinutes, ...watching(input, before) };
+    const changes = {
+      name: input.name,
+      ...monitoringOf(input, before),
+      watchedJson: watchedJsonOf(input, before),
+    };
     await store.update(before.id, changes, tx);
     return view({ ...before, ...changes });
   }
@@ -108,9 +112,7 @@ export function createClusterService(deps: {
       const created: ClusterRow = {
         id,
         source: "console",
-        ...settings(input),
-        restoreApproval: input.restoreApproval ?? "none",
-        ...watching(input, firstWatching),
+        ...toColumns(input, null),
         ...encrypt(id, input),
         createdAt: now,
         updatedAt: now,
@@ -129,11 +131,7 @@ export function createClusterService(deps: {
       await assertNameFree(input.name, id);
       const secrets = encrypt(id, input);
       const changes = {
-        ...settings(input),
-        restoreApproval: input.restoreApproval ?? before.restoreApproval,
-        ...watching(input, before),
-        ...(input.caPem === undefined ? { caPem: before.caPem } : {}),
-        ...(input.clientCertPem === undefined ? { clientCertPem: before.clientCertPem } : {}),
+        ...toColumns(input, before),
         ...(input.token === undefined ? {} : { sealedToken: secrets.sealedToken }),
         ...(input.httpAuth === undefined ? {} : { sealedHttpAuth: secrets.sealedHttpAuth }),
         ...(input.clientKeyPem === undefined ? {} : { sealedClientKey: secrets.sealedClientKey }),
@@ -165,27 +163,15 @@ export function createClusterService(deps: {
   };
 }
 
-/** The settings that decide when missing records raise an alert. */
-function watching(
-  { removalPercent, watchedFolders, liveCheck }: Input,
-  before: Pick<ClusterRow, "removalPercent" | "watchedJson" | "liveCheck">,
-) {
-  return {
-    removalPercent: removalPercent ?? before.removalPercent,
-    liveCheck: liveCheck ?? before.liveCheck,
-    watchedJson:
-      watchedFolders === undefined ? before.watchedJson : JSON.stringify([...new Set(watchedFolders)]),
-  };
-}
+const watchedJsonOf = ({ watchedFolders }: Input, before: ClusterRow | null): string =>
+  watchedFolders === undefined ? (before?.watchedJson ?? "[]") : JSON.stringify([...new Set(watchedFolders)]);
 
-function settings(input: Input) {
+/** The columns without secrets. A setting that the input leaves out keeps its value. */
+function toColumns(input: Input, before: ClusterRow | null) {
   return {
     name: input.name,
     addressesJson: JSON.stringify(input.addresses),
-    caPem: input.caPem ?? "",
-    clientCertPem: input.clientCertPem ?? "",
-    tlsServerName: input.tlsServerName,
-    tlsVerify: input.tlsVerify,
-    objectiveMinutes: input.objectiveMinutes,
+    ...settingsOf(input, before),
+    watchedJson: watchedJsonOf(input, before),
   };
 }

@@ -1,9 +1,6 @@
 import type { Cluster } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 
-/** When missing records raise an alert, for a new cluster. */
-export const firstWatching = { removalPercent: 50, watchedJson: "[]", liveCheck: true };
-
 export type ClusterRow = Cluster;
 
 export function createClusterStore(db: Database) {
