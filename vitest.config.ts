@@ -33,6 +33,7 @@ const quick = [
   "core/restore/partial/keys",
   "core/backup/schedules/schedules",
   "core/platform/audit/service",
+  "core/runtime/workers",
 ].map((name) => `${name}.integration.test.ts`);
 
 /** Integration tests that start the built app. Only these wait for `next build`. */

@@ -58,6 +58,7 @@ export interface TestRuntimeOptions {
   scheduleEveryMs?: number;
   archiveChecksEveryMs?: number;
   liveChecksEveryMs?: number;
+  backupsEveryMs?: number;
 }
 
 export type TestRuntime = Awaited<ReturnType<typeof startRuntime>>;
@@ -123,7 +124,7 @@ export async function startRuntime(options: TestRuntimeOptions) {
     // Tests start hundreds of runtimes, and fill only the disks of those in a separate process.
     reserveBytesMax: 4096,
     // Only on request, because other tests check the contents of destinations.
-    backupsEveryMs: 24 * 3_600_000,
+    backupsEveryMs: options.backupsEveryMs ?? 24 * 3_600_000,
     // Only on request, because other tests count the requests to Consul.
     liveChecksEveryMs: options.liveChecksEveryMs ?? 24 * 3_600_000,
     ...(options.clock === undefined ? {} : { clock: options.clock }),

@@ -3,7 +3,13 @@ import { expect, it } from "vitest";
 import { createLogger } from "./logger.ts";
 import { createRounds } from "./rounds.ts";
 
-const options = { everyMs: 5, log: createLogger("silent"), failure: "a round failed" };
+const options = {
+  name: "retention" as const,
+  everyMs: 5,
+  firstAfterMs: 0,
+  log: createLogger("silent"),
+  failure: "a round failed",
+};
 
 it("continues after a failed round, one at a time, until it is stopped", async () => {
   let [begun, ended, most] = [0, 0, 0];
@@ -14,7 +20,7 @@ it("continues after a failed round, one at a time, until it is stopped", async (
     ended += 1;
     if (begun === 1) throw new Error("the first one");
   }, options);
-  rounds.start({ atOnce: true });
+  rounds.start();
   expect(begun).toBe(1);
   while (begun < 3) await sleep(5);
   await rounds.stop();

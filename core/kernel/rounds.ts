@@ -1,39 +1,77 @@
 import type { Logger } from "./logger.ts";
 
+/** Everything that repeats in the background. A test fails until `core/runtime/workers.ts` starts each of them. */
+export const workerNames = [
+  "alerts",
+  "archive checks",
+  "audit anchors",
+  "audit chain",
+  "audit feed",
+  "comparison cleanup",
+  "copies",
+  "database backups",
+  "disk reserve",
+  "drills",
+  "health",
+  "live checks",
+  "open repairs",
+  "plan cleanup",
+  "refusal summaries",
+  "restore requests",
+  "retention",
+  "running time",
+  "schedules",
+  "second looks",
+  "summaries",
+  "unused links",
+] as const;
+
 type Options = {
+  name: (typeof workerNames)[number];
   everyMs: number;
+  /** Adds a round soon after the start. With 0, it begins before `start` returns. */
+  firstAfterMs?: number;
   log: Logger;
   /** The log message if a round fails. */
   failure: string;
 };
 
 /** Repeats work at an interval. If the last round is still running, the next one is skipped. */
-export function createRounds(work: () => Promise<unknown>, { everyMs, log, failure }: Options) {
-  let timer: NodeJS.Timeout | null = null;
+export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs, log, failure }: Options) {
+  let interval: NodeJS.Timeout | undefined;
+  let first: NodeJS.Timeout | undefined;
   let round: Promise<void> | null = null;
+  let hasRun = false;
+
+  async function run(): Promise<void> {
+    try {
+      await work();
+      if (!hasRun) log.debug({ worker: name }, "worker has finished its first round");
+      hasRun = true;
+    } catch (error) {
+      log.warn({ err: error }, failure);
+    }
+  }
 
   function begin(): void {
-    round ??= work()
-      .then(
-        () => undefined,
-        (error: unknown) => log.warn({ err: error }, failure),
-      )
-      .finally(() => {
-        round = null;
-      });
+    round ??= run().finally(() => {
+      round = null;
+    });
   }
 
   return {
-    /** `atOnce`: run the first round immediately. */
-    start({ atOnce = false } = {}): void {
-      timer ??= setInterval(begin, everyMs);
-      timer.unref();
-      if (atOnce) begin();
+    isStarted: (): boolean => interval !== undefined,
+    start(): void {
+      if (interval !== undefined) return;
+      interval = setInterval(begin, everyMs).unref();
+      if (firstAfterMs === 0) begin();
+      else if (firstAfterMs !== undefined) first = setTimeout(begin, firstAfterMs).unref();
     },
     /** Starts no further round, and waits for the running one. */
     async stop(): Promise<void> {
-      if (timer !== null) clearInterval(timer);
-      timer = null;
+      clearTimeout(first);
+      clearInterval(interval);
+      interval = undefined;
       await round;
     },
   };

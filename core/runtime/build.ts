@@ -33,11 +33,9 @@ import { createServices } from "./services.ts";
 import { createSessions } from "./sessions.ts";
 import { applySettingsFile } from "./settings-file/apply.ts";
 import { createStreams } from "./streams.ts";
+import { createWorkers } from "./workers.ts";
 
 export type Runtime = Awaited<ReturnType<typeof buildRuntime>>;
-
-/** How long a restore that has sent data may wait for Consul's response while the process stops. */
-const restoreGraceMs = 25_000;
 
 /** Creates and connects all services. First ends the interrupted work of a crashed process. */
 export async function buildRuntime(options: RuntimeOptions) {
@@ -55,7 +53,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const base = await openBase(options, opened);
   const { access, audit, baseUrl, box, changes, clusters, dataFolder, db, env, log } = base;
   const services = createServices(base, options);
-  const { comparisons, drills, health, proxy, partialRestores, restores, snapshots, stores } = services;
+  const { proxy, stores } = services;
   const approvals = createApprovalService({
     ...base,
     store: stores.approvals,
@@ -99,21 +97,8 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       ),
   });
   await scheduler.cleanUpAfterCrash();
-  const workers = [
-    base.seenTime,
-    reserve,
-    health,
-    snapshots,
-    openActs,
-    scheduler,
-    restores,
-    partialRestores,
-    audit.anchors,
-    audit.feeds,
-    chainWatch,
-    repeats,
-  ];
-  for (const worker of workers) worker.start();
+  const workers = createWorkers({ ...services, scheduler, reserve, openActs, chainWatch, repeats });
+  workers.start();
 
   const sessions = createSessions(base);
   const commands = createCommandCaller();
@@ -176,23 +161,9 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     /** Ends running jobs with a reason, then closes everything. */
     async stop(): Promise<void> {
       isStopping = true;
-      // First, so that no restore starts sending data while other jobs end.
-      const restoring = restores.stop(restoreGraceMs);
       changes.stop();
-      // Before the scheduler, whose check of alerts can be waiting for a health round.
-      await health.stop();
-      await scheduler.halt();
-      await comparisons.stop();
-      await Promise.all([
-        ...[drills, reserve, openActs, chainWatch, snapshots, partialRestores].map((one) => one.stop()),
-        restoring,
-      ]);
-      await scheduler.stop();
-      await repeats.stop();
-      // Includes the entries of the jobs that have just ended.
-      await Promise.all([audit.anchors.stop(), audit.feeds.stop()]);
+      await workers.stop();
       await clusters.close();
-      await base.seenTime.stop();
       await databaseOrigin.stop();
       await base.close();
     },

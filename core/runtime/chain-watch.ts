@@ -1,4 +1,5 @@
 import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 
 const firstAfterMs = 5_000;
@@ -10,8 +11,6 @@ const everyMs = 3_600_000;
  */
 export function createChainWatch(deps: { audit: AuditService; keepDays: number | null; log: Logger }) {
   const { audit, keepDays, log } = deps;
-  let timer: NodeJS.Timeout | null = null;
-  let round: Promise<unknown> = Promise.resolve();
 
   async function verifyAndArchive(): Promise<void> {
     const { broken } = await audit.verify();
@@ -27,22 +26,11 @@ export function createChainWatch(deps: { audit: AuditService; keepDays: number |
     if (report.archived.length > 0) log.info({ report }, "old audit log entries archived");
   }
 
-  function next(afterMs: number): void {
-    timer = setTimeout(() => {
-      round = verifyAndArchive().catch((error: unknown) =>
-        log.warn({ err: error }, "audit log could not be verified"),
-      );
-      next(everyMs);
-    }, afterMs);
-    timer.unref();
-  }
-
-  return {
-    start: () => next(firstAfterMs),
-    async stop(): Promise<void> {
-      if (timer !== null) clearTimeout(timer);
-      timer = null;
-      await round;
-    },
-  };
+  return createRounds(verifyAndArchive, {
+    name: "audit chain",
+    everyMs,
+    firstAfterMs,
+    log,
+    failure: "audit log could not be verified",
+  });
 }

@@ -48,12 +48,14 @@ export function createDiskReserve(
   }
 
   const rounds = createRounds(runRound, {
+    name: "disk reserve",
+    firstAfterMs: 0,
     everyMs: checkEveryMs,
     log,
     failure: "disk reserve could not be checked",
   });
   return {
-    start: () => rounds.start({ atOnce: true }),
+    start: rounds.start,
     stop: rounds.stop,
   };
 }

@@ -19,7 +19,13 @@ export function createOpenActs(deps: { audit: AuditService; tickets: TicketServi
     }
   }
 
-  const rounds = createRounds(sweep, { everyMs: sweepEveryMs, log, failure: "the ticket sweep failed" });
+  const rounds = createRounds(sweep, {
+    name: "unused links",
+    firstAfterMs: 0,
+    everyMs: sweepEveryMs,
+    log,
+    failure: "the ticket sweep failed",
+  });
 
   return {
     /**
@@ -37,7 +43,7 @@ export function createOpenActs(deps: { audit: AuditService; tickets: TicketServi
         else await audit.write(act, "unknown", "Snapkeep stopped before this finished.");
       return cutOff.length;
     },
-    start: () => rounds.start({ atOnce: true }),
+    start: rounds.start,
     stop: rounds.stop,
   };
 }

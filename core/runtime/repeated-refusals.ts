@@ -50,7 +50,12 @@ export function createRepeatedRefusals(deps: {
   }
 
   const failure = "repeated refusals could not be summarized";
-  const rounds = createRounds(summarize, { everyMs: summaryEveryMs, log, failure });
+  const rounds = createRounds(summarize, {
+    name: "refusal summaries",
+    everyMs: summaryEveryMs,
+    log,
+    failure,
+  });
   return {
     /** Counts a refusal. @returns the text for its own entry, or null if it goes into the next summary */
     count(refusal: Refusal): string | null {
@@ -73,7 +78,7 @@ export function createRepeatedRefusals(deps: {
       };
       return null;
     },
-    start: () => rounds.start(),
+    start: rounds.start,
     async stop(): Promise<void> {
       await rounds.stop();
       await summarize().catch((error: unknown) => log.warn({ err: error }, failure));

@@ -171,6 +171,8 @@ export function createCopier(deps: CopierDeps) {
   }
 
   const rounds = createRounds(runRound, {
+    name: "copies",
+    firstAfterMs: 0,
     everyMs: checkEveryMs,
     log,
     failure: "copies could not be checked",
@@ -181,7 +183,7 @@ export function createCopier(deps: CopierDeps) {
     /** Resolves when nothing is being copied. */
     idle: (): Promise<void> => lastRound.then(lanes.idle),
     cleanUpAfterCrash: () => store.resumeInterrupted(),
-    start: () => rounds.start({ atOnce: true }),
+    start: rounds.start,
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();

@@ -170,11 +170,16 @@ export function createSweep(deps: SweepDeps) {
     log.info({ datacenter, deleted, kept, left: text }, "retention");
   }
 
-  const rounds = createRounds(runRound, { everyMs: checkEveryMs, log, failure: "retention check failed" });
+  const rounds = createRounds(runRound, {
+    name: "retention",
+    everyMs: checkEveryMs,
+    log,
+    failure: "retention check failed",
+  });
 
   return {
     runRound,
-    start: () => rounds.start(),
+    start: rounds.start,
     async stop(): Promise<void> {
       isStopping = true;
       await rounds.stop();

@@ -211,7 +211,12 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     underWay.add(work);
   }
 
-  const rounds = createRounds(tick, { everyMs, log, failure: "schedules could not be checked" });
+  const rounds = createRounds(tick, {
+    name: "schedules",
+    everyMs,
+    log,
+    failure: "schedules could not be checked",
+  });
 
   return {
     /** The last check on the monotonic clock. */
@@ -228,7 +233,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
       for (const run of left) await endInterrupted(running, run);
       return left.length;
     },
-    start: () => rounds.start(),
+    start: rounds.start,
     /** Starts no further runs. */
     async halt(): Promise<void> {
       stopping.abort();

@@ -103,6 +103,7 @@ export function createDestinationBackups(deps: Deps) {
   }
 
   const rounds = createRounds(runRound, {
+    name: "database backups",
     everyMs: deps.backupsEveryMs ?? checkEveryMs,
     log,
     failure: "Snapkeep's database could not be backed up",

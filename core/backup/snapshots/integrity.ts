@@ -5,6 +5,7 @@ import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import { systemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "./mount-check.ts";
@@ -14,6 +15,7 @@ import type { SnapshotRecord, SnapshotStore } from "./store.ts";
 import { snapshotLabel } from "./targets.ts";
 import { readWhole } from "./verify-stored.ts";
 
+const failure = "archives could not be checked";
 const everyMsDefault = 60_000;
 /** Recently verified archives are skipped, even if the daily limit allows more. */
 const freshMs = 7 * 24 * 3_600_000;
@@ -51,7 +53,6 @@ export function createIntegrity(deps: IntegrityDeps) {
   const judged = new Map<string, ArchiveFacts>();
   const stopping = new AbortController();
   const outside = new AsyncResource("integrity");
-  let timer: NodeJS.Timeout | null = null;
   let round: Promise<unknown> = Promise.resolve();
 
   /** Saves the result of a check, with an audit entry if the state changes. */
@@ -189,10 +190,15 @@ export function createIntegrity(deps: IntegrityDeps) {
   }
 
   function begin(work: () => Promise<void>): void {
-    round = round
-      .then(work)
-      .catch((error: unknown) => log.warn({ err: error }, "archives could not be checked"));
+    round = round.then(work).catch((error: unknown) => log.warn({ err: error }, failure));
   }
+
+  function runRound(): Promise<unknown> {
+    begin(findReturned);
+    begin(readSome);
+    return round;
+  }
+  const rounds = createRounds(runRound, { name: "archive checks", everyMs, log, failure });
 
   return {
     check,
@@ -205,15 +211,11 @@ export function createIntegrity(deps: IntegrityDeps) {
     noteSize,
     start(): void {
       begin(compareSizes);
-      timer = setInterval(() => {
-        begin(findReturned);
-        begin(readSome);
-      }, everyMs);
-      timer.unref();
+      rounds.start();
     },
     async stop(): Promise<void> {
-      if (timer !== null) clearInterval(timer);
       stopping.abort();
+      await rounds.stop();
       await round;
       await Promise.allSettled(checking.values());
     },

@@ -18,7 +18,13 @@ export async function createSeenTime({ db, clock, log }: { db: Database; clock: 
   const nowMs = (): number => Math.floor(beganMs + clock.monotonicMs() - startedMs);
   const save = (): Promise<void> => writeSetting(db.prisma, key, String(nowMs()));
   const failure = "the time that has passed could not be saved";
-  const rounds = createRounds(save, { everyMs: saveEveryMs, log, failure });
+  const rounds = createRounds(save, {
+    name: "running time",
+    firstAfterMs: 0,
+    everyMs: saveEveryMs,
+    log,
+    failure,
+  });
   const seenClock: SeenClock = {
     nowMs: () => clock.nowMs(),
     monotonicMs: () => clock.monotonicMs(),
@@ -28,7 +34,7 @@ export async function createSeenTime({ db, clock, log }: { db: Database; clock: 
     nowMs,
     /** The same clock, which knows this time, too. */
     clock: seenClock,
-    start: () => rounds.start({ atOnce: true }),
+    start: rounds.start,
     async stop(): Promise<void> {
       await rounds.stop();
       await save().catch((error: unknown) => log.warn({ err: error }, failure));

@@ -153,6 +153,8 @@ export function createSummaries(deps: SummariesDeps) {
   }
 
   const rounds = createRounds(runRound, {
+    name: "summaries",
+    firstAfterMs: 0,
     everyMs: checkEveryMs,
     log,
     failure: "snapshots could not be compared",
@@ -163,7 +165,7 @@ export function createSummaries(deps: SummariesDeps) {
       isNews = true;
     },
     work,
-    start: () => rounds.start({ atOnce: true }),
+    start: rounds.start,
     stop(): Promise<void> {
       stopping.abort();
       return rounds.stop();

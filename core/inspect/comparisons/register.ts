@@ -3,6 +3,8 @@ import type { CompareSummary } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceSection } from "#core/engine/archive/thread/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { noSuch } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import type { Comparison, ComparisonSide } from "./contract.ts";
 
 /** An unused comparison is deleted after this time. The page then starts it again. */
@@ -30,7 +32,10 @@ export type Entry = {
 };
 
 /** The comparisons of this process. `release` ends a running one and removes its files. */
-export function createRegister(clock: Clock, release: (entry: Entry) => Promise<void>) {
+export function createRegister(
+  { clock, log }: { clock: Clock; log: Logger },
+  release: (entry: Entry) => Promise<void>,
+) {
   const entries = new Map<string, Entry>();
   const drop = async (entry: Entry): Promise<void> => {
     entries.delete(entry.id);
@@ -44,8 +49,12 @@ export function createRegister(clock: Clock, release: (entry: Entry) => Promise<
     const old = byUse.filter((entry) => nowMs - entry.usedAtMs > idleMsMax);
     for (const entry of new Set([...tooMany, ...old])) void drop(entry).catch(() => undefined);
   };
-  const timer = setInterval(tidy, sweepEveryMs);
-  timer.unref();
+  const rounds = createRounds(tidy, {
+    name: "comparison cleanup",
+    everyMs: sweepEveryMs,
+    log,
+    failure: "old comparisons could not be removed",
+  });
 
   return {
     add(begun: { id: string; input: unknown; a: ComparisonSide; b: ComparisonSide }): Entry {
@@ -83,9 +92,10 @@ export function createRegister(clock: Clock, release: (entry: Entry) => Promise<
       entry.usedAtMs = clock.monotonicMs();
       return entry;
     },
+    start: rounds.start,
     /** Ends all running comparisons and removes all files. */
     async stop(): Promise<void> {
-      clearInterval(timer);
+      await rounds.stop();
       for (const entry of [...entries.values()]) await drop(entry).catch(() => undefined);
     },
   };

@@ -28,9 +28,9 @@ type StartRequest = z.output<typeof startInput>;
 
 /** Compares snapshots, and keeps the results while they are in use. */
 export function createComparisonService(deps: ComparisonDeps) {
-  const { snapshots, contents, clusters, clock, log, live, results } = deps;
+  const { snapshots, contents, clusters, log, live, results } = deps;
   const jobs = createJobs<Entry>({ ...deps, noun: "comparison" });
-  const register = createRegister(clock, async ({ id, liveIds }) => {
+  const register = createRegister(deps, async ({ id, liveIds }) => {
     await results.remove(id);
     for (const liveId of liveIds) {
       contents.forget(liveId);
@@ -155,6 +155,7 @@ export function createComparisonService(deps: ComparisonDeps) {
       }
     },
 
+    start: register.start,
     async stop(): Promise<void> {
       await jobs.stop();
       await register.stop();

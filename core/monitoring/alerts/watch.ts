@@ -103,6 +103,7 @@ export function createWatch(deps: WatchDeps) {
   }
 
   const rounds = createRounds(runRound, {
+    name: "alerts",
     everyMs: checkEveryMs,
     log,
     failure,
@@ -124,7 +125,7 @@ export function createWatch(deps: WatchDeps) {
     },
     /** Resolves when nothing is being sent. */
     idle: async (): Promise<void> => void (await Promise.all([deliveries.idle(), deps.heartbeats.idle()])),
-    start: () => rounds.start(),
+    start: rounds.start,
     async stop(): Promise<void> {
       isStopped = true;
       if (news !== null) clearTimeout(news);

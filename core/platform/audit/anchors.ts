@@ -4,6 +4,7 @@ import { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import type { Seals } from "./canonical.ts";
 import type { FolderFiles } from "./folder-files.ts";
 import type { AuditStore, SegmentRow } from "./store.ts";
@@ -24,6 +25,7 @@ export type AnchorSettings = {
   own?: boolean;
 };
 
+const failure = "audit log hash chain could not be anchored";
 const ownAnchorsName = "anchors.jsonl";
 const isOfFile = "audit.anchors:";
 
@@ -50,7 +52,6 @@ export function createAnchors(deps: {
   const noteKey = (file: string) =>
     deps.folderFiles.keyOf(`${isOfFile}${file === own ? "own" : path.resolve(file)}`);
   const posted = { entry: 0 };
-  let timer: NodeJS.Timeout | null = null;
   let round: Promise<unknown> = Promise.resolve();
 
   /** The database stores one line of each file, to distinguish a deleted file from one that never existed. */
@@ -131,7 +132,7 @@ export function createAnchors(deps: {
       try {
         return { value: await work() };
       } catch (error) {
-        log.error({ err: error, where }, "audit log hash chain could not be anchored");
+        log.error({ err: error, where }, failure);
         return null;
       }
     };
@@ -159,20 +160,24 @@ export function createAnchors(deps: {
     return next;
   }
 
+  const rounds = createRounds(anchorInTurn, {
+    name: "audit anchors",
+    everyMs: settings.everyMs,
+    firstAfterMs: 0,
+    log,
+    failure,
+  });
+
   return {
     read,
     anchorNow: anchorInTurn,
     start(): void {
-      if (files.length === 0 && settings.url === null) return;
-      timer ??= setInterval(() => void anchorInTurn(), settings.everyMs);
-      timer.unref();
-      void anchorInTurn();
+      if (files.length > 0 || settings.url !== null) rounds.start();
     },
     /** Saves a last anchor, to include the entries since the last round. */
     async stop(): Promise<void> {
-      if (timer === null) return;
-      clearInterval(timer);
-      timer = null;
+      if (!rounds.isStarted()) return;
+      await rounds.stop();
       await anchorInTurn();
     },
   };

@@ -72,16 +72,22 @@ function createFeed({ store, clock, log }: Deps, { name, send }: Receiver) {
     if (last !== undefined) await store.putSetting(key, String(last.entry));
   }
 
-  const rounds = createRounds(sendNext, { everyMs, log, failure: "the audit log could not be read" });
+  const rounds = createRounds(sendNext, {
+    name: "audit feed",
+    firstAfterMs: 0,
+    everyMs,
+    log,
+    failure: "the audit log could not be read",
+  });
   return {
     sentThrough,
     failing: (): Failing | null => failing,
-    start: (): void => rounds.start({ atOnce: true }),
+    start: rounds.start,
     send: sendNext,
     /** The last round includes the entries of the jobs that have just ended. */
     async stop(): Promise<void> {
       await rounds.stop();
-      rounds.start({ atOnce: true });
+      rounds.start();
       await rounds.stop();
     },
   };

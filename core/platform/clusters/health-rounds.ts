@@ -2,6 +2,7 @@ import { readDatacenters } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Needed, type Reliance, readNeeded } from "./needed.ts";
@@ -17,6 +18,7 @@ const roundEveryMs = 15_000;
  * others would wait, and their checks would time out before they are sent.
  */
 const checksAtOnce = 8;
+const failure = "health round failed";
 
 export type HealthRoundDeps = {
   clusters: ClusterService;
@@ -43,7 +45,6 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   let told = "";
   let filesProblem: string | null = null;
   let running: Promise<void> | null = null;
-  let timer: NodeJS.Timeout | null = null;
 
   async function recall(): Promise<void> {
     known.recall(...(await Promise.all([clusters.list(), seen.read(), readNeeded(deps.reliance, seen)])));
@@ -129,7 +130,20 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   }
 
   const refreshInBackground = (): void =>
-    void refresh().catch((error: unknown) => log.warn({ err: error }, "health round failed"));
+    void refresh().catch((error: unknown) => log.warn({ err: error }, failure));
+
+  async function refreshIfDue(): Promise<void> {
+    const ageMs = Math.abs(clock.nowMs() - lastRoundMs);
+    // Half a step early is on time.
+    if (deps.isWatched() || ageMs >= roundEveryMs - watchedEveryMs / 2) await refresh();
+  }
+  const rounds = createRounds(refreshIfDue, {
+    name: "health",
+    everyMs: watchedEveryMs,
+    firstAfterMs: 0,
+    log,
+    failure,
+  });
 
   return {
     /** When the last round ended. 0: none has. */
@@ -139,23 +153,15 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     /** A changed cluster shows at once. A running round has read the old settings, so another one follows it. */
     refreshAfterChange(): void {
       void Promise.allSettled([running]).then(() => {
-        if (!signal.aborted) refreshInBackground();
+        // The command line changes clusters, too, and sends no requests.
+        if (rounds.isStarted()) refreshInBackground();
       });
     },
-    start(): void {
-      timer ??= setInterval(() => {
-        const ageMs = Math.abs(clock.nowMs() - lastRoundMs);
-        // Half a step early is on time.
-        if (deps.isWatched() || ageMs >= roundEveryMs - watchedEveryMs / 2) refreshInBackground();
-      }, watchedEveryMs);
-      timer.unref();
-      refreshInBackground();
-    },
+    start: rounds.start,
     /** Aborts the running round, which then stores nothing. */
     async stop(): Promise<void> {
       stopping.abort();
-      if (timer !== null) clearInterval(timer);
-      timer = null;
+      await rounds.stop();
       await running;
     },
   };

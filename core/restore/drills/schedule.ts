@@ -75,6 +75,11 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     }
   }
 
-  const rounds = createRounds(runRound, { everyMs, log, failure: "the schedule of drills failed" });
-  return { start: () => rounds.start(), stop: rounds.stop };
+  const rounds = createRounds(runRound, {
+    name: "drills",
+    everyMs,
+    log,
+    failure: "the schedule of drills failed",
+  });
+  return { start: rounds.start, stop: rounds.stop };
 }

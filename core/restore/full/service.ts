@@ -2,6 +2,7 @@ import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
@@ -39,7 +40,13 @@ export function createRestoreService(deps: RestoreServiceDeps) {
   const jobs = createRestoreJobs({ ...deps, keepAuthMethods: authMethods.keep, checkRepairs: repairs.check });
   const newRows = createNewRows(deps);
   const approvals = createRestoreApprovals({ ...deps, jobs, newRows });
-  let timer: NodeJS.Timeout | null = null;
+  const expiry = createRounds(approvals.expire, {
+    name: "restore requests",
+    everyMs: lookEveryMs,
+    firstAfterMs: 0,
+    log,
+    failure: "restore requests could not be checked",
+  });
 
   clusters.addChangeGuard(async (clusterId) =>
     (await store.busyInCluster(clusterId)) > 0
@@ -138,21 +145,13 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     },
 
     start(): void {
-      const look = () => {
-        approvals
-          .expire()
-          .catch((error: unknown) => log.warn({ err: error }, "restore requests could not be checked"));
-        repairs.checkOpen();
-      };
-      timer ??= setInterval(look, lookEveryMs);
-      timer.unref();
-      look();
+      expiry.start();
+      repairs.start();
     },
 
     async stop(graceMs: number): Promise<void> {
-      if (timer !== null) clearInterval(timer);
       // First, so that a restore without sent data doesn't start sending while others end.
-      await Promise.all([jobs.stop(graceMs), preflights.stop()]);
+      await Promise.all([jobs.stop(graceMs), preflights.stop(), expiry.stop()]);
       await repairs.stop();
     },
   };

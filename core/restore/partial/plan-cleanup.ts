@@ -29,6 +29,8 @@ export function createPlanCleanup(deps: {
   }
 
   const rounds = createRounds(sweep, {
+    name: "plan cleanup",
+    firstAfterMs: 0,
     everyMs: sweepEveryMs,
     log,
     failure: "cleanup of partial restores failed",
@@ -42,7 +44,7 @@ export function createPlanCleanup(deps: {
       for (const n of open) results.set(n, { result: "unknown" });
       return countResults(planned, results.values());
     },
-    start: () => rounds.start({ atOnce: true }),
+    start: rounds.start,
     stop: rounds.stop,
   };
 }

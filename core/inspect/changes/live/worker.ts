@@ -2,6 +2,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { StoredCheck } from "../losses/store.ts";
 import {
@@ -49,7 +50,6 @@ export function createLiveChecks(deps: LiveDeps) {
   const check = createCheck(deps, stopping.signal);
   const known = new Map<string, Known>();
   let restoring: ReadonlySet<string> = new Set();
-  let timer: NodeJS.Timeout | null = null;
 
   function knownOf(key: string): Known {
     const found = known.get(key) ?? { memory: emptyMemory(), pace: firstPace, news: null, running: null };
@@ -165,6 +165,13 @@ export function createLiveChecks(deps: LiveDeps) {
   const onRestores = (): void =>
     void noteRestores().catch((error: unknown) => log.warn({ err: error }, "restores could not be read"));
 
+  const rounds = createRounds(beginDue, {
+    name: "live checks",
+    everyMs: deps.everyMs ?? 1_000,
+    log,
+    failure: "live checks could not be started",
+  });
+
   return {
     memoryOf: (dc: Datacenter): Memory => known.get(keyOf(dc))?.memory ?? emptyMemory(),
     /** The datacenter's page is open. */
@@ -189,12 +196,11 @@ export function createLiveChecks(deps: LiveDeps) {
     },
     start(): void {
       onRestores();
-      timer ??= setInterval(beginDue, deps.everyMs ?? 1_000);
-      timer.unref();
+      rounds.start();
     },
     async stop(): Promise<void> {
       stopping.abort();
-      if (timer !== null) clearInterval(timer);
+      await rounds.stop();
       await Promise.all([...known.values()].map(({ running }) => running));
     },
   };

@@ -77,9 +77,10 @@ export function createSecondLooks(deps: {
   }
 
   const rounds = createRounds(runRound, {
+    name: "second looks",
     everyMs: checkEveryMs,
     log,
     failure: "losses could not be checked",
   });
-  return { runRound, start: () => rounds.start(), stop: rounds.stop };
+  return { runRound, start: rounds.start, stop: rounds.stop };
 }

@@ -4,6 +4,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { conflict, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   findStaleNodes,
@@ -43,7 +44,13 @@ export function createRepairs(deps: RepairsDeps) {
   const { db, store, clusters, snapshots, contents, log } = deps;
   /** The last check of each restore, while it runs. */
   const checking = new Map<string, Promise<unknown>>();
-  let round: Promise<void> | null = null;
+  const rounds = createRounds(checkEachOpen, {
+    name: "open repairs",
+    everyMs: 30_000,
+    firstAfterMs: 0,
+    log,
+    failure: "open repairs could not be checked",
+  });
   let isStopped = false;
 
   async function whereOf({ clusterId, datacenter }: RestoreRecord, token?: string): Promise<Where> {
@@ -143,16 +150,10 @@ export function createRepairs(deps: RepairsDeps) {
     check,
 
     /** Checks the restores that have open repairs in the background, also after their monitoring. */
-    checkOpen(): void {
-      round ??= checkEachOpen()
-        .catch((error: unknown) => log.warn({ err: error }, "open repairs could not be checked"))
-        .finally(() => {
-          round = null;
-        });
-    },
+    start: rounds.start,
     async stop(): Promise<void> {
       isStopped = true;
-      await round;
+      await rounds.stop();
     },
 
     /** For the page of a restore. */

@@ -1,0 +1,78 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { workerNames } from "#core/kernel/rounds.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { clusterId, startRuntime, type TestRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
+import { waitFor } from "#testing/wait-for.ts";
+
+let consul: SingleServer;
+const auditReceiver = createServer((request, response) => request.resume().on("end", () => response.end()));
+
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true });
+  await once(auditReceiver.listen(0, "127.0.0.1"), "listening");
+});
+beforeEach(() => void vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] }));
+afterEach(() => void vi.useRealTimers());
+afterAll(async () => {
+  auditReceiver.close();
+  await consul?.stop();
+});
+
+async function start(options: Partial<TestRuntimeOptions>): Promise<TestRuntime> {
+  const snapkeep = await startRuntime({
+    consulAddress: consul.server.httpAddress,
+    liveChecksEveryMs: minuteMs,
+    backupsEveryMs: minuteMs,
+    ...options,
+  });
+  onTestFinished(snapkeep.remove);
+  return snapkeep;
+}
+
+const idleIn = ({ logLines }: TestRuntime): string[] =>
+  workerNames.filter((name) => !logLines.some((line) => line.includes(`"worker":"${name}"`)));
+
+it("every worker runs without being called, and none is left after the stop", async () => {
+  const { port } = auditReceiver.address() as AddressInfo;
+  const snapkeep = await start({ env: { SNAPKEEP_AUDIT_URL: `http://127.0.0.1:${port}` } });
+  vi.advanceTimersByTime(hourMs);
+  await snapkeep.stop();
+  expect(idleIn(snapkeep)).toEqual([]);
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+it("a rehearsal starts no worker that takes, deletes or sends anything", async () => {
+  const snapkeep = await start({ env: { SNAPKEEP_REHEARSAL: "true" } });
+  vi.advanceTimersByTime(hourMs);
+  await snapkeep.stop();
+  expect(idleIn(snapkeep)).toEqual([
+    "audit feed",
+    "database backups",
+    "drills",
+    "live checks",
+    "retention",
+    "schedules",
+    "second looks",
+  ]);
+});
+
+it("retention deletes old snapshots without being called", async () => {
+  let passedMs = 0;
+  const clock = { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs };
+  const snapkeep = await start({ clock });
+  const old = await snapkeep.take();
+  passedMs += 30 * dayMs;
+  const latest = await snapkeep.take();
+  await snapkeep.execute("retention.save", { clusterId, datacenter: "dc1", last: 1 });
+  passedMs += hourMs;
+
+  await waitFor("retention to delete the old snapshot", async () => {
+    vi.advanceTimersByTime(10 * minuteMs);
+    return (await snapkeep.snapshotRow(old.id)) === null;
+  });
+  expect((await snapkeep.listRows()).map(({ id }) => id)).toEqual([latest.id]);
+});
