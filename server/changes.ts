@@ -63,8 +63,8 @@ export function sendChanges(
     "X-Accel-Buffering": "no",
   });
   const withinMs = Number(new URL(req.url ?? "", "http://any").searchParams.get("within") ?? 0);
-  res.write(`data: ${["beat", ...runtime.changes.within(withinMs)].join(" ")}\n\n`);
-  const leave = runtime.changes.follow({
+  res.write(`data: ${["beat", ...runtime.events.within(withinMs)].join(" ")}\n\n`);
+  const leave = runtime.events.follow({
     onChange(topics) {
       for (const topic of topics) waiting.add(topic);
       if (topics.includes("account")) lookAgain();

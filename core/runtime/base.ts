@@ -10,14 +10,28 @@ import { type Clock, systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
-import { createChanges } from "./changes.ts";
 import { checkSettings } from "./check-settings.ts";
 import { openToOthers, prepareDataFolder } from "./data-folder.ts";
+import { createEvents } from "./events.ts";
 import { keyOfServer } from "./master-key.ts";
 import { openRecords } from "./open-records.ts";
 import { createRecords } from "./records.ts";
 
-export type RuntimeOptions = {
+/** Tests can change these intervals. */
+export type TestIntervals = {
+  /** How often drill schedules are checked. */
+  drillScheduleEveryMs?: number;
+  /** How often snapshot schedules are checked. */
+  scheduleEveryMs?: number;
+  /** How often archives are verified again. */
+  archiveChecksEveryMs?: number;
+  /** How often to check whether a database backup is due. */
+  backupsEveryMs?: number;
+  /** How often to look for live checks that are due. */
+  liveChecksEveryMs?: number;
+};
+
+export type RuntimeOptions = TestIntervals & {
   env: Env;
   log: Logger;
   /** The folder prisma/migrations beside the program. */
@@ -27,22 +41,14 @@ export type RuntimeOptions = {
   clock?: Clock;
   /** Lets tests watch or block calls to the archive store. */
   aroundStore?: (store: RemovableStore) => RemovableStore;
-  /** How often drill schedules are checked; only for tests. */
-  drillScheduleEveryMs?: number;
-  /** How often snapshot schedules are checked; only for tests. */
-  scheduleEveryMs?: number;
-  /** How often archives are verified again; only for tests. */
-  archiveChecksEveryMs?: number;
-  /** How often to check whether a database backup is due; only for tests. */
-  backupsEveryMs?: number;
-  /** How often to look for live checks that are due; only for tests. */
-  liveChecksEveryMs?: number;
   /** A smaller size for the disk reserve; only for tests. */
   reserveBytesMax?: number;
 };
 
 /** What the services of all features share. */
 export type Base = Awaited<ReturnType<typeof openBase>>;
+/** The part of it that a command beside the server has, too. */
+export type CommonBase = Omit<Base, "images" | "isChecked" | "isRestored" | "seenTime" | "close">;
 
 /**
  * Opens the data folder, the database and the audit log.
@@ -55,13 +61,13 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   prepareDataFolder(dataFolder);
   const isOpen = openToOthers(dataFolder);
   if (isOpen !== null) log.warn(isOpen);
-  const changes = createChanges();
+  const events = createEvents();
   const database = await openRecords({
     env,
     dataFolder,
     migrationsFolder,
     log,
-    onWritten: changes.written,
+    onWritten: events.written,
     lease,
   });
   opened.push(database.close);
@@ -98,7 +104,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     log,
     dataFolder,
     version,
-    changes,
+    events,
     seenTime,
     clock,
     box,

@@ -51,7 +51,7 @@ export async function buildRuntime(options: RuntimeOptions) {
 
 async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const base = await openBase(options, opened);
-  const { access, audit, baseUrl, box, changes, clusters, dataFolder, db, env, log } = base;
+  const { access, audit, baseUrl, box, clusters, dataFolder, db, env, events, log } = base;
   const services = createServices(base, options);
   const { proxy, stores } = services;
   const approvals = createApprovalService({
@@ -137,7 +137,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     callerOf: createCallerOf({ ...base, sessions, commands }),
     /** For commands on this host. */
     commandToken: commands.token,
-    changes,
+    events,
     limits,
     endpoints,
     matchEndpoint: createMatchEndpoint(endpoints),
@@ -161,7 +161,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     /** Ends running jobs with a reason, then closes everything. */
     async stop(): Promise<void> {
       isStopping = true;
-      changes.stop();
+      events.stop();
       await workers.stop();
       await clusters.close();
       await databaseOrigin.stop();

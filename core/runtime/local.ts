@@ -7,21 +7,20 @@ import {
   type Imported,
   type ImportOptions,
   snapshotDatacenters,
+  snapshotTarget,
 } from "#core/backup/snapshots/index.ts";
 import { createSeenTime, lockInstance, openFault } from "#core/engine/db/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import {
   createChangeOperations,
   createChangeService,
-  createChangeStore,
   createLossOperations,
   createLossReports,
-  createLossStore,
   upgradeLosses,
 } from "#core/inspect/changes/index.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -32,15 +31,17 @@ import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import { createUserOperations } from "#core/platform/access/index.ts";
 import { createAuditOperations, verifyArchive } from "#core/platform/audit/index.ts";
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
+import { createEvents } from "./events.ts";
 import { createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";
-import { createLocalPlans, createLocalRelease } from "./local-plans.ts";
+import { createLocalPlans } from "./local-plans.ts";
 import { keyOfCommand } from "./master-key.ts";
 import { named } from "./named.ts";
 import { openBesideServer } from "./open-records.ts";
 import type { Operations } from "./operations.ts";
 import { untrustedProxy } from "./proxy-watch.ts";
 import { createRecords } from "./records.ts";
+import { createBackupServices } from "./services.ts";
 import { createTakeOver } from "./settings-file/take-over.ts";
 
 export type LocalRuntime = Awaited<ReturnType<typeof openLocal>>;
@@ -75,26 +76,43 @@ export async function openLocal({
   const { clock } = await createSeenTime({ db, clock: wallClock, log });
   const records = createRecords({ env, db, box, clock, log, dataFolder, version });
   await records.audit.prepare();
-  const { archivesFolder, fingerprintKey } = records;
+  const { archivesFolder } = records;
   const deletion = createDeletion({ db, archives: createLocalStore(archivesFolder), clock });
-  const lossDeps = { store: createLossStore(db), clusters: records.clusters, clock };
+  const services = createBackupServices({
+    ...records,
+    db,
+    env,
+    log,
+    dataFolder,
+    version,
+    clock,
+    box,
+    deletion,
+    events: createEvents(),
+    // Only the server checks the database.
+    recordsFault: () => null,
+    mayBeNew: env.SNAPKEEP_NEW_ARCHIVES === true,
+    runner: `command-${process.pid}`,
+  });
+  const { snapshots, stores } = services;
+  const lossDeps = { store: stores.lossRows, clusters: records.clusters, clock };
   if (mayMigrate) await upgradeLosses(lossDeps);
   const losses = createLossReports({ ...lossDeps, datacenters: () => snapshotDatacenters(db) });
   const operations = named({
     ...createAuditOperations({
       audit: records.audit,
-      scopeOf: () => Promise.reject(noSuch("snapshot")),
-      rollbacks: { restoredByRollbacks: async () => new Map(), rollbacksTo: async () => [] },
+      scopeOf: (id) => snapshotTarget(snapshots, id),
+      rollbacks: stores.restores,
       issueTicket: records.access.tickets.issue,
     }),
     ...createChangeOperations({
-      summaries: createChangeService({
-        store: createChangeStore(db),
+      changes: createChangeService({
+        store: stores.changes,
         losses,
         archives: deletion.archives,
         clock,
       }),
-      snapshots: { scopeOf: () => Promise.reject(noSuch("snapshot")) },
+      snapshots,
     }),
     ...createLossOperations({ losses }),
     ...createTokenOperations(records.tokens),
@@ -109,8 +127,7 @@ export async function openLocal({
     limits: createLimits(),
   };
   const run = createExecute(executing);
-  const planning = { db, env, records, deletion, archivesFolder, box, clock };
-  const planned = { ...createLocalPlans(planning), ...createLocalRelease({ db, clock, log }) };
+  const planned = createLocalPlans(services);
   const requestHere = () => ({
     requestId: newRequestId(),
     address: "local",
@@ -121,7 +138,7 @@ export async function openLocal({
 
   return {
     clusters: records.clusters,
-    applySettings: createTakeOver({ executing, planning, caller, requestHere }),
+    applySettings: createTakeOver({ executing, services, caller, requestHere }),
     /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
     async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
       if (name === undefined) return;
@@ -149,19 +166,10 @@ export async function openLocal({
      * @throws AppError `conflict` during another import.
      */
     async importing<T>(work: (importFile: ImportFile) => Promise<T>): Promise<T> {
-      const letGo = lockImport(path.join(dataFolder, "import.lock"));
+      const unlock = lockImport(path.join(dataFolder, "import.lock"));
       const scratch = path.join(dataFolder, "import.partial");
       try {
-        const importer = createImporter({
-          db,
-          archives: deletion.archives,
-          deletion,
-          audit: records.audit,
-          clock,
-          fingerprintKey,
-          log,
-          mayBeNew: env.SNAPKEEP_NEW_ARCHIVES === true,
-        });
+        const importer = createImporter({ ...services, archives: deletion.archives });
         if (isAlone) await importer.sweep();
         return await work(async (file, content) => {
           // The last one can be a second name of a stored archive, so it is never written to again.
@@ -182,7 +190,7 @@ export async function openLocal({
           );
         });
       } finally {
-        await rm(scratch, { force: true }).finally(letGo);
+        await rm(scratch, { force: true }).finally(unlock);
       }
     },
     /** A backup contains all secrets, so its creator is recorded. */

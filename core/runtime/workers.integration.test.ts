@@ -1,11 +1,20 @@
 import { once } from "node:events";
+import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { rehearsalName } from "#core/kernel/rehearsal.ts";
 import { workerNames } from "#core/kernel/rounds.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { clusterId, startRuntime, type TestRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
+import {
+  clusterId,
+  newDataFolder,
+  startRuntime,
+  type TestRuntime,
+  type TestRuntimeOptions,
+} from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;
@@ -46,7 +55,9 @@ it("every worker runs without being called, and none is left after the stop", as
 });
 
 it("a rehearsal starts no worker that takes, deletes or sends anything", async () => {
-  const snapkeep = await start({ env: { SNAPKEEP_REHEARSAL: "true" } });
+  const dataFolder = newDataFolder();
+  writeFileSync(path.join(dataFolder, rehearsalName), "");
+  const snapkeep = await start({ dataFolder });
   vi.advanceTimersByTime(hourMs);
   await snapkeep.stop();
   expect(idleIn(snapkeep)).toEqual([
@@ -72,7 +83,7 @@ it("retention deletes old snapshots without being called", async () => {
 
   await waitFor("retention to delete the old snapshot", async () => {
     vi.advanceTimersByTime(10 * minuteMs);
-    return (await snapkeep.snapshotRow(old.id)) === null;
+    return (await snapkeep.snapshotRow(old.id)) === null ? true : null;
   });
   expect((await snapkeep.listRows()).map(({ id }) => id)).toEqual([latest.id]);
 });

@@ -9,7 +9,7 @@ import { fullText, toAppError } from "#core/kernel/errors.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createInDestination, type InDestinationDeps } from "./in-destination.ts";
 import { readOwner } from "./owner.ts";
-import { createBackupStates } from "./state.ts";
+import type { createBackupStates } from "./state.ts";
 
 const checkEveryMs = 15_000;
 /** A destination gets a part at most this often. */
@@ -22,6 +22,7 @@ type Deps = InDestinationDeps & {
   env: Env;
   store: Pick<CopyStore, "destinations" | "installation">;
   drivers: ReturnType<typeof createDrivers>;
+  backupStates: ReturnType<typeof createBackupStates>;
   oldDatabase: Pick<OldDatabase, "read">;
   /** How often to check whether a backup is due; only for tests. */
   backupsEveryMs?: number | undefined;
@@ -32,10 +33,9 @@ type Deps = InDestinationDeps & {
  * the whole database, then changed blocks, and each archived audit file once.
  */
 export function createDestinationBackups(deps: Deps) {
-  const { store, drivers, clock, log } = deps;
+  const { store, drivers, backupStates: states, clock, log } = deps;
   const folder = path.join(deps.dataFolder, "backups");
   const stopping = new AbortController();
-  const states = createBackupStates(deps);
   const inDestination = createInDestination(deps, folder);
   const lastTries = new Map<string, { terms: string; atMs: number }>();
   /** On the monotonic clock, while a round is running. */

@@ -16,10 +16,10 @@ import type { ChangeService } from "./service.ts";
 const reading = { permission: "snapshot.read", audit: "none", auditAction: "snapshot.changes" } as const;
 
 export function createChangeOperations(deps: {
-  summaries: ChangeService;
+  changes: ChangeService;
   snapshots: Pick<SnapshotService, "scopeOf">;
 }) {
-  const { summaries, snapshots } = deps;
+  const { changes, snapshots } = deps;
   return {
     "changes.get": operation({
       api: ["GET /snapshots/{id}/changes", "Get what changed since the snapshot before"],
@@ -28,7 +28,7 @@ export function createChangeOperations(deps: {
       ...reading,
       seenWith: "snapshot.read",
       target: (_, { id }) => snapshotTarget(snapshots, id),
-      run: async (_, { id }) => ({ change: await summaries.get(id) }),
+      run: async (_, { id }) => ({ change: await changes.get(id) }),
     }),
     "changes.list": operation({
       api: ["GET /changes", "List what changed from snapshot to snapshot, newest first"],
@@ -37,7 +37,7 @@ export function createChangeOperations(deps: {
       output: changesPage,
       ...reading,
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
-      run: (context, input) => summaries.page(input, context.reach),
+      run: (context, input) => changes.page(input, context.reach),
     }),
     "changes.suggestFolders": operation({
       api: ["GET /suggested-folders", "List the folders of a cluster whose loss a larger folder would hide"],
@@ -46,7 +46,7 @@ export function createChangeOperations(deps: {
       output: suggestedFolders,
       ...reading,
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
-      run: (context, { clusterId }) => summaries.suggestFolders(clusterId, context.reach),
+      run: (context, { clusterId }) => changes.suggestFolders(clusterId, context.reach),
     }),
     "changes.findKeys": operation({
       api: ["GET /keys", "Find keys in the latest snapshots, removed ones included"],
@@ -55,7 +55,7 @@ export function createChangeOperations(deps: {
       output: foundKeys,
       ...reading,
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
-      run: (context, input) => summaries.findKeys(input, context.reach),
+      run: (context, input) => changes.findKeys(input, context.reach),
     }),
   };
 }

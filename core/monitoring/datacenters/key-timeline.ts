@@ -12,7 +12,7 @@ import { row } from "./timeline-rows.ts";
 
 type Deps = {
   contents: Pick<ContentsService, "history" | "openWhole">;
-  summaries: Pick<ChangeService, "findKeys">;
+  changes: Pick<ChangeService, "findKeys">;
   losses: Pick<Losses, "hasKey">;
   clock: Clock;
 };
@@ -73,7 +73,7 @@ function heldText({ kind, last, snapshots, missing }: KeyHistory, nowMs: number)
 }
 
 /** The timeline of one key or folder: when it was added, changed and removed. */
-export function createKeyTimeline({ contents, summaries, losses, clock }: Deps) {
+export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
   return async function keyTimeline(
     { clusterId, datacenter }: z.output<typeof timelineInput>,
     name: string,
@@ -82,7 +82,7 @@ export function createKeyTimeline({ contents, summaries, losses, clock }: Deps) 
     const history = await contents.history({ ...dc, name });
     const isUnknown = history.last === null;
     const search = { q: name.trim().slice(0, searchCharsMax), limit: similarMax };
-    const similar = isUnknown && search.q !== "" ? (await summaries.findKeys(search, [dc])).rows : [];
+    const similar = isUnknown && search.q !== "" ? (await changes.findKeys(search, [dc])).rows : [];
     const snapshotId = (history.missing?.last ?? history.last)?.snapshotId ?? null;
     const index = snapshotId === null ? null : await contents.openWhole(snapshotId, null).catch(() => null);
     const hasKey = (key: Uint8Array) => losses.hasKey(dc, key);

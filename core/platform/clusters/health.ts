@@ -17,7 +17,7 @@ export type HealthMonitor = ReturnType<typeof createHealthMonitor>;
 
 export type HealthDeps = HealthRoundDeps & {
   /** The datacenters that lost a large part of their records. */
-  removals: () => Promise<readonly (Datacenter & { removal: RemovalFacts })[]>;
+  largeLosses: () => Promise<readonly (Datacenter & { removal: RemovalFacts })[]>;
 };
 
 /** Has the last known state of every datacenter, also during restarts and outages. */
@@ -27,11 +27,11 @@ export function createHealthMonitor(deps: HealthDeps) {
   const rounds = createHealthRounds(deps, known);
   const { refresh, lastRoundMs } = rounds;
 
-  async function withRemovals(all: readonly Known[]): Promise<DatacenterHealth[]> {
-    const removals = await deps.removals();
+  async function withLargeLosses(all: readonly Known[]): Promise<DatacenterHealth[]> {
+    const largeLosses = await deps.largeLosses();
     return all.map(({ sinceMs: _, stateBefore: __, serverIds: ___, ...one }) => ({
       ...one,
-      removal: removals.find((other) => keyOf(other) === keyOf(one))?.removal ?? null,
+      removal: largeLosses.find((other) => keyOf(other) === keyOf(one))?.removal ?? null,
     }));
   }
 
@@ -45,7 +45,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       else if (ageMs > freshMs) rounds.refreshInBackground();
       // A round that started before a cluster was removed or renamed still has its old data.
       const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
-      const datacenters = (await withRemovals(known.all()))
+      const datacenters = (await withLargeLosses(known.all()))
         .flatMap((one) => {
           const clusterName = names.get(one.clusterId);
           return clusterName === undefined ? [] : [{ ...one, clusterName }];
@@ -64,7 +64,7 @@ export function createHealthMonitor(deps: HealthDeps) {
     async check(clusterId: string, datacenter: string): Promise<DatacenterHealth> {
       const cluster = await clusters.get(clusterId);
       known.note(cluster, datacenter, await readHealth(await clusters.client(clusterId), datacenter));
-      const [checked] = await withRemovals([known.get(keyOf({ clusterId, datacenter })) as Known]);
+      const [checked] = await withLargeLosses([known.get(keyOf({ clusterId, datacenter })) as Known]);
       return checked as DatacenterHealth;
     },
 

@@ -1,10 +1,10 @@
-import { createDrivers } from "#core/backup/destinations/index.ts";
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
-import { createSettingsReader, weakenings } from "#core/monitoring/protection/index.ts";
+import { weakenings } from "#core/monitoring/protection/index.ts";
 import { allOrNone } from "../all-or-none.ts";
 import { createLocalPlans } from "../local-plans.ts";
 import { named } from "../named.ts";
 import type { Operations } from "../operations.ts";
+import type { BackupServices } from "../services.ts";
 import { applySettings } from "./apply.ts";
 import type { Settings } from "./form.ts";
 import { readLastApplied } from "./last-applied.ts";
@@ -16,7 +16,7 @@ type TakeOver = { changes: SettingChange[]; reductions: string[] };
 
 type Deps = {
   executing: Parameters<typeof allOrNone>[0];
-  planning: Parameters<typeof createLocalPlans>[0];
+  services: BackupServices;
   caller: Caller;
   requestHere: () => RequestContext;
 };
@@ -27,16 +27,13 @@ const rolledBack = new Error("The settings were only tried.");
  * Applies settings from the command line: all or none. A running server uses them within a minute. They are always
  * applied in a transaction first, so a dry run finds the same changes and errors as a real one.
  */
-export function createTakeOver({ executing, planning, caller, requestHere }: Deps) {
-  const { db, box, clock, deletion, records } = planning;
-  const { clusters, managed } = records;
-  const plans = named(createLocalPlans(planning)) as Operations;
-  const drivers = createDrivers({ ...records, box, deletion });
-  const readSettings = createSettingsReader({ db, box, clusters, drivers });
+export function createTakeOver({ executing, services, caller, requestHere }: Deps) {
+  const { clock, clusters, managed, readSettings } = services;
+  const plans = named(createLocalPlans(services)) as Operations;
   /** @param isWanted decides whether the changes stay. */
   return async (settings: Settings, isWanted: (found: TakeOver) => boolean): Promise<TakeOver> => {
     // The server applies only changed entries of its file, so it would never revert such a change.
-    const applied = await readLastApplied(planning.db.prisma);
+    const applied = await readLastApplied(services.db.prisma);
     if (applied !== null) managed.hold(applied.file, applied.ids);
     const changes: SettingChange[] = [];
     let reductions: string[] = [];

@@ -82,7 +82,7 @@ const behindVerdicts: readonly Topic[] = [
 type Follower = { onChange: (topics: readonly Topic[]) => void; end: () => void };
 
 /** Tells open pages which data has changed, so that they needn't poll. Sends only topics, never data. */
-export function createChanges() {
+export function createEvents() {
   const followers = new Set<Follower>();
   const toldAt = new Map<Topic, number>();
   let own: Follower["onChange"] = () => undefined;

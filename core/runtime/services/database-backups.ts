@@ -1,0 +1,34 @@
+import { createListingTimes, createOwnership, homeOf } from "#core/backup/destinations/index.ts";
+import { createDestinationBackups, noBackups } from "#core/backup/self/index.ts";
+import type { Base, TestIntervals } from "../base.ts";
+import type { DestinationServices } from "./destinations.ts";
+import type { RetentionServices } from "./retention.ts";
+import type { SnapshotServices } from "./snapshots.ts";
+
+export type DatabaseBackupServices = ReturnType<typeof wireDatabaseBackups>;
+
+/** The backups of Snapkeep's own database, and the claim on a destination that they share with copies. */
+export function wireDatabaseBackups(
+  deps: Base & SnapshotServices & RetentionServices & DestinationServices,
+  options: TestIntervals,
+) {
+  const { dataFolder, images, stores } = deps;
+  const listingTimes = createListingTimes(deps.clock);
+  const ownership = createOwnership({
+    ...deps,
+    store: stores.copies,
+    onSurprise: listingTimes.doubt,
+    home: homeOf(dataFolder),
+  });
+  const backups =
+    images === null
+      ? noBackups
+      : createDestinationBackups({
+          ...deps,
+          images,
+          store: stores.copies,
+          ownership,
+          backupsEveryMs: options.backupsEveryMs,
+        });
+  return { listingTimes, ownership, backups };
+}

@@ -1,0 +1,51 @@
+import {
+  createChangeService,
+  createGrowth,
+  createLosses,
+  createSummaries,
+} from "#core/inspect/changes/index.ts";
+import { createComparisonService } from "#core/inspect/comparisons/index.ts";
+import type { TestIntervals } from "../base.ts";
+import type { NotificationServices } from "./notifications.ts";
+import type { SnapshotServices } from "./snapshots.ts";
+import { filesIn } from "./stores.ts";
+
+export type InspectionServices = ReturnType<typeof wireInspection>;
+
+/** What has changed between snapshots, and what is missing now. */
+export function wireInspection(deps: SnapshotServices & NotificationServices, options: TestIntervals) {
+  const { contents, dataFolder, deletion, events, health, sendSummary, stores } = deps;
+  const losses = createLosses({
+    ...deps,
+    store: stores.lossRows,
+    summarize: (): Promise<void> => summarizer.work(),
+    datacenters: health.lastKnown,
+    restoredIn: stores.restores.lastReplacing,
+    onNews: () => events.tell(["datacenters"]),
+    everyMs: options.liveChecksEveryMs,
+  });
+  const changes = createChangeService({
+    ...deps,
+    store: stores.changes,
+    losses,
+    archives: deletion.archives,
+  });
+  const summarizer = createSummaries({
+    ...deps,
+    store: stores.changes,
+    searchLosses: losses.search.snapshots,
+    onNew: async (id) => {
+      const change = await changes.get(id);
+      if (change === null) return;
+      losses.checks.onSnapshot(change);
+      await sendSummary(change);
+    },
+  });
+  const comparisons = createComparisonService({
+    ...deps,
+    live: filesIn(dataFolder, "comparisons", "live"),
+    results: filesIn(dataFolder, "comparisons", "differences"),
+  });
+  const growth = createGrowth({ store: stores.changes, contents });
+  return { losses, changes, summarizer, comparisons, growth };
+}

@@ -1,0 +1,51 @@
+import path from "node:path";
+import { createDrillService } from "#core/restore/drills/index.ts";
+import { createPreflightChecks, createPreflights, createRestoreService } from "#core/restore/full/index.ts";
+import { createPartialRestoreService } from "#core/restore/partial/index.ts";
+import type { InspectionServices } from "./inspection.ts";
+import type { SnapshotServices } from "./snapshots.ts";
+import { filesIn } from "./stores.ts";
+
+/** Restores, partial restores and drills. */
+export function wireRestores(deps: SnapshotServices & InspectionServices) {
+  const { dataFolder, env, events, stores } = deps;
+  const partialRestoresIn = stores.partialRestores.writingIn;
+  const preflights = createPreflights({
+    ...deps,
+    store: stores.restores,
+    checks: createPreflightChecks({
+      ...deps,
+      running: async (clusterId, datacenter) => ({
+        restores: await stores.restores.busyIn(clusterId, datacenter),
+        partialRestores: await partialRestoresIn(clusterId, datacenter),
+      }),
+    }),
+    onNews: () => events.tell(["preflights"]),
+  });
+  const restores = createRestoreService({
+    ...deps,
+    store: stores.restores,
+    preflights,
+    partialRestoresIn,
+    checks: filesIn(dataFolder, "restores", "checks"),
+    idleTimeoutMs: env.SNAPKEEP_IDLE_TIMEOUT_MS,
+    answerTimeoutMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,
+    watchMs: env.SNAPKEEP_RESTORE_WATCH_MS,
+    settleMs: env.SNAPKEEP_RESTORE_SETTLE_MS,
+  });
+  const partialRestores = createPartialRestoreService({
+    ...deps,
+    store: stores.partialRestores,
+    restores: stores.restores,
+    folder: path.join(dataFolder, "recoveries"),
+    timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
+  });
+  const drills = createDrillService({
+    ...deps,
+    store: stores.drills,
+    folder: path.join(dataFolder, "drills"),
+    where: env,
+    timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS,
+  });
+  return { preflights, restores, partialRestores, drills };
+}

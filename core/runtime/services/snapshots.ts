@@ -1,0 +1,65 @@
+import { createSnapshotService } from "#core/backup/snapshots/index.ts";
+import {
+  createCountStore,
+  createLossHolds,
+  createLossReports,
+  createUsualCounts,
+} from "#core/inspect/changes/index.ts";
+import { createContentsService } from "#core/inspect/contents/index.ts";
+import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
+import type { CommonBase, TestIntervals } from "../base.ts";
+import { createOwnWrites } from "../own-writes.ts";
+import { findRestoringDatacenters } from "../restoring-datacenters.ts";
+import { createStores } from "./stores.ts";
+
+export type SnapshotServices = ReturnType<typeof wireSnapshots>;
+
+/** The datacenters, their snapshots, and which of those a loss needs. Every other group builds on these. */
+export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
+  const { db, deletion, env, events } = deps;
+  const stores = createStores(db);
+  const ownWrites = createOwnWrites(stores);
+  const bytesPerDay = env.SNAPKEEP_CHECK_GB_PER_DAY * 1e9;
+  const health = createHealthMonitor({
+    ...deps,
+    seen: createSeenDatacenters(db),
+    reliance: {
+      taken: () => snapshots.takenDatacenters(),
+      scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
+    },
+    largeLosses: () => lossReports.removalFacts(),
+    isWatched: events.isFollowed,
+    onNews: () => events.tell(["datacenters", "preflights"]),
+  });
+  const snapshots = createSnapshotService({
+    ...deps,
+    archives: deletion.archives,
+    timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
+    bytesPerDay,
+    takesAtOnce: env.SNAPKEEP_TAKES_AT_ONCE,
+    checksEveryMs: options.archiveChecksEveryMs,
+  });
+  const contents = createContentsService({ ...deps, snapshots });
+  const lossReports = createLossReports({ ...deps, store: stores.lossRows, datacenters: health.lastKnown });
+  const usualCounts = createUsualCounts({
+    contents,
+    store: createCountStore(db),
+    losses: stores.lossRows,
+    ownWrites: ownWrites.between,
+  });
+  const { read: lossHolds, whyNeeded } = createLossHolds({ ...deps, store: stores.lossRows });
+  snapshots.addChangeGuard(whyNeeded);
+  const restoringDatacenters = () => findRestoringDatacenters(stores);
+  return {
+    ...deps,
+    stores,
+    ownWrites,
+    bytesPerDay,
+    health,
+    snapshots,
+    contents,
+    usualCounts,
+    lossHolds,
+    restoringDatacenters,
+  };
+}

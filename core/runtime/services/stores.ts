@@ -1,0 +1,32 @@
+import path from "node:path";
+import { createCopyStore, createFoundStore } from "#core/backup/destinations/index.ts";
+import { createRetentionStore } from "#core/backup/retention/index.ts";
+import { createScheduleStore } from "#core/backup/schedules/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
+import { createChangeStore, createLossStore } from "#core/inspect/changes/index.ts";
+import { createAlertStore } from "#core/monitoring/alerts/index.ts";
+import { createApprovalStore } from "#core/platform/approvals/index.ts";
+import { createDrillStore } from "#core/restore/drills/index.ts";
+import { createRestoreStore } from "#core/restore/full/index.ts";
+import { createPartialRestoreStore } from "#core/restore/partial/index.ts";
+
+/** The database queries that several groups of services use. */
+export function createStores(db: Database) {
+  return {
+    approvals: createApprovalStore(db),
+    changes: createChangeStore(db),
+    copies: createCopyStore(db),
+    drills: createDrillStore(db),
+    found: createFoundStore(db),
+    alerts: createAlertStore(db),
+    partialRestores: createPartialRestoreStore(db),
+    lossRows: createLossStore(db),
+    restores: createRestoreStore(db),
+    retention: createRetentionStore(db),
+    schedules: createScheduleStore(db),
+  };
+}
+
+/** A folder for temporary archives and results. */
+export const filesIn = (...folder: string[]) => createLocalStore(path.join(...folder));
