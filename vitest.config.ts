@@ -1,6 +1,6 @@
 import { configDefaults, defineConfig } from "vitest/config";
-import { nodeFlags } from "./scripts/lib/node-flags.mjs";
 import { LongestFirst } from "./testing/longest-first.ts";
+import { nodeFlags } from "./testing/node-flags.mjs";
 
 const integration = "**/*.integration.test.{ts,mjs}";
 /**
@@ -69,7 +69,7 @@ const integrationTests = {
 
 export default defineConfig({
   test: {
-    globalSetup: ["testing/generated-client.mjs"],
+    globalSetup: ["scripts/lib/generated-client.mjs"],
     sequence: { sequencer: LongestFirst },
     projects: [
       {

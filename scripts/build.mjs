@@ -5,12 +5,12 @@
 import { copyFileSync, existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { withLock } from "../testing/programs/lock.mjs";
 import { ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
 import { isInUse, startOf } from "./lib/build-users.mjs";
 import { bundle } from "./lib/bundle.mjs";
 import { markProgram, wantedStamp } from "./lib/checkout-command.mjs";
 import { fileProgram, recordsProgram } from "./lib/command-names.mjs";
-import { withLock } from "./lib/lock.mjs";
 import { inRepo, repoRoot } from "./lib/paths.mjs";
 import { runNode } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";

@@ -1,10 +1,12 @@
+import { execFile } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { besidePrograms, bundleInto } from "../scripts/lib/bundle.mjs";
+import { promisify } from "node:util";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
 const cacheFolder = fileURLToPath(new URL("../.cache", import.meta.url));
+const bundleScript = fileURLToPath(new URL("../scripts/bundle.mjs", import.meta.url));
 const programs = {
   "killable-entry": "testing/faults/killable-entry.ts",
   "lease-entry": "testing/fixtures/lease-entry.ts",
@@ -41,7 +43,7 @@ export async function bundledProgram(name: keyof typeof programs): Promise<strin
   if (!existsSync(folder)) {
     const partial = mkdtempSync(`${folder}-`);
     chmodSync(partial, 0o755);
-    await bundleInto(partial, { [name]: programs[name], ...besidePrograms });
+    await bundle(partial, name, programs[name]);
     try {
       renameSync(partial, folder);
     } catch (error) {
@@ -50,4 +52,9 @@ export async function bundledProgram(name: keyof typeof programs): Promise<strin
     }
   }
   return path.join(folder, `${name}.mjs`);
+}
+
+/** Runs `scripts/bundle.mjs`. Without a name, it bundles the single-file command. */
+export async function bundle(folder: string, ...program: [] | [name: string, source: string]): Promise<void> {
+  await promisify(execFile)(process.execPath, [bundleScript, folder, ...program]);
 }

@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { nodeFlags } from "../scripts/lib/node-flags.mjs";
 import { builtProgram } from "./built-program.ts";
 import { bundledProgram } from "./bundled-programs.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { registerChild } from "./leftovers.ts";
+import { nodeFlags } from "./node-flags.mjs";
 
 const projectFolder = fileURLToPath(new URL("..", import.meta.url));
 

@@ -2,11 +2,11 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { nodeFlags } from "../scripts/lib/node-flags.mjs";
 import { builtProgram } from "./built-program.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
+import { nodeFlags } from "./node-flags.mjs";
 import { StopWaiting, waitFor } from "./wait-for.ts";
 
 const projectFolder = path.join(path.dirname(fileURLToPath(import.meta.url)), "..");

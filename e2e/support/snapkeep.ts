@@ -6,7 +6,7 @@ import { keepLog, noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { nodeFlags } from "../../scripts/lib/node-flags.mjs";
+import { nodeFlags } from "../../testing/node-flags.mjs";
 
 /** The real, built Snapkeep in a process of its own, with a fresh data folder. */
 export type Snapkeep = {

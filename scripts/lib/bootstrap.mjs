@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
+import { withLock } from "../../testing/programs/lock.mjs";
 import { writeColumnTypes } from "./column-types.mjs";
 import { compilePackages, downloadPackages, driverWorks, prismaEnvironment } from "./install.mjs";
-import { withLock } from "./lock.mjs";
 import { inRepo, repoRoot } from "./paths.mjs";
 import { writePostgresqlClient } from "./postgresql-schema.mjs";
 import { runNode } from "./run.mjs";

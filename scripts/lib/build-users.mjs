@@ -1,5 +1,5 @@
 import { readdirSync } from "node:fs";
-import { isRunning } from "./is-running.mjs";
+import { isRunning } from "../../testing/programs/is-running.mjs";
 
 const prefix = ".used-by-";
 

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { nodeFlags } from "../../testing/node-flags.mjs";
 import { ensureBuilt } from "../build.mjs";
 import { keepOtherDrivers } from "../package/other-drivers.mjs";
 import { ensurePackages } from "./bootstrap.mjs";
-import { nodeFlags } from "./node-flags.mjs";
 import { codeFolders, inRepo, repoRoot } from "./paths.mjs";
 import { runNode } from "./run.mjs";
 import { say } from "./say.mjs";

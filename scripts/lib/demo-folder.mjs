@@ -1,7 +1,7 @@
 import { lstatSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { isRunning } from "./is-running.mjs";
+import { isRunning } from "../../testing/programs/is-running.mjs";
 
 const prefix = "snapkeep-demo-";
 

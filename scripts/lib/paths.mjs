@@ -1,12 +1,7 @@
 import path from "node:path";
-import { fileURLToPath } from "node:url";
+import { inRepo, repoRoot } from "../../testing/programs/checkout.mjs";
 
-export const repoRoot = fileURLToPath(new URL("../..", import.meta.url)).replace(/[/\\]$/, "");
-
-/** An absolute path inside the checkout, wherever the command was started. */
-export function inRepo(...parts) {
-  return path.join(repoRoot, ...parts);
-}
+export { inRepo, repoRoot };
 
 /** A path as users in the checkout would type it. */
 export function shortPath(file) {

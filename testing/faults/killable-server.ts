@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { AppError, type ErrorCode, errorTable } from "#core/kernel/errors.ts";
-import { nodeFlags } from "../../scripts/lib/node-flags.mjs";
 import { bundledProgram } from "../bundled-programs.ts";
 import { registerChild, removeTempFolder } from "../leftovers.ts";
+import { nodeFlags } from "../node-flags.mjs";
 import { createAsk, listArchiveFiles, newDataFolder, type TestRuntimeOptions, testEnv } from "../runtime.ts";
 import type { HoldPoint } from "./hold.ts";
 import type { FromServer, ToServer } from "./killable-messages.ts";

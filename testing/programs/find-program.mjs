@@ -1,7 +1,7 @@
 import path from "node:path";
-import { withLock } from "../../scripts/lib/lock.mjs";
-import { inRepo } from "../../scripts/lib/paths.mjs";
+import { inRepo } from "./checkout.mjs";
 import { findOnPath } from "./commands.mjs";
+import { withLock } from "./lock.mjs";
 import { programs } from "./programs.mjs";
 
 /** @typedef {import("./programs.mjs").Program} Program */

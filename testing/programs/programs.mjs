@@ -3,7 +3,7 @@ import { readdir, readFile, realpath } from "node:fs/promises";
 import { homedir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { inRepo, repoRoot } from "../../scripts/lib/paths.mjs";
+import { inRepo, repoRoot } from "./checkout.mjs";
 import { findOnPath, outputOf, versionOf } from "./commands.mjs";
 import {
   aptPackage,

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { copyFile, rm } from "node:fs/promises";
 import path from "node:path";
-import { repoRoot } from "../../scripts/lib/paths.mjs";
 import { debianKeyring, unpackDebiansConsul, unpackWithApt } from "./apt.mjs";
+import { repoRoot } from "./checkout.mjs";
 import { findOnPath, outputOf } from "./commands.mjs";
 import { consulRelease, downloadConsul } from "./consul-release.mjs";
 import { fillFolder } from "./fill-folder.mjs";

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
+import { inRepo } from "./checkout.mjs";
 import { isRunning } from "./is-running.mjs";
-import { inRepo } from "./paths.mjs";
 
 function tryToTake(file) {
   try {

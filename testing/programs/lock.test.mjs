@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
+import { inRepo } from "../../scripts/lib/paths.mjs";
 import { withLock } from "./lock.mjs";
-import { inRepo } from "./paths.mjs";
 
 const name = `test-${process.pid}`;
 const file = inRepo(".cache", "locks", name);
