@@ -31,3 +31,21 @@ it.each([
 it("Kubernetes sets no variables that look like settings", () => {
   expect(sample("helm/templates/deployment.yaml")).toMatch(/^ {6}enableServiceLinks: false$/m);
 });
+
+it("the chart's schema and its warning of unknown values know every value", () => {
+  const names = sample("helm/values.yaml").match(/^\w+(?=:)/gm) ?? [];
+  expect(Object.keys(JSON.parse(sample("helm/values.schema.json")).properties)).toEqual(names);
+  expect(sample("helm/templates/NOTES.txt").match(/(?<=")\w+(?=")/g)).toEqual(["global", ...names]);
+});
+
+it("the chart recognizes its default address, and lets the secret override it", () => {
+  const [, address] = /CONSUL_HTTP_ADDR: (\S+)/.exec(sample("helm/values.yaml")) ?? [];
+  const helpers = sample("helm/templates/_helpers.tpl");
+  expect(helpers).toContain(`eq $address "${address}"`);
+  expect(helpers.match(/\w+Ref(?=:)/g)).toEqual(["configMapRef", "secretRef"]);
+});
+
+it("Nomad can place the job while Consul is down", () => {
+  const job = sample("nomad/snapkeep.nomad.hcl");
+  expect(job.match(/^ +provider = "nomad"$/gm)?.length).toBe(job.match(/^ +service \{$/gm)?.length);
+});

@@ -1,11 +1,13 @@
 # The image of deploy/container, in your registry
 image: registry.example.com/snapkeep:1.0.0
+# Such as [{name: registry-login}]
+imagePullSecrets: []
 
 # 2: one pod is active, and the other one takes over if it fails. This needs SNAPKEEP_DATABASE_URL (docs/postgresql.md) and
 # SNAPKEEP_SECRET in secretName, and storage with ReadWriteMany.
 instances: 1
 
-# Variables of docs/settings.md
+# Variables of docs/settings.md. They override those in secretName, except for this default address.
 settings:
   CONSUL_HTTP_ADDR: http://consul-server.consul:8500
 
@@ -15,9 +17,11 @@ secretName: ""
 # The name of a secret whose keys become files in /run/secrets/snapkeep, such as for CONSUL_HTTP_TOKEN_FILE
 secretFilesName: ""
 
-# The config map with Consul's CA certificate, and its key
+# The config map or the secret with Consul's CA certificate, and its key. Only that key is mounted. Consul's own chart has it
+# under tls.crt. The secret must be in Snapkeep's namespace.
 consulCa:
   configMapName: ""
+  secretName: ""
   key: ca.crt
 
 # Clusters, schedules, retention, destinations and channels: the content of a settings file (deploy/settings.json)
@@ -56,3 +60,22 @@ resources:
     memory: 256Mi
   limits:
     memory: 512Mi
+
+serviceAccount:
+  # An account of your own. With create, the default is the name of the release.
+  name: ""
+  create: false
+  # With create, such as for a role of AWS or an identity of Azure
+  annotations: {}
+  # Snapkeep doesn't call Kubernetes, but Vault's injected agent signs in with this token.
+  automount: false
+
+podAnnotations: {}
+podLabels: {}
+nodeSelector: {}
+tolerations: []
+affinity: {}
+
+# For a folder destination or renewed credentials. The restore of restoreFrom mounts them, too.
+extraVolumes: []
+extraVolumeMounts: []

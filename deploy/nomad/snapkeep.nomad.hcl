@@ -1,4 +1,14 @@
-# Uses the image of deploy/container. Tested with the driver raw_exec, but not with docker.
+# Tested with the driver raw_exec, but not with docker. The job needs:
+#
+# - Nomad with variables and its own service checks. It was tested with 1.11.
+# - The driver docker, and the image of deploy/container in your registry.
+# - A folder that belongs to the UID 1000, in the block `client` of a Nomad client's configuration:
+#     host_volume "snapkeep" { path = "/var/lib/snapkeep" }
+# - These variables. Without them, the task stays pending:
+#     nomad var put nomad/jobs/snapkeep consul_address=http://10.0.3.11:8500 consul_token=@token base_url=https://snapkeep.example.com
+#
+# You need Snapkeep most while Consul is down. So use no names that end in .consul, also for the registry and in your proxy,
+# and no secrets from a Vault that stores its data in Consul.
 job "snapkeep" {
   type = "service"
 
@@ -35,6 +45,8 @@ job "snapkeep" {
     service {
       name = "snapkeep"
       port = "http"
+      # With the default, Nomad only places the job on clients that reach Consul. To find it: nomad service info snapkeep
+      provider = "nomad"
 
       # Fails without a usable database, but not if the disk is full: you then need the pages to free up space.
       check {

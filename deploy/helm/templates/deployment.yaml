@@ -14,13 +14,20 @@
 {{- $_ := set $given "SNAPKEEP_BASE_URL" (printf "https://%s" .) }}
 {{- $_ := set $given "SNAPKEEP_TRUSTED_PROXIES" "1" }}
 {{- end }}
-{{- if .Values.consulCa.configMapName }}
+{{- if and .Values.consulCa.configMapName .Values.consulCa.secretName }}
+{{- fail "Set either consulCa.configMapName or consulCa.secretName." }}
+{{- end }}
+{{- if or .Values.consulCa.configMapName .Values.consulCa.secretName }}
 {{- $_ := set $given "CONSUL_CACERT" "/etc/consul-ca/ca.crt" }}
 {{- end }}
 {{- if .Values.settingsFile }}
 {{- $_ := set $given "SNAPKEEP_SETTINGS" "/etc/snapkeep/settings.json" }}
 {{- end }}
-{{- $settings := merge (deepCopy .Values.settings) $given -}}
+{{- $settings := merge (deepCopy .Values.settings) $given }}
+{{- if include "snapkeep.defaultAddress" . }}
+{{- $_ := unset $settings "CONSUL_HTTP_ADDR" }}
+{{- end }}
+{{- $account := .Values.serviceAccount | default dict -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -45,15 +52,33 @@ spec:
     matchLabels: *labels
   template:
     metadata:
-      labels: *labels
-      {{- with .Values.settingsFile }}
+      labels:
+        app.kubernetes.io/name: snapkeep
+        app.kubernetes.io/instance: {{ .Release.Name }}
+        {{- range $name, $value := omit (.Values.podLabels | default dict) "app.kubernetes.io/name" "app.kubernetes.io/instance" }}
+        {{ quote $name }}: {{ include "snapkeep.text" $value }}
+        {{- end }}
+      {{- if or .Values.settingsFile .Values.podAnnotations }}
       annotations:
+        {{- range $name, $value := .Values.podAnnotations }}
+        {{ quote $name }}: {{ include "snapkeep.text" $value }}
+        {{- end }}
+        {{- with .Values.settingsFile }}
         # Restarts Snapkeep when the file changes, because it reads the file only at its start.
         snapkeep/settings: {{ toJson . | sha256sum }}
+        {{- end }}
       {{- end }}
     spec:
       terminationGracePeriodSeconds: 90
-      automountServiceAccountToken: false
+      {{- if or $account.name $account.create }}
+      serviceAccountName: {{ $account.name | default .Release.Name | quote }}
+      {{- end }}
+      automountServiceAccountToken: {{ $account.automount | default false }}
+      {{- range $name, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "affinity" }}
+      {{- with $value }}
+      {{ $name }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
       # Their variables would look like settings: SNAPKEEP_PORT=tcp://…
       enableServiceLinks: false
       securityContext:
@@ -80,28 +105,9 @@ spec:
           env:
             {{- range $name, $value := $settings }}
             - name: {{ $name }}
-              value: {{ $value | quote }}
+              value: {{ include "snapkeep.text" $value }}
             {{- end }}
-          {{- with $.Values.secretName }}
-          envFrom:
-            - secretRef:
-                name: {{ . }}
-          {{- end }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
-          volumeMounts:
-            - name: data
-              mountPath: /data
-            - name: tmp
-              mountPath: /tmp
-            {{- if $.Values.secretFilesName }}
-            - name: secrets
-              mountPath: /run/secrets/snapkeep
-              readOnly: true
-            {{- end }}
+          {{- include "snapkeep.container" $ | nindent 10 }}
       {{- end }}
       containers:
         - name: snapkeep
@@ -109,7 +115,7 @@ spec:
           env:
             {{- range $name, $value := $settings }}
             - name: {{ $name }}
-              value: {{ $value | quote }}
+              value: {{ include "snapkeep.text" $value }}
             {{- end }}
             {{- if $urlInSecret }}
             # Without this key, the pod doesn't start. The chart can't check a secret that is created later.
@@ -119,11 +125,7 @@ spec:
                   name: {{ .Values.secretName }}
                   key: SNAPKEEP_DATABASE_URL
             {{- end }}
-          {{- with .Values.secretName }}
-          envFrom:
-            - secretRef:
-                name: {{ . }}
-          {{- end }}
+          {{- include "snapkeep.container" $ | nindent 10 }}
           ports:
             - name: http
               containerPort: 8680
@@ -148,32 +150,7 @@ spec:
               port: http
             periodSeconds: 5
             timeoutSeconds: 15
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
           resources: {{ toJson .Values.resources }}
-          volumeMounts:
-            - name: data
-              mountPath: /data
-            - name: tmp
-              mountPath: /tmp
-            {{- if .Values.secretFilesName }}
-            - name: secrets
-              mountPath: /run/secrets/snapkeep
-              readOnly: true
-            {{- end }}
-            {{- if .Values.consulCa.configMapName }}
-            - name: consul-ca
-              mountPath: /etc/consul-ca
-              readOnly: true
-            {{- end }}
-            {{- if .Values.settingsFile }}
-            - name: settings
-              mountPath: /etc/snapkeep
-              readOnly: true
-            {{- end }}
       volumes:
         - name: data
           persistentVolumeClaim:
@@ -194,10 +171,20 @@ spec:
             items:
               - key: {{ .key }}
                 path: ca.crt
+        {{- else if .secretName }}
+        - name: consul-ca
+          secret:
+            secretName: {{ .secretName }}
+            items:
+              - key: {{ .key }}
+                path: ca.crt
         {{- end }}
         {{- end }}
         {{- if .Values.settingsFile }}
         - name: settings
           configMap:
             name: {{ .Release.Name }}-settings
+        {{- end }}
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
         {{- end }}
