@@ -1,6 +1,7 @@
 import { createReadStream, fstatSync } from "node:fs";
 import { access, constants, stat } from "node:fs/promises";
-import path from "node:path";
+import { buffer } from "node:stream/consumers";
+import { startBytes } from "#core/engine/archive/index.ts";
 import { UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
 import { visible } from "./visible-text.ts";
@@ -8,7 +9,7 @@ import { visible } from "./visible-text.ts";
 /** An archive named on the command line. */
 export type ArchiveFile = {
   readonly name: string;
-  /** Null for a pipe. */
+  /** Null for a pipe or a download. */
   readonly file: string | null;
   /** Whether `open` can be called twice. */
   readonly canReopen: boolean;
@@ -17,22 +18,20 @@ export type ArchiveFile = {
 };
 
 /** The engine is at its full speed with pieces of this size. */
-const readBytes = 1024 * 1024;
+export const readBytes = 1024 * 1024;
 
-/**
- * Finds an archive by its path, by `-` for stdin, or by the ID of a stored snapshot. Paths have priority. Writes and
- * locks nothing, so the server can run.
- *
- * @throws UsageError if the file doesn't exist or can't be read
- */
-export async function findArchive(name: string, { progress }: CommandIo): Promise<ArchiveFile> {
-  if (name === "-") {
-    const add = (bytes: number) => progress.add("stdin", bytes, null);
-    return { name, file: null, canReopen: false, open: () => counted(openStdin(), add) };
-  }
-  const file = (await exists(name)) ? name : await inStore(name);
+export function openStdin({ progress }: CommandIo): ArchiveFile {
+  const add = (bytes: number) => progress.add("stdin", bytes, null);
+  return { name: "-", file: null, canReopen: false, open: () => counted(readStdin(), add) };
+}
+
+/** @throws UsageError if the file doesn't exist or can't be read */
+export async function openFile(name: string, file: string, { progress }: CommandIo): Promise<ArchiveFile> {
   const facts = await stat(file).catch((error: unknown) => Promise.reject(unreadable(name, error)));
-  if (facts.isDirectory()) throw new UsageError(`${visible(name)} is a folder.`);
+  if (facts.isDirectory())
+    throw new UsageError(
+      `${visible(name)} is a folder. For its latest good archive, use latest --in FOLDER.`,
+    );
   await access(file, constants.R_OK).catch((error: unknown) => Promise.reject(unreadable(name, error)));
   const totalBytes = facts.isFile() ? facts.size : null;
   const add = (bytes: number) => progress.add(name, bytes, totalBytes);
@@ -48,33 +47,33 @@ async function* counted(source: AsyncIterable<Uint8Array>, add: (bytes: number) 
 }
 
 /** A redirected file (`<`) comes in small pieces from `process.stdin`, so it is opened directly. */
-function openStdin(): AsyncIterable<Uint8Array> {
+function readStdin(): AsyncIterable<Uint8Array> {
   if (process.stdin.isTTY) throw new UsageError("No input on stdin. `-` reads the archive from a pipe.");
   if (!fstatSync(0).isFile()) return process.stdin;
   return createReadStream("", { fd: 0, autoClose: false, highWaterMark: readBytes });
 }
 
-async function exists(file: string): Promise<boolean> {
+export async function exists(file: string): Promise<boolean> {
   return await stat(file).then(
     () => true,
     (error: unknown) => !isCode(error, "ENOENT") && !isCode(error, "ENOTDIR"),
   );
 }
 
-/** The format of IDs. Anything else is a path. */
-const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;
-
-/** The local store keeps an archive as `<folder>/<id>.snap`. */
-async function inStore(id: string): Promise<string> {
-  if (!idPattern.test(id)) throw new UsageError(`File not found: ${visible(id)}.`);
-  // Loaded on demand, because validating the environment needs a library.
-  const { archivesFolderOf, readCommandEnv } = await import("#core/kernel/archives-folder.ts");
-  const folder = archivesFolderOf(readEnvOf(readCommandEnv));
-  const file = path.join(folder, `${id}.snap`);
-  if (await exists(file)) return file;
-  throw new UsageError(
-    `No file ${id}, and no snapshot with this ID in ${visible(folder)} (set by SNAPKEEP_DATA or SNAPKEEP_ARCHIVES).`,
+/** @throws UsageError if the file exists, because nothing is overwritten. */
+export async function assertFree(file: string): Promise<void> {
+  const isThere = await stat(file).then(
+    () => true,
+    () => false,
   );
+  if (isThere) throw new UsageError(`${visible(file)} already exists and won't be overwritten.`);
+}
+
+export const readStart = (file: string): Promise<Buffer> =>
+  buffer(createReadStream(file, { end: startBytes - 1 }));
+
+export async function* asBuffers(source: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer> {
+  for await (const chunk of source) yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
 }
 
 /** @throws UsageError when the environment is wrong */

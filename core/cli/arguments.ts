@@ -34,6 +34,7 @@ const targets = [
   "cluster",
   "datacenter",
   "dc",
+  "in",
   "role",
   "prefix",
   "kv-filter",

@@ -20,13 +20,16 @@ export async function exportKeys(archive: ArchiveFile, prefix: string, io: Comma
   const held = createHeldOutput(io.out);
   const entries: string[] = [];
   const named: string[] = [];
-  const counts = { written: 0, leftOut: 0 };
+  const refused: string[] = [];
+  const counts = { written: 0, leftOut: 0, refused: 0 };
   const kv = (record: KvRecord): void => {
     if (!wanted.equals(record.key.subarray(0, wanted.length))) return;
     const key = Buffer.from(record.key).toString("utf8");
     const fault = importFault(key, record);
     if (fault === null) entries.push(`${counts.written++ === 0 ? "[" : ","}\n${toEntry(key, record)}`);
     else if (counts.leftOut++ < namedMax) named.push(`  ${visible(key)}: ${fault}`);
+    if (fault === null && isRefusedByNewerConsul(key) && counts.refused++ < namedMax)
+      refused.push(`  "${visible(key)}"`);
   };
   const verifier = createArchiveVerifier({ values: true, visitor: { kv } });
   for await (const chunk of archive.open()) {
@@ -46,13 +49,26 @@ export async function exportKeys(archive: ArchiveFile, prefix: string, io: Comma
   await held.write(`${entries.join("")}${counts.written === 0 ? "[" : "\n"}]\n`);
   await held.release();
   if (counts.written + counts.leftOut === 0) await complain(io, "No keys found. The export is empty.");
+  if (counts.refused > 0) {
+    const warning = `The export has ${countOf(counts.refused, "key")} that Consul 1.22 and later refuse, as do late patches of earlier versions. The import stops at the first one, unless the agent has disable_kv_key_validation.`;
+    await complain(io, withNames(warning, refused, counts.refused));
+  }
   if (counts.leftOut === 0) return exitCodes.fine;
   const what = `Left out ${countOf(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
-  await complain(io, [what, ...named, ...(counts.leftOut > namedMax ? ["  …"] : [])].join("\n"));
+  await complain(io, withNames(what, named, counts.leftOut));
   return exitCodes.found;
 }
 
 const pieceBytes = 64 * 1024;
+
+const withNames = (text: string, named: readonly string[], count: number): string =>
+  [text, ...named, ...(count > named.length ? ["  …"] : [])].join("\n");
+
+/** Consul refuses a blank at either end. In a name that is validly percent-encoded, it refuses any blank and two dots. */
+function isRefusedByNewerConsul(key: string): boolean {
+  const isEncoded = key.includes("%") && !/%(?![0-9a-f]{2})/i.test(key);
+  return /^ | $/.test(key) || (isEncoded && / |%20|(?:\.|%2e){2}/i.test(key));
+}
 
 /** The import puts each key into the path of a URL. It would stop at such a key, or write another one or none. */
 function importFault(key: string, { key: bytes, value, valueBytes }: KvRecord): string | null {

@@ -1,10 +1,11 @@
 import { parseKeyId, type WantedKey } from "#core/engine/archive/contents-index/index.ts";
-import { findArchive, unreadable } from "./archive-file.ts";
+import { unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
 import { browse } from "./commands/files.ts";
 import { type ExitCode, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
 import { parseKind } from "./kinds.ts";
+import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 
 /** `snapkeep browse FILE`: the keys below a prefix or their export, a single value, keys by pattern, or records of a kind. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -25,7 +26,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   }
   const format = formatOf(values, browse.flags);
   const kind = records === undefined ? null : parseKind("records", records);
-  const archive = await findArchive(name, io);
+  assertLatestIsNamed([name], values);
+  const archive = await findArchive(name, values, io);
   try {
     if (values.export === true)
       return await (await import("./browse-export.ts")).exportKeys(archive, prefix ?? "", io);

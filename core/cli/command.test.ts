@@ -41,9 +41,25 @@ describe("snapkeep", slow, () => {
     );
   });
 
+  it("exports the keys that newer versions of Consul refuse, and warns of them", async () => {
+    const refused = [" a", "a ", "a%20b", "a%2e.b", "a%41 b"];
+    const keys = [...refused, "b c", "b..c", "b%41", "b 100%", "b%20%"];
+    const records = keys.map((name) => ({ type: 2, value: kvsEntry(name, Buffer.from("v"), 9) }));
+    await fixture.write("blanks.snap", writeArchive({ records }));
+    const { code, out, errors } = await fixture.runHere(["browse", "blanks.snap", "--export"]);
+    expect([code, JSON.parse(out).length]).toEqual([0, keys.length]);
+    expect(errors).toContain("5 keys that Consul 1.22 and later refuse");
+    expect(errors.match(/(?<=^ {2}").*(?="$)/gm)).toEqual(refused);
+  });
+
   it("answers wrong use with 2, a sentence and no stack", async () => {
     const wrong: [string[], string][] = [
       [[], "snapkeep inspects and restores"],
+      [["lsit"], "Unknown command lsit. Did you mean snapkeep list?"],
+      [["Improt"], "Did you mean snapkeep import?"],
+      [["save"], "Did you mean snapkeep take?"],
+      [["xy"], "Unknown command xy. Use take, list, "],
+      [["verify", "good.snap", "--in", "."], "--in only works with latest"],
       [["revert"], "Unknown command revert"],
       [["verify"], "Missing argument"],
       [["verify", "--frmat", "json", "good.snap"], "Unknown option '--frmat'"],

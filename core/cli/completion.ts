@@ -22,7 +22,8 @@ const parents = Object.entries(commandTable).flatMap(([name, command]): [string,
 );
 const help: Flag = { type: "boolean", text: "flags and examples" };
 const flagsOf = (action: Action): [string, Flag][] => Object.entries({ ...action.flags, help });
-const takesFiles = ({ usage }: Action): boolean => usage.some((line) => /FILE|FOLDER/.test(line));
+const isPath = (text = ""): boolean => /FILE|FOLDER/.test(text);
+const takesFiles = ({ usage }: Action): boolean => usage.some(isPath);
 const namesOf = (all: readonly Named[]): string => all.map(([name]) => name).join(" ");
 const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
@@ -32,7 +33,7 @@ function bash(): string {
     flagsOf(action)
       .filter(([, flag]) => flag.type === "string")
       .map(([name, { choices = [], value }]) => {
-        const what = value === "FILE" ? "return" : `words='${choices.join(" ")}'`;
+        const what = isPath(value) ? "return" : `words='${choices.join(" ")}'`;
         return `    '${call} --${name}') ${what} ;;`;
       }),
   );
@@ -92,7 +93,7 @@ if [[ $funcstack[1] == _snapkeep ]]; then _snapkeep "$@"; else compdef _snapkeep
 function zshFlag([name, { type, multiple, value, choices, text }]: [string, Flag]): string {
   const about = `[${text.replaceAll(/[[\]:\\]/g, "\\$&")}]`;
   if (type === "boolean") return `--${name}${about}`;
-  const offer = choices === undefined ? (value === "FILE" ? "_files" : " ") : `(${choices.join(" ")})`;
+  const offer = choices === undefined ? (isPath(value) ? "_files" : " ") : `(${choices.join(" ")})`;
   return `${multiple === true ? "*" : ""}--${name}=${about}:${name}:${offer}`;
 }
 
@@ -117,7 +118,6 @@ ${[...offer("", commands), ...parents.flatMap(([name, actions]) => offer(` ${nam
 }
 
 function fishFlag([name, { type, value, choices, text }]: [string, Flag]): string {
-  const offer =
-    choices === undefined ? (value === "FILE" ? " -r -F" : " -x") : ` -x -a '${choices.join(" ")}'`;
+  const offer = choices === undefined ? (isPath(value) ? " -r -F" : " -x") : ` -x -a '${choices.join(" ")}'`;
   return `-l ${name}${type === "boolean" ? "" : offer} -d ${quoted(text)}`;
 }

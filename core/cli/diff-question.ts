@@ -4,11 +4,13 @@ import { formatOf, names, parseArguments } from "./arguments.ts";
 import { diff } from "./commands/files.ts";
 import { UsageError } from "./exit.ts";
 import { parseKind } from "./kinds.ts";
+import { assertLatestIsNamed, type SourceFlags } from "./sources/find-archive.ts";
 
 /** The arguments of `snapkeep diff`. */
 export type DiffQuestion = {
   readonly a: string;
   readonly b: string;
+  readonly source: SourceFlags;
   readonly format: "pretty" | "json" | "jsonl";
   /** Empty for all. */
   readonly kinds: ReadonlySet<RecordKind>;
@@ -24,9 +26,11 @@ export function parseDiffQuestion(args: readonly string[]): DiffQuestion {
   const { values, positionals } = parseArguments(args, diff.flags);
   const [a = "", b = ""] = names(positionals, 2, 2, "two files, A and B");
   if (a === "-" && b === "-") throw new UsageError("Only one of A and B can be stdin.");
+  assertLatestIsNamed([a, b], values);
   const question: DiffQuestion = {
     a,
     b,
+    source: values,
     format: formatOf(values, diff.flags),
     kinds: new Set((values.type ?? []).map((name) => parseKind("type", name))),
     prefix: values.prefix === undefined ? null : Buffer.from(values.prefix),

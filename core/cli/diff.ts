@@ -4,13 +4,14 @@ import {
   compareArchives,
   type Difference,
 } from "#core/engine/archive/compare/index.ts";
-import { type ArchiveFile, findArchive, unreadable } from "./archive-file.ts";
+import { type ArchiveFile, unreadable } from "./archive-file.ts";
 import { createDiffForm, type DiffForm } from "./diff-form.ts";
 import { type DiffQuestion, isWanted, parseDiffQuestion } from "./diff-question.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";
 import { createHeldOutput } from "./held-output.ts";
 import { type CommandIo, complain } from "./io.ts";
+import { findArchive } from "./sources/find-archive.ts";
 import { visible } from "./visible-text.ts";
 
 type Archives = readonly [ArchiveFile, ArchiveFile];
@@ -18,7 +19,10 @@ type Archives = readonly [ArchiveFile, ArchiveFile];
 /** `snapkeep diff A B`: the differences in `differenceOrder`, keys sorted by their bytes. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const question = parseDiffQuestion(args);
-  const archives: Archives = [await findArchive(question.a, io), await findArchive(question.b, io)];
+  const archives: Archives = [
+    await findArchive(question.a, question.source, io),
+    await findArchive(question.b, question.source, io),
+  ];
   const pipe = archives.find(({ canReopen }) => !canReopen);
   if (question.values && pipe !== undefined) {
     throw new UsageError(`--values reads each archive twice, so ${visible(pipe.name)} can't be a pipe.`);

@@ -13,14 +13,14 @@ import {
   runTempConsul,
   type TempConsulPhase,
 } from "#core/restore/temp-consul/index.ts";
-import { type ArchiveFile, findArchive, readEnvOf, unreadable } from "./archive-file.ts";
+import { type ArchiveFile, asBuffers, readBytes, readEnvOf, unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
 import { drill as command } from "./commands/files.ts";
 import { type DrillFound, writeDrill } from "./drill-text.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
+import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 
-const readBytes = 1024 * 1024;
 /** The exit code of a shell for SIGTERM. */
 const terminated = 143;
 
@@ -29,7 +29,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { values, positionals } = parseArguments(args, command.flags);
   const format = formatOf(values, command.flags);
   const [name = ""] = names(positionals, 1, 1, "one FILE");
-  const archive = await findArchive(name, io);
+  assertLatestIsNamed([name], values);
+  const archive = await findArchive(name, values, io);
   const { readEnv } = await import("#core/kernel/env.ts");
   const env = readEnvOf(readEnv);
   // By default, SIGTERM ends the process without its exit listeners, which end Consul.
@@ -38,7 +39,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   try {
     const binary = await findConsulBinary(env);
     const found = await drill(
-      { file: name, open: spool.open, binary, timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS },
+      { file: archive.name, open: spool.open, binary, timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS },
       io,
     );
     io.progress.hide();
@@ -85,10 +86,6 @@ async function drill({ file, open, binary, timeLimitMs }: DrillQuestion, io: Com
     sameVersion: isKnown ? only === catalogVersion(binary.version) : null,
     ...result,
   };
-}
-
-async function* asBuffers(source: AsyncIterable<Uint8Array>): AsyncIterable<Buffer> {
-  for await (const chunk of source) yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
 }
 
 /** The archive is read three times, so input from a pipe is stored first. */

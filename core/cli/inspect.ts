@@ -6,13 +6,14 @@ import {
   inspectState,
   toConsulInspectJson,
 } from "#core/engine/archive/index.ts";
-import { type ArchiveFile, findArchive, unreadable } from "./archive-file.ts";
+import { type ArchiveFile, unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments, wholeNumber } from "./arguments.ts";
 import { inspect } from "./commands/files.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";
 import { type Inspected, writeInspection } from "./inspect-text.ts";
 import type { CommandIo } from "./io.ts";
+import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 
 /** `snapkeep inspect FILE`. For a damaged archive, it shows the data before the fault and a warning. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -20,7 +21,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = formatOf(values, inspect.flags);
   const [name = ""] = names(positionals, 1, 1, "one FILE");
   const options = { kvDepth: wholeNumber("kv-depth", values["kv-depth"]), kvFilter: values["kv-filter"] };
-  const archive = await findArchive(name, io);
+  assertLatestIsNamed([name], values);
+  const archive = await findArchive(name, values, io);
   const { report, inspection } = await read(archive, options).catch((error: unknown) =>
     Promise.reject(unreadable(name, error)),
   );
@@ -28,7 +30,9 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const kvDetails = values["kv-details"] === true;
   if (format === "full") {
     const { ok, findings, meta, lastIndex } = report;
-    await io.out.write(`${JSON.stringify({ file: name, ok, findings, meta, lastIndex, inspection })}\n`);
+    await io.out.write(
+      `${JSON.stringify({ file: archive.name, ok, findings, meta, lastIndex, inspection })}\n`,
+    );
   } else if (format === "pretty") {
     if (report.meta !== null) await writeInspection(io.out.write, { report, inspection }, kvDetails);
   } else if (report.ok) {
@@ -36,7 +40,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const shown = kvDetails ? inspection : withoutKeys(inspection);
     await io.out.write(`${toConsulInspectJson(report, shown)}\n`);
   }
-  await complainOfFindings(io, name, report);
+  await complainOfFindings(io, archive.name, report);
   return report.ok ? exitCodes.fine : exitCodes.found;
 }
 

@@ -18,6 +18,7 @@ const fileCommands: Commands = {
   restore: () => import("./restore/restore.ts"),
   take: () => import("./server/take.ts"),
   list: () => import("./server/list.ts"),
+  download: () => import("./server/download.ts"),
   completion: () => import("./completion.ts"),
 };
 
@@ -56,7 +57,9 @@ async function dispatch(args: readonly string[], io: CommandIo, commands: Comman
     const all = await allCommands();
     if (all.includes(name))
       throw new UsageError(`snapkeep ${name} needs Snapkeep's database. Run it on the Snapkeep host.`);
-    throw new UsageError(`Unknown command ${visible(name)}. Use ${all.join(", ")}.`);
+    const meant = (await import("./suggestion.ts")).suggestCommand(name, all);
+    const advice = meant === null ? `Use ${all.join(", ")}.` : `Did you mean snapkeep ${meant}?`;
+    throw new UsageError(`Unknown command ${visible(name)}. ${advice}`);
   }
   return await (await load()).run(rest, io);
 }

@@ -1,13 +1,14 @@
 import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine/archive/index.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { findArchive, unreadable } from "./archive-file.ts";
+import { unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
 import { verify } from "./commands/files.ts";
-import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
+import { type ExitCode, exitCodes, RequestFailed, UsageError } from "./exit.ts";
 import { writeFindings } from "./findings-text.ts";
 import { type CommandIo, complain } from "./io.ts";
 import { loadProblemOf, writeLoadProblem } from "./load-text.ts";
 import { formatBytes } from "./numbers.ts";
+import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
 import { visible } from "./visible-text.ts";
 
 /** `snapkeep verify FILE…`. An unreadable file doesn't stop the others. */
@@ -16,19 +17,24 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = formatOf(values, verify.flags);
   const files = names(positionals, 1, Number.POSITIVE_INFINITY, "FILE…");
   if (files.filter((name) => name === "-").length > 1) throw new UsageError("Only one FILE can be stdin.");
+  assertLatestIsNamed(files, values);
   let worst: ExitCode = exitCodes.fine;
   for (const name of files) {
     try {
-      const read = await inspectArchive((await findArchive(name, io)).open());
+      const archive = await findArchive(name, values, io);
+      const read = await inspectArchive(archive.open());
       const { report } = read;
       io.progress.hide();
-      await (format === "json" ? io.out.write(toJsonLine(name, read)) : writeReport(io, name, read));
+      await (format === "json"
+        ? io.out.write(toJsonLine(archive.name, read))
+        : writeReport(io, archive.name, read));
       // Flush after each file, because the next one can be large.
       await io.out.flush();
       if (!report.ok && worst === exitCodes.fine) worst = exitCodes.found;
     } catch (error) {
       const problem = unreadable(name, error);
-      if (!(problem instanceof UsageError) || files.length === 1) throw problem;
+      if (!(problem instanceof UsageError || problem instanceof RequestFailed) || files.length === 1)
+        throw problem;
       await complain(io, problem.message);
       worst = exitCodes.wrongUse;
     }

@@ -11,6 +11,8 @@ const sources = {
     "core/cli",
     "core/platform/access/names.ts",
     "core/backup/snapshots/names.ts",
+    "core/backup/destinations/object-name.ts",
+    "core/engine/storage/age.ts",
     "core/engine/archive",
     "core/engine/consul",
     "core/platform/clusters",

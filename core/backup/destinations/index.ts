@@ -5,7 +5,7 @@ export { readKeys, withNewIdentity } from "./keys.ts";
 export { createListingTimes } from "./listing-times.ts";
 export { createLostWith } from "./lost-with.ts";
 export { homeOf, readMarker } from "./marker.ts";
-export { parseCopyName } from "./object-name.ts";
+export { folderNameOf, parseCopyName } from "./object-name.ts";
 export { createDestinationOperations } from "./operations.ts";
 export { keepingOf } from "./own-rules.ts";
 export { createOwnership } from "./ownership.ts";

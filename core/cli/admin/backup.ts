@@ -5,7 +5,6 @@ import { configOfAddress } from "#core/engine/storage/index.ts";
 import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
-import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { countOf } from "#core/kernel/words.ts";
 import {
   type BackupOptions,
@@ -19,7 +18,8 @@ import { formatOf, names, parseArguments } from "../arguments.ts";
 import { backup } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { formatBytes } from "../numbers.ts";
+import { formatBytes, formatTime } from "../numbers.ts";
+import { readRecoveryKeys } from "../sources/recovery-key.ts";
 import { visible } from "../visible-text.ts";
 import { parseChoice } from "./backup-choice.ts";
 import { withRecords } from "./with-records.ts";
@@ -42,7 +42,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const options = { env, file, withArchives, onBytes };
   const hasSecret = env.SNAPKEEP_SECRET !== undefined;
   try {
-    const identities = keysIn(values["recovery-key"]);
+    const identities = readRecoveryKeys(values["recovery-key"]);
     const choice = parseChoice(values);
     const config = values.restore === true ? destinationNamed(file) : null;
     if (config === null && (choice.installation ?? choice.until) !== undefined)
@@ -71,25 +71,14 @@ function destinationNamed(name: string): DriverConfig | null {
   return { kind: "folder", path: path.resolve(name) };
 }
 
-/** Reads the key of a recovery kit from a file as `age` does: comments and lower case are allowed. */
-function keysIn(file: string | undefined): string[] {
-  if (file === undefined) return [];
-  const text = readSecretFile("--recovery-key", file);
-  const keys = text.toUpperCase().match(/AGE-SECRET-KEY-1[0-9A-Z]+/g) ?? [];
-  if (keys.length === 0)
-    throw new UsageError(`${file} has no key of a recovery kit. The key starts with AGE-SECRET-KEY-1.`);
-  return keys;
-}
-
 function destinationLines(done: DestinationRestore, hasSecret: boolean): string[] {
-  const utc = (at: string | Date) => `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
   return [
     ...done.lines.map((line) => visible(line)),
-    `${visible(done.dataFolder)}: restored the database as of ${utc(done.at)}. Changes made later are lost.`,
+    `${visible(done.dataFolder)}: restored the database as of ${formatTime(done.at)}. Changes made later are lost.`,
     ...(done.laterCopies === 0
       ? []
       : [
-          `${countOf(done.laterCopies, "snapshot")} in this destination ${done.laterCopies === 1 ? "is" : "are"} newer and not in the history. To add them, turn on “Import snapshots found here” for the destination.`,
+          `${countOf(done.laterCopies, "snapshot")} in this destination ${done.laterCopies === 1 ? "is" : "are"} newer than the database. Snapkeep adds newer snapshots to the history after its start.`,
         ]),
     "Archives stay in the destinations. Snapkeep downloads them when they are needed.",
     ...(done.hasKey || hasSecret

@@ -1,16 +1,16 @@
 import { createReadStream } from "node:fs";
-import { buffer } from "node:stream/consumers";
 import type { Imported } from "#core/backup/snapshots/index.ts";
 import {
   ArchiveFormatError,
   type FileKind,
   kindOfFile,
   mayWrap,
-  startBytes,
   unwrap,
 } from "#core/engine/archive/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { FileToImport } from "./files-to-import.ts";
+import { readStart } from "../archive-file.ts";
+import type { FolderFile } from "../sources/files-in-folder.ts";
+import { isUnrelatedZip } from "./unrelated-zip.ts";
 
 /** The result for one file, as printed by `--format json`. */
 export type FileImport = { readonly file: string } & (
@@ -26,14 +26,11 @@ export type FileImport = { readonly file: string } & (
 /** Stores a file, or else `content`, which comes from inside of it. */
 type Store = (name: string, content?: AsyncIterable<Buffer>) => Promise<Imported>;
 
-export const readStart = (file: string): Promise<Buffer> =>
-  buffer(createReadStream(file, { end: startBytes - 1 }));
-
 /**
  * Imports a file, or each archive in it. An unreadable file doesn't stop the import, but a store that can't be written
  * does.
  */
-export async function* importFile({ name, file }: FileToImport, store: Store): AsyncGenerator<FileImport> {
+export async function* importFile({ name, file }: FolderFile, store: Store): AsyncGenerator<FileImport> {
   try {
     if (name.endsWith("partial")) {
       yield {
@@ -45,6 +42,8 @@ export async function* importFile({ name, file }: FileToImport, store: Store): A
     }
     const found = kindOfFile(await readStart(file));
     if (mayWrap(found)) yield* importWrapped(name, file, store);
+    else if (!name.endsWith(".snap") && (await isUnrelatedZip(file)))
+      yield { file: name, outcome: "other", text: "This zip file contains no Consul snapshot." };
     else yield passedOver(name, found) ?? resultOf(name, await store(name));
   } catch (error) {
     yield { file: name, outcome: "unreadable", text: faultOf(error) };

@@ -20,6 +20,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { writeKey } from "#testing/consul-http.ts";
 import { writeTar } from "#testing/data/archive-writer.ts";
 import { archiveCases } from "#testing/data/broken-archives.ts";
+import { writeZip } from "#testing/data/zip-writer.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeFileLimit } from "#testing/faults/small-disk.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
@@ -234,11 +235,25 @@ describe("exit code 0 means that every archive is safe", () => {
     expect(readdirSync(dataFolder)).not.toContain("import.partial");
   });
 
-  it.each<[string, () => Record<string, Buffer | string>, string, string]>([
-    ["no archive", () => ({ "README.txt": "x" }), "", "No Consul snapshot found in"],
+  it.each<[string, () => Record<string, Buffer | string>, string]>([
+    ["an empty folder", () => ({}), "No Consul snapshot found in"],
+    ["a folder of other files", () => ({ "README.txt": "x" }), "No Consul snapshot found in"],
     [
-      "a zip file",
-      () => ({ a: bytesOf(0), b: Buffer.from("504b0304", "hex") }),
+      "an unrelated zip file",
+      () => ({ a: bytesOf(0), "b.zip": writeZip({ "consul.hcl": "server = true" }) }),
+      "b.zip: ignored. This zip file contains no Consul snapshot.",
+    ],
+  ])("and with a warning for %s", async (_, files, words) => {
+    const { code, out, errors } = await importFolder(dataFolder, [folderOf(files())]);
+    expect(out + errors).toContain(words);
+    expect(code).toBe(0);
+  });
+
+  it.each<[string, () => Record<string, Buffer | string>, string, string]>([
+    ["a named file without an archive", () => ({ notes: "x" }), "notes", "No Consul snapshot found in"],
+    [
+      "an archive in a zip file",
+      () => ({ a: bytesOf(0), b: writeZip({ monday: bytesOf(1) }) }),
       "",
       "b: skipped. This is a zip file",
     ],

@@ -4,15 +4,15 @@ import { kindOfFile } from "#core/engine/archive/index.ts";
 import { decodeText } from "#core/kernel/text-file.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
-import { unreadable as toUsageError } from "../archive-file.ts";
+import { readStart, unreadable as toUsageError } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { importCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
+import { filesInFolder } from "../sources/files-in-folder.ts";
 import { visible } from "../visible-text.ts";
-import { filesToImport } from "./files-to-import.ts";
 import { importAgent } from "./import-agent.ts";
-import { type FileImport, importFile, readStart } from "./import-file.ts";
+import { type FileImport, importFile } from "./import-file.ts";
 import { withRecords } from "./with-records.ts";
 
 /** snapkeep import FOLDER, snapkeep import FILE, or snapkeep import agent.json */
@@ -42,7 +42,7 @@ async function isConfiguration(source: string): Promise<boolean> {
 type Wanted = { source: string; cluster: string | undefined; format: "text" | "json" };
 
 async function importArchives(local: LocalRuntime, wanted: Wanted, io: CommandIo): Promise<ExitCode> {
-  const files = await filesToImport(wanted.source);
+  const files = await filesInFolder(wanted.source);
   const cluster = await clusterOf(local, wanted.cluster);
   const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
   await local.importing(async (store) => {
@@ -71,7 +71,8 @@ async function importArchives(local: LocalRuntime, wanted: Wanted, io: CommandIo
   if (counts.bad + counts.unreadable > 0) return exitCodes.found;
   if (counts.imported + counts.known > 0) return exitCodes.fine;
   await complain(io, `No Consul snapshot found in ${visible(wanted.source)}.`);
-  return exitCodes.found;
+  // A nightly job can find its folder empty. A file that the user has named was meant to be an archive.
+  return (await stat(wanted.source)).isDirectory() ? exitCodes.fine : exitCodes.found;
 }
 
 /** Compares inodes, so that links and mounts don't matter. */

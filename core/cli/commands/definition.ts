@@ -49,5 +49,5 @@ export const textOrJson = (json: string) => dataFlags(["text", "json"], json);
 export const exitCodesText = `Exit codes: 0 success, 1 invalid archive or differences found, 2 usage error or unreadable input,
 130 interrupted (Ctrl-C), 141 output closed.`;
 
-export const fileText = `FILE is a path, - for stdin, or the ID of a snapshot stored on this host
-(in SNAPKEEP_ARCHIVES, default SNAPKEEP_DATA/archives). Read-only; safe to run next to the server.`;
+export const fileText = `FILE is a path, - for stdin, the ID of a snapshot, or latest. A snapshot that isn't stored on this host is downloaded
+from SNAPKEEP_ADDR with SNAPKEEP_TOKEN. Read-only; safe to run next to the server.`;

@@ -1,6 +1,7 @@
 import { type Command, dataFlags, exitCodesText, fileText, toggle, valued } from "./definition.ts";
+import { folderFlags, latestFlags, sourceFlags } from "./sources.ts";
 
-// The commands for archives. They need no Snapkeep server.
+// The commands for archives. With a file, they need no Snapkeep server.
 
 const notes = `${fileText}\n${exitCodesText}`;
 
@@ -9,9 +10,13 @@ export const verify = {
   usage: ["FILE…"],
   about:
     "Checks gzip, tar, both checksums and every record. Reports each problem with a code, a position and a description.",
-  flags: dataFlags(["pretty", "json"], "one JSON object per file and line"),
+  flags: {
+    ...sourceFlags,
+    ...dataFlags(["pretty", "json"], "one JSON object per file and line"),
+  },
   examples: [
     "snapkeep verify backups/*.snap",
+    "snapkeep verify latest --in /mnt/copies --datacenter dc1 --recovery-key kit.txt",
     'curl -s "$CONSUL_HTTP_ADDR/v1/snapshot" | snapkeep verify -',
     "snapkeep verify --json backup.snap | jq -r '.findings[].code'",
   ],
@@ -26,6 +31,7 @@ export const inspect = {
     "kv-details": toggle("sizes per key prefix"),
     "kv-depth": valued("N", "number of path segments in a prefix (default 2)"),
     "kv-filter": valued("PREFIX", "only keys that start with PREFIX"),
+    ...sourceFlags,
     ...dataFlags(
       ["pretty", "json", "full"],
       "exactly what consul snapshot inspect -format=json prints",
@@ -54,6 +60,7 @@ Exits with 1 if there are differences.`,
     "include-churn": toggle("also list automatic changes by Consul and records rewritten unchanged (=)"),
     values: toggle("show what changed in each record; secrets appear as fingerprints"),
     reveal: toggle("with --values: show secrets in plain text"),
+    ...sourceFlags,
     ...dataFlags(
       ["pretty", "json", "jsonl"],
       "one JSON object",
@@ -88,6 +95,7 @@ export const browse = {
     "get-id": valued("KEYID", "the same for keys that can't be typed, by the keyId from --json"),
     records: valued("KIND", "services, tokens, policies, config-entries, …; secrets appear as fingerprints"),
     reveal: toggle("with --records: show secrets in plain text"),
+    ...sourceFlags,
     ...dataFlags(["pretty", "json"], "one JSON object"),
   },
   examples: [
@@ -106,10 +114,10 @@ export const drill = {
   about: `Starts a temporary Consul server on this host, restores FILE into it, compares every record, reads a sample of keys
 back and removes the server with its data. It listens on loopback only and joins no cluster. Uses CONSUL_BIN, or consul
 on the PATH; use the same version as your cluster.`,
-  flags: dataFlags(
-    ["pretty", "json"],
-    "one JSON object with result, counts per type, versions and durations",
-  ),
+  flags: {
+    ...sourceFlags,
+    ...dataFlags(["pretty", "json"], "one JSON object with result, counts per type, versions and durations"),
+  },
   examples: [
     "snapkeep drill backup.snap",
     "CONSUL_BIN=/opt/consul-1.21/consul snapkeep drill s-7f3k2m9qa0b1",
@@ -128,7 +136,7 @@ export const restore = {
 Consul and compares the result. Works without a Snapkeep server. Reads Consul's variables: CONSUL_HTTP_ADDR (default
 http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP_SSL, CONSUL_CACERT, …`,
   flags: {
-    datacenter: valued("NAME", "default: the agent's datacenter"),
+    datacenter: valued("NAME", "default: the agent's datacenter; it also chooses the snapshot for latest"),
     dc: valued("NAME", "the same, also as -dc"),
     confirm: valued("NAME", "confirm with the datacenter name instead of typing it"),
     strict: toggle("send nothing if there is a warning that --accept doesn't name"),
@@ -146,10 +154,14 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
     "end-sessions": toggle(
       "with either: also end the sessions of the old hosts that have no TTL; needs session:write",
     ),
+    // --address and --token-file are left out, because users would take them for those of Consul.
+    ...folderFlags,
+    cluster: latestFlags.cluster,
     ...dataFlags(["pretty", "json"], "one JSON object with outcome, text, verdict and counts per type"),
   },
   examples: [
     "snapkeep restore backup.snap",
+    "snapkeep restore latest --in /mnt/copies --recovery-key kit.txt --token-after old-token --repair-nodes",
     "snapkeep restore --token-after old-token -dc dc1 --confirm dc1 backup.snap",
   ],
   notes: `Exit codes: 0 restored and verified. 1 no data was replaced: invalid file, no leader, rejected by Consul, no safety

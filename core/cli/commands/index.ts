@@ -2,13 +2,13 @@ import type { Action, Command } from "./definition.ts";
 import { browse, diff, drill, inspect, restore, verify } from "./files.ts";
 import { backup, completion, demo, doctor, key, records, serve, service } from "./host.ts";
 import { audit, changes, destination, evidence, importCommand, release, token, user } from "./records.ts";
-import { list, take } from "./server.ts";
+import { download, list, take } from "./server.ts";
 
 type Commands = { readonly [name: string]: Command };
 
 /** All commands, in the groups and the order of the help. */
 export const commandGroups: readonly Commands[] = [
-  { take, list },
+  { take, list, download },
   { verify, inspect, diff, browse, drill, restore },
   { changes, token, user, audit, evidence, destination, release, import: importCommand },
   { demo, serve, service, doctor, backup, records, key, completion },

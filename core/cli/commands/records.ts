@@ -184,7 +184,7 @@ what was done with each setting.`,
     ...textOrJson("one JSON object per line, for each file or setting"),
   },
   examples: ["snapkeep import /mnt/backup/archives --cluster prod-eu"],
-  notes: `Exits with 1 if there is no archive, or if one is invalid or unreadable. Valid archives are still imported. With a
+  notes: `Exits with 1 if an archive is invalid or unreadable, or if FILE has none. Valid archives are still imported. With a
 configuration, exits with 1 if it needs --reduce-backups, or if a storage or a login can't be taken over.
 
 ${notes}`,

@@ -1,12 +1,8 @@
 import { snapshotStates } from "#core/backup/snapshots/names.ts";
 import { type Command, textOrJson, toggle, valued } from "./definition.ts";
+import { latestFlags, serverFlags } from "./sources.ts";
 
 // The commands that ask the running server.
-
-const serverFlags = {
-  address: valued("URL", "the address of Snapkeep (default SNAPKEEP_ADDR, else the server on this host)"),
-  "token-file": valued("FILE", "a file with the API token (default: the token in SNAPKEEP_TOKEN)"),
-} as const;
 
 const serverText = `On the Snapkeep host, access to the data folder is the only permission you need. From other hosts, use an address and
 an API token.`;
@@ -18,6 +14,7 @@ export const take = {
   flags: {
     note: valued("TEXT", "why it was taken"),
     pin: toggle("keep it until a user unpins it"),
+    stale: toggle("let any server respond, also without a leader; recent writes may be missing"),
     cluster: valued("NAME", "needed if several clusters have the datacenter"),
     datacenter: valued("NAME", "needed if there are several"),
     ...serverFlags,
@@ -29,8 +26,8 @@ export const take = {
   ],
   notes: `${serverText} It needs the role operator.
 
-Exit codes: 0 the snapshot is verified. 1 it isn't good, or its result is unknown. 2 usage error, or the server can't be
-reached or refuses the request. After Ctrl-C (130), the server continues.`,
+Exit codes: 0 the snapshot is verified, or stale with --stale. 1 it isn't good, or its result is unknown. 2 usage error,
+or the server can't be reached or refuses the request. After Ctrl-C (130), the server continues.`,
 } as const satisfies Command;
 
 export const list = {
@@ -55,4 +52,16 @@ export const list = {
   notes: `${serverText} It needs the role viewer.
 
 Exit codes: 0 success. 2 usage error, or the server can't be reached or refuses the request.`,
+} as const satisfies Command;
+
+export const download = {
+  summary: "save the archive of a snapshot",
+  usage: ["ID|latest [FILE]"],
+  about: `Downloads an archive from the running server, checks its checksum, and prints the name of the file. FILE can be a folder,
+and its default is ID.snap. No file is overwritten.`,
+  flags: { ...latestFlags, ...serverFlags, ...textOrJson("the snapshot as a JSON object, with its file") },
+  examples: ["snapkeep download s-7f3k2m9qa0b1", "snapkeep download latest backup.snap --datacenter dc1"],
+  notes: `${serverText} It needs the permission to download snapshots.
+
+Exit codes: 0 success. 1 the checksum is wrong. 2 usage error, or the server can't be reached or refuses the request.`,
 } as const satisfies Command;

@@ -5,10 +5,12 @@ import { formatOf, names, parseArguments } from "../arguments.ts";
 import { hasTerminal } from "../ask.ts";
 import { restore } from "../commands/files.ts";
 import { UsageError } from "../exit.ts";
+import { assertLatestIsNamed, type SourceFlags } from "../sources/find-archive.ts";
 import { visible } from "../visible-text.ts";
 
 export type RestoreOptions = {
   readonly name: string;
+  readonly source: SourceFlags;
   /** null: the datacenter of the connected agent. */
   readonly datacenter: string | null;
   /** null: ask the user. */
@@ -53,9 +55,12 @@ export function readRestoreOptions(args: readonly string[]): RestoreOptions {
     throw new UsageError(
       "--repair-only uses the token in CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, not --token-after.",
     );
+  assertLatestIsNamed([name], { in: values.in, cluster: values.cluster });
+  const datacenter = values.datacenter ?? values.dc;
   return {
     name,
-    datacenter: values.datacenter ?? values.dc ?? null,
+    source: { ...values, datacenter: datacenter ?? values.confirm },
+    datacenter: datacenter ?? null,
     confirm,
     withoutSafety,
     safetyFile: values["safety-out"] ?? null,

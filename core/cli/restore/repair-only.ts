@@ -17,7 +17,7 @@ export async function repairOnly(
   const { nodes, steps } = await checkNodes(where, await readKnownNodes(archive, where), options);
   const nextSteps = steps.map(stepText);
   if (options.format === "json")
-    await out.write(`${JSON.stringify({ file: options.name, datacenter, nodes, nextSteps })}\n`);
+    await out.write(`${JSON.stringify({ file: archive.name, datacenter, nodes, nextSteps })}\n`);
   else {
     await out.write(`${datacenter}: ${visible(repairText(nodes))}\n`);
     await writeNextSteps(out, nextSteps);

@@ -5,12 +5,13 @@ import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
-import { type ArchiveFile, findArchive, unreadable } from "../archive-file.ts";
+import { type ArchiveFile, asBuffers, assertFree, unreadable } from "../archive-file.ts";
 import { askOnTerminal } from "../ask.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { complainOfFindings } from "../findings-text.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
+import { findArchive } from "../sources/find-archive.ts";
 import { visible } from "../visible-text.ts";
 import { checkRestore } from "./check.ts";
 import { checkNodes, type KnownNodes, readKnownNodes, repairText } from "./nodes.ts";
@@ -18,7 +19,7 @@ import { type RestoreOptions, readRestoreOptions } from "./options.ts";
 import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound, writeNextSteps } from "./outcome.ts";
 import { findReplacedWorkloads, type Preflight, runPreflight } from "./preflight.ts";
 import { repairOnly } from "./repair-only.ts";
-import { assertFree, type Safety, safetyFileOf, takeSafety } from "./safety.ts";
+import { type Safety, safetyFileOf, takeSafety } from "./safety.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
 import { assertAccepted, toText, warningsIn } from "./warnings.ts";
 
@@ -29,7 +30,7 @@ type Say = (text: string) => Promise<void>;
 /** `snapkeep restore FILE`. Needs only a file and Consul's own variables, but no server or database. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const options = readRestoreOptions(args);
-  const archive = await findArchive(options.name, io);
+  const archive = await findArchive(options.name, options.source, io);
   if (!archive.canReopen)
     throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
   const say: Say = async (text) => {
@@ -37,10 +38,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await io.errors.write(`${text}\n`);
     await io.errors.flush();
   };
-  await say(`Verifying ${visible(options.name)}…`);
+  await say(`Verifying ${visible(archive.name)}…`);
   const facts = await readFacts(archive);
   if (!facts.report.ok) {
-    await complainOfFindings(io, options.name, facts.report);
+    await complainOfFindings(io, archive.name, facts.report);
     await say("Nothing was sent to Consul.");
     return exitCodes.found;
   }
@@ -63,7 +64,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     safety = await keepSafety(options, target, say);
     await assertUnchanged(sourceOf(archive, facts), new AbortController().signal);
   } catch (error) {
-    if (!isAppError(error)) throw unreadable(options.safetyFile ?? options.name, error);
+    if (!isAppError(error)) throw unreadable(options.safetyFile ?? archive.name, error);
     await complain(io, notSent(error.userMessage));
     return exitCodes.found;
   }
@@ -149,7 +150,7 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
   const after = outcome.outcome === "restored" ? await checkNodes(where, before.nodes, options) : null;
   const safetyFile = safety?.file ?? null;
   const found: RestoreFound = {
-    file: options.name,
+    file: run.archive.name,
     datacenter: target.datacenter,
     consulStatus: sent.consulStatus,
     safetyFile,
@@ -208,7 +209,7 @@ function warnWhenKilled({ datacenter, address }: RestoreTarget): void {
 
 async function look(run: Run, sent: Outcome) {
   const { options, archive, facts, target, safety, say } = run;
-  await say(`Comparing a new snapshot of ${target.datacenter} with ${visible(options.name)}…`);
+  await say(`Comparing a new snapshot of ${target.datacenter} with ${visible(archive.name)}…`);
   const tokens = options.tokenAfter === null ? [undefined] : [options.tokenAfter, undefined];
   const found = await checkRestore({
     target,
@@ -247,8 +248,4 @@ function sourceOf(archive: ArchiveFile, { report }: RestoreFacts) {
     sha256: report.digests.archiveSha256,
     open: async () => Readable.from(asBuffers(archive.open())),
   };
-}
-
-async function* asBuffers(source: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer> {
-  for await (const chunk of source) yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
 }

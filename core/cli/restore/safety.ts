@@ -1,7 +1,5 @@
-import { link, rm, stat } from "node:fs/promises";
+import { link, rm } from "node:fs/promises";
 import path from "node:path";
-import { UsageError } from "../exit.ts";
-import { visible } from "../visible-text.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
 
@@ -14,15 +12,6 @@ export function safetyFileOf(datacenter: string, nowMs: number): string {
     .replace(/\.\d+Z$/, "Z")
     .replace(/[-:]/g, "");
   return path.resolve(`before-restore-${datacenter.replace(/[^A-Za-z0-9._-]/g, "_")}-${stamp}.snap`);
-}
-
-/** @throws UsageError if the file exists, because nothing is overwritten. */
-export async function assertFree(file: string): Promise<void> {
-  const isThere = await stat(file).then(
-    () => true,
-    () => false,
-  );
-  if (isThere) throw new UsageError(`${visible(file)} already exists and won't be overwritten.`);
 }
 
 /**

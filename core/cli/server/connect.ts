@@ -13,11 +13,29 @@ const answerMs = 60_000;
 /** Calls the JSON API, with POST if there is a body. @throws RequestFailed */
 export type Api = <Answer>(path: string, body?: object) => Promise<Answer>;
 
-type Flags = { address?: string | undefined; "token-file"?: string | undefined };
+export type ServerFlags = { address?: string | undefined; "token-file"?: string | undefined };
 type Server = { address: string; token: string; isLocal: boolean };
 
 /** @throws UsageError or AppError for wrong flags or variables */
-export function connect(flags: Flags): Api {
+export function connect(flags: ServerFlags): Api {
+  const server = findServer(flags);
+  return async (path, body) => request(server(), path, body);
+}
+
+/** Downloads a file, for as long as it takes. `fetch` gives up after five minutes without data. @throws RequestFailed */
+export async function* requestBytes(flags: ServerFlags, path: string): AsyncGenerator<Uint8Array> {
+  const server = findServer(flags)();
+  const response = await send(server, path, {});
+  if (!response.ok || response.body === null)
+    throw refusalOf(server, response, await response.json().catch(() => null));
+  try {
+    yield* response.body;
+  } catch (error) {
+    throw new RequestFailed(`The download was interrupted: ${visible(faultWords(error))}. Try again.`, true);
+  }
+}
+
+function findServer(flags: ServerFlags): () => Server {
   const env = readEnv();
   const address = flags.address ?? env.SNAPKEEP_ADDR;
   const file = flags["token-file"];
@@ -25,14 +43,14 @@ export function connect(flags: Flags): Api {
     file === undefined ? env.SNAPKEEP_TOKEN : readSecretFile("--token-file", file, { isToken: true });
   if (address === undefined && token === undefined)
     // Read for each request, because a restart changes the token.
-    return async (path, body) => request(onThisHost(env.SNAPKEEP_DATA), path, body);
+    return () => onThisHost(env.SNAPKEEP_DATA);
   if (address === undefined)
     throw new UsageError("A token needs an address. Use --address or SNAPKEEP_ADDR.");
   if (token === undefined)
     throw new UsageError("An address needs an API token. Use --token-file or SNAPKEEP_TOKEN.");
   if (!isToken(token)) throw new UsageError("SNAPKEEP_TOKEN must contain only a token.");
   const server = { address: parseAddress(address), token, isLocal: false };
-  return (path, body) => request(server, path, body);
+  return () => server;
 }
 
 /** Without a scheme, only this host gets the token unencrypted. */
@@ -59,13 +77,21 @@ function onThisHost(dataFolder: string): Server {
 }
 
 async function request<Answer>(server: Server, path: string, body?: object): Promise<Answer> {
-  const { address, token, isLocal } = server;
-  const response = await fetch(`${address}/api/v1${path}`, {
+  const response = await send(server, path, {
     method: body === undefined ? "GET" : "POST",
-    headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
     body: body === undefined ? null : JSON.stringify(body),
-    redirect: "manual",
     signal: AbortSignal.timeout(answerMs),
+  });
+  const json: unknown = await response.json().catch(() => null);
+  if (response.ok && typeof json === "object" && json !== null) return json as Answer;
+  throw refusalOf(server, response, json);
+}
+
+function send({ address, token, isLocal }: Server, path: string, init: RequestInit): Promise<Response> {
+  return fetch(`${address}/api/v1${path}`, {
+    ...init,
+    headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+    redirect: "manual",
   }).catch((error: unknown) => {
     const why = visible(connectionFault(error) ?? faultWords(error));
     throw new RequestFailed(
@@ -73,16 +99,16 @@ async function request<Answer>(server: Server, path: string, body?: object): Pro
       true,
     );
   });
-  const { ok, status } = response;
-  const json: unknown = await response.json().catch(() => null);
-  if (ok && typeof json === "object" && json !== null) return json as Answer;
+}
+
+function refusalOf({ address, isLocal }: Server, { ok, status }: Response, json: unknown): RequestFailed {
   if (isLocal && status === 401)
-    throw new RequestFailed(
+    return new RequestFailed(
       `The active server at ${address} has another data folder. Use --address and an API token.`,
       true,
     );
   const { title, detail } = (json ?? {}) as { title?: unknown; detail?: unknown };
   const words = [...new Set([title, detail])].filter((text) => typeof text === "string").join(" ");
   const other = `${address} responded with ${status}, but not like Snapkeep. Check the address and the proxy.`;
-  throw new RequestFailed(words === "" ? other : visible(words), ok || status === 429 || status >= 500);
+  return new RequestFailed(words === "" ? other : visible(words), ok || status === 429 || status >= 500);
 }

@@ -1,4 +1,4 @@
-import { statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readCommandAccess } from "#core/kernel/command-access.ts";
@@ -78,6 +78,72 @@ describe("snapkeep take and list", () => {
   });
 });
 
+describe("on another host", () => {
+  let env: Record<string, string>;
+  let id: string;
+  const onLaptop = (...args: string[]) => fixture.run(args, { env });
+  const storedFile = (name: string) => path.join(server.dataFolder, "archives", `${name}.snap`);
+
+  beforeAll(async () => {
+    const token = await createTokenInProcess(server.dataFolder, "administrator");
+    env = { SNAPKEEP_ADDR: server.origin, SNAPKEEP_TOKEN: token, TMPDIR: fixture.folder };
+    id = (await onLaptop("take")).out.trim();
+  });
+
+  it("commands read an ID or latest with one audited download, and leave no file", async () => {
+    const files = readdirSync(fixture.folder);
+    expect(await onLaptop("diff", "--values", id, "latest")).toMatchObject({
+      code: 0,
+      errors: expect.stringContaining(`is ${id}, from `),
+    });
+    expect(readdirSync(fixture.folder)).toEqual(files);
+    const downloads = async () => {
+      const url = `${server.origin}/api/v1/audit?action=snapshot.download&outcome=ok`;
+      return (await (await fetch(url, { headers: { cookie: server.cookie } })).json()).rows;
+    };
+    await expect.poll(downloads).toHaveLength(2);
+  });
+
+  it("a viewer can't read an archive", async () => {
+    const token = await createTokenInProcess(server.dataFolder, "viewer", ["--name", "laptop"]);
+    expect(await withToken(token, "browse", id)).toMatchObject({
+      code: 2,
+      out: "",
+      errors: expect.stringContaining("Requires the"),
+    });
+  });
+
+  it("download saves the exact archive for its owner alone, and overwrites nothing", async () => {
+    expect(await onLaptop("download", "latest")).toMatchObject({ code: 0, out: `${id}.snap\n` });
+    const file = path.join(fixture.folder, `${id}.snap`);
+    expect(readFileSync(file)).toEqual(readFileSync(storedFile(id)));
+    expect(statSync(file).mode & 0o777).toBe(0o600);
+    expect(await onLaptop("download", id)).toMatchObject({
+      code: 2,
+      errors: expect.stringContaining("already exists"),
+    });
+  });
+
+  it("a damaged archive is neither saved nor read", async () => {
+    const files = readdirSync(fixture.folder);
+    const good = readFileSync(storedFile(id));
+    writeFileSync(storedFile(id), Buffer.from(good).fill(0, 100, 120));
+    const results = [await onLaptop("download", id, "bad.snap"), await onLaptop("browse", id)];
+    writeFileSync(storedFile(id), good);
+    const errors = expect.stringContaining("doesn't match its checksum");
+    expect(results).toMatchObject([
+      { code: 1, out: "", errors },
+      { code: 2, out: "", errors },
+    ]);
+    expect(readdirSync(fixture.folder)).toEqual(files);
+  });
+
+  it("take --stale asks in stale mode", async () => {
+    const { code, out } = await onLaptop("take", "--stale", "--json");
+    expect([code, JSON.parse(out).mode]).toEqual([0, "stale"]);
+  });
+});
+
 it("every command that has --json prints only JSON with it", async () => {
   const archive = path.join(server.dataFolder, "archives", `${(await onHost("take")).out.trim()}.snap`);
   const today = new Date().toISOString().slice(0, 10);
@@ -85,6 +151,7 @@ it("every command that has --json prints only JSON with it", async () => {
     ...Object.fromEntries(
       ["verify", "inspect", "browse", "drill", "import"].map((call) => [call, [archive]]),
     ),
+    download: ["latest"],
     diff: [archive, archive],
     restore: [archive, "--confirm", "dc1"],
     "token create": ["--role", "viewer", "--name", "json"],

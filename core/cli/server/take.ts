@@ -4,10 +4,11 @@ import { sentence } from "#core/kernel/sentence.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { take } from "../commands/server.ts";
-import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
+import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
+import { chooseDatacenter } from "./choose-datacenter.ts";
 import { type Api, connect } from "./connect.ts";
 
 const pauseMsMax = 1_000;
@@ -20,14 +21,15 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   names(positionals, 0, 0, "only flags, such as --datacenter NAME");
   const format = formatOf(values, take.flags);
   const api = connect(values);
-  const chosen = choose(await api<DatacenterList>("/datacenters"), values);
+  const chosen = chooseDatacenter(await api<DatacenterList>("/datacenters"), values);
   if (!("datacenter" in chosen)) {
     await complain(io, visible(`Snapkeep can't reach ${chosen.clusterName}. ${sentence(chosen.problem)}`));
     return exitCodes.found;
   }
   const { clusterId, datacenter } = chosen;
   const { note, pin } = values;
-  const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, note, pin });
+  const mode = values.stale === true ? "stale" : "consistent";
+  const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, mode, note, pin });
   const snapshot = await waitForEnd(api, id, io);
   if (snapshot instanceof RequestFailed) {
     await complain(io, `The result of ${visible(id)} is unknown. ${snapshot.message}`);
@@ -39,26 +41,6 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   await io.out.flush();
   await (isGood ? io.errors.write(`${visible(text)}\n`) : complain(io, visible(text)));
   return isGood ? exitCodes.fine : exitCodes.found;
-}
-
-/** A cluster that has never responded counts, too: it may be the one that is meant. @throws UsageError */
-function choose(
-  { datacenters, unreached }: DatacenterList,
-  wanted: { cluster?: string | undefined; datacenter?: string | undefined },
-) {
-  const all = [...datacenters, ...unreached];
-  const [cluster, datacenter] = [wanted.cluster?.trim(), wanted.datacenter?.trim()];
-  const found = all
-    .filter((one) => cluster === undefined || [one.clusterId, one.clusterName].includes(cluster))
-    .filter((one) => datacenter === undefined || !("datacenter" in one) || one.datacenter === datacenter);
-  const [only, second] = found;
-  if (only !== undefined && second === undefined) return only;
-  if (all.length === 0) throw new UsageError("Snapkeep has no cluster yet, or none for this token.");
-  const ways = (only === undefined ? all : found).map((one) =>
-    visible(`  --cluster ${one.clusterName}${"datacenter" in one ? ` --datacenter ${one.datacenter}` : ""}`),
-  );
-  const fault = only === undefined ? "No such datacenter" : "There are several datacenters";
-  throw new UsageError(`${fault}. Choose one:\n${ways.join("\n")}`);
 }
 
 async function waitForEnd(api: Api, id: string, io: CommandIo): Promise<SnapshotDetail | RequestFailed> {
@@ -84,9 +66,13 @@ async function waitForEnd(api: Api, id: string, io: CommandIo): Promise<Snapshot
 function judge(snapshot: SnapshotDetail): { isGood: boolean; text: string } {
   const { id, state, datacenter, clusterName, archiveBytes, failureText, loadProblem } = snapshot;
   const name = `Snapshot ${id} of ${datacenter} in ${clusterName}`;
-  if (state !== "verified")
+  const isStaleOnRequest = state === "stale" && snapshot.mode === "stale";
+  if (state !== "verified" && !isStaleOnRequest)
     return { isGood: false, text: `${name} isn't good (${state}). ${failureText ?? ""}`.trim() };
-  const text = `${name} is verified, ${formatBytes(archiveBytes ?? 0)}.`;
+  const size = formatBytes(archiveBytes ?? 0);
+  const text = isStaleOnRequest
+    ? `${name} is stale, ${size}. The archive is intact, but may lack recent writes.`
+    : `${name} is verified, ${size}.`;
   if (loadProblem === null) return { isGood: true, text };
   const { isCertain, title, detail, todo } = loadProblem;
   return { isGood: !isCertain, text: [text, ...[title, detail, todo].map(sentence)].join(" ") };

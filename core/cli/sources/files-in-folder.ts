@@ -2,14 +2,14 @@ import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
 
 /** `name`: the path below the folder that the user has named. */
-export type FileToImport = { name: string; file: string; bytes: number; changedMs: number };
+export type FolderFile = { name: string; file: string; bytes: number; changedMs: number };
 
 /**
  * All files in a folder and its subfolders. Oldest first, so that each archive can be compared with the previous one.
- * What can't be read is listed, too, so that its import fails with the reason.
+ * What can't be read is listed, too, so that opening it fails with the reason.
  */
-export async function filesToImport(root: string): Promise<FileToImport[]> {
-  const files: FileToImport[] = [];
+export async function filesInFolder(root: string): Promise<FolderFile[]> {
+  const files: FolderFile[] = [];
   /** Links can lead to a folder twice, or in a circle. */
   const visited = new Set<string>();
 

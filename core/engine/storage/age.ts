@@ -133,7 +133,12 @@ export async function* decrypt(
 
 async function fileKeyOf(header: Buffer, identities: readonly string[]): Promise<Uint8Array> {
   const decrypter = new Decrypter();
-  for (const identity of identities) decrypter.addIdentity(identity);
+  try {
+    for (const identity of identities) decrypter.addIdentity(identity);
+  } catch {
+    // The library's error quotes the key.
+    throw new AppError({ code: "invalid_input", userMessage: "The recovery key is mistyped or incomplete." });
+  }
   return decrypter.decryptHeader(header).catch((cause: unknown) => {
     throw new AppError({
       code: "conflict",

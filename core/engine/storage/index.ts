@@ -1,3 +1,4 @@
+export { decrypt } from "./age.ts";
 export type {
   ArchiveStore,
   ArchiveWriter,

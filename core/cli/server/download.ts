@@ -1,0 +1,41 @@
+import { rmSync } from "node:fs";
+import { open, rename, stat } from "node:fs/promises";
+import path from "node:path";
+import { assertFree } from "../archive-file.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { download } from "../commands/server.ts";
+import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import { type CommandIo, complain } from "../io.ts";
+import { assertLatestIsNamed } from "../sources/find-archive.ts";
+import { visible } from "../visible-text.ts";
+import { damagedText, findOnServer } from "./find-on-server.ts";
+
+/** `snapkeep download ID [FILE]`. The file only gets its name when its checksum is right. */
+export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const { values, positionals } = parseArguments(args, download.flags);
+  const format = formatOf(values, download.flags);
+  const [name = "", target = "."] = names(positionals, 1, 2, "an ID or latest, and optionally a FILE");
+  if (name.trim() === "") throw new UsageError("The ID is empty.");
+  if (target === "-") throw new UsageError("download can't use a pipe. Enter a file name.");
+  assertLatestIsNamed([name], values);
+  const { snapshot, saveTo } = await findOnServer(name.trim(), values, io);
+  const isFolder = (await stat(target).catch(() => null))?.isDirectory() === true;
+  const file = isFolder ? path.join(target, path.basename(`${snapshot.id}.snap`)) : target;
+  await assertFree(file);
+  const partial = `${file}.${process.pid}.partial`;
+  const handle = await open(partial, "wx", 0o600);
+  process.once("exit", () => rmSync(partial, { force: true }));
+  try {
+    if (!(await saveTo(handle)).isIntact) {
+      await complain(io, `${damagedText(snapshot)} Nothing was saved.`);
+      return exitCodes.found;
+    }
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+  await assertFree(file);
+  await rename(partial, file);
+  await io.out.write(`${format === "json" ? JSON.stringify({ file, ...snapshot }) : visible(file)}\n`);
+  return exitCodes.fine;
+}

@@ -1,0 +1,52 @@
+import path from "node:path";
+import { type ArchiveFile, exists, openFile, openStdin, readEnvOf } from "../archive-file.ts";
+import type { sourceFlags } from "../commands/sources.ts";
+import { UsageError } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { visible } from "../visible-text.ts";
+import { decrypting, readRecoveryKeys } from "./recovery-key.ts";
+
+export type SourceFlags = { readonly [Name in keyof typeof sourceFlags]?: string | undefined };
+
+/** The format of IDs. Anything else is a path. */
+const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;
+
+/**
+ * Finds the archive that an argument names: a path, `-` for stdin, the ID of a snapshot, or `latest`. Paths have
+ * priority. It changes and locks nothing in the data folder, so the server can run.
+ *
+ * @throws UsageError if the archive doesn't exist or can't be read; RequestFailed
+ */
+export async function findArchive(name: string, flags: SourceFlags, io: CommandIo): Promise<ArchiveFile> {
+  const keys = readRecoveryKeys(flags["recovery-key"]);
+  if (name === "-") return decrypting(openStdin(io), keys, io);
+  if (name === "latest" && flags.in !== undefined) {
+    const { latestInFolder } = await import("./latest-in-folder.ts");
+    return latestInFolder(flags.in, { ...flags, keys }, io);
+  }
+  if (await exists(name)) return decrypting(await openFile(name, name, io), keys, io);
+  if (!idPattern.test(name)) throw new UsageError(`File not found: ${visible(name)}.`);
+  return findSnapshot(name, flags, io);
+}
+
+/** Prefers the archive folder of this host, which needs no running server. */
+async function findSnapshot(id: string, flags: SourceFlags, io: CommandIo): Promise<ArchiveFile> {
+  // Loaded on demand, because validating the environment needs a library.
+  const { archivesFolderOf, readCommandEnv } = await import("#core/kernel/archives-folder.ts");
+  const env = readEnvOf(readCommandEnv);
+  const folder = archivesFolderOf(env);
+  const file = path.join(folder, `${id}.snap`);
+  if (flags.address === undefined && (await exists(file))) return openFile(id, file, io);
+  if (id === "latest" || (flags.address ?? env.SNAPKEEP_ADDR) !== undefined)
+    return (await import("./from-server.ts")).fromServer(id, flags, io);
+  throw new UsageError(
+    `No file ${id}, and no snapshot with this ID in ${visible(folder)} (set by SNAPKEEP_DATA or SNAPKEEP_ARCHIVES). To get it from a server, set SNAPKEEP_ADDR.`,
+  );
+}
+
+/** @throws UsageError if flags that choose `latest` would be ignored, so that another archive is read than was meant. */
+export function assertLatestIsNamed(files: readonly string[], flags: SourceFlags): void {
+  const unused = (["in", "cluster", "datacenter"] as const).find((name) => flags[name] !== undefined);
+  if (unused !== undefined && !files.includes("latest"))
+    throw new UsageError(`--${unused} only works with latest as FILE.`);
+}

@@ -1,0 +1,75 @@
+import path from "node:path";
+import { parseCopyName } from "#core/backup/destinations/index.ts";
+import { inspectArchive, kindOfFile } from "#core/engine/archive/index.ts";
+import { type ArchiveFile, openFile, readStart, unreadable } from "../archive-file.ts";
+import { UsageError } from "../exit.ts";
+import { type CommandIo, complain } from "../io.ts";
+import { visible } from "../visible-text.ts";
+import { type FolderFile, filesInFolder } from "./files-in-folder.ts";
+import { decrypting, isEncrypted, needsKeyText } from "./recovery-key.ts";
+
+/** What the name or the start of a file says about its snapshot. */
+export type FolderArchive = {
+  file: string;
+  takenMs: number;
+  /** Only the copies of a destination name their cluster. */
+  cluster: string | null;
+  datacenter: string | null;
+  /** Archives that share one of these are from the same datacenter: the folder of a copy, or else the IDs of the servers. */
+  origins: string[];
+};
+
+/** Backups of the database, unfinished files, the safety snapshots of `snapkeep restore`, and the additions of macOS. */
+const neverChosen = /(?:^|\/)snapkeep-database\/|partial$|(?:^|\/)(?:before-restore-|\._)[^/]*$/;
+/** meta.json and the first nodes are at the start. */
+const frontBytes = 32 * 1024;
+
+/** Lists the archives in a folder and its subfolders, newest first. It opens no copies, and only the start of other files. */
+export async function listArchives(folder: string, keys: readonly string[], io: CommandIo) {
+  const archives: FolderArchive[] = [];
+  for (const found of await filesInFolder(folder)) {
+    if (neverChosen.test(found.name.replaceAll(path.sep, "/"))) continue;
+    const archive = fromName(found) ?? (await fromStart(found, keys, io));
+    if (archive !== null) archives.push(archive);
+  }
+  // Names only have seconds. Within one, the file that was written last comes first.
+  return archives.reverse().sort((a, b) => b.takenMs - a.takenMs);
+}
+
+/** @throws UsageError if it can't be opened. It may be the latest good archive, so no older one must replace it. */
+export async function openInFolder(file: string, keys: readonly string[], io: CommandIo) {
+  if (keys.length === 0 && isEncrypted(await startOf(file))) throw new UsageError(needsKeyText(file));
+  return decrypting(await openFile(file, file, io), keys, io);
+}
+
+const startOf = (file: string): Promise<Buffer> =>
+  readStart(file).catch((error: unknown) => Promise.reject(unreadable(file, error)));
+
+function fromName({ file }: FolderFile): FolderArchive | null {
+  const copy = parseCopyName(file.split(path.sep).slice(-3).join("/"));
+  if (copy === null) return null;
+  const { cluster, datacenter, takenAt } = copy;
+  return { file, takenMs: takenAt.getTime(), cluster, datacenter, origins: [path.dirname(file)] };
+}
+
+async function fromStart({ file, changedMs }: FolderFile, keys: readonly string[], io: CommandIo) {
+  const start = await startOf(file);
+  if (kindOfFile(start).kind === "other" && !isEncrypted(start) && !/\.snap\b/.test(path.basename(file)))
+    return null;
+  const { report, inspection } = await inspectArchive(frontOf(await openInFolder(file, keys, io)));
+  if (report.meta === null) {
+    await complain(io, visible(`Skipped ${file}. ${report.findings[0]?.text ?? ""}`));
+    return null;
+  }
+  return {
+    file,
+    takenMs: inspection.createdAt === null ? changedMs : Date.parse(inspection.createdAt),
+    cluster: null,
+    datacenter: inspection.datacenters.names[0] ?? null,
+    origins: report.meta.servers.map(({ id }) => id),
+  };
+}
+
+async function* frontOf(archive: ArchiveFile): AsyncGenerator<Uint8Array> {
+  for await (const chunk of archive.open()) return yield chunk.subarray(0, frontBytes);
+}

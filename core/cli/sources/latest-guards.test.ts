@@ -1,0 +1,142 @@
+import { randomBytes } from "node:crypto";
+import { mkdirSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
+import { expect, it, onTestFinished } from "vitest";
+import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
+import { runHere } from "#testing/fixtures/command-fixture.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+
+type Files = Record<string, Uint8Array | string>;
+
+const key = await generateX25519Identity();
+const otherKey = await generateX25519Identity();
+
+const register = (fields: object): TestRecord => ({
+  type: 0,
+  value: { Node: "abc", Address: "10.0.0.9", Datacenter: "dc1", ...fields },
+});
+
+/** An archive from a day of January 2025. The later it is, the lower is its raft index. */
+function ofDay(day: number, { servers = ["a"], records = [register({})] } = {}): Buffer {
+  const Servers = servers.map((ID) => ({ Suffrage: 0, ID, Address: "10.0.0.9:8300" }));
+  const Index = 100 - day;
+  const meta = { ID: `2-${Index}-${Date.UTC(2025, 0, day)}`, Index, Configuration: { Servers } };
+  return writeArchive({ records, meta });
+}
+
+async function encrypted(archive: Buffer, identity = key): Promise<Uint8Array> {
+  const encrypter = new Encrypter();
+  encrypter.addRecipient(await identityToRecipient(identity));
+  return encrypter.encrypt(archive);
+}
+
+function runWith(files: Files, args: string[]) {
+  const folder = makeTempFolder("snapkeep-latest-");
+  onTestFinished(() => removeTempFolder(folder));
+  for (const [name, content] of Object.entries({ kit: `# The kit\r\n${key.toLowerCase()}\r\n`, ...files })) {
+    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    writeFileSync(path.join(folder, name), content);
+  }
+  return runHere(folder, args);
+}
+
+const copy = (day: number, folder = "prod/dc1") =>
+  `${folder}/2025-01-0${day}T00-00-00Z-s-00000000000${day}.snap`;
+const latest = ["verify", "latest", "--in", ".", "--json"];
+const withKit = ["--recovery-key", "kit"];
+const value = randomBytes(200_000);
+const first = ofDay(1);
+const second = ofDay(2, { records: [register({}), { type: 2, value: kvsEntry("big", value, 9) }] });
+const secret = await encrypted(second);
+const ofDc2 = ofDay(2, { servers: ["z"], records: [register({ Datacenter: "dc2" })] });
+const unloadable = ofDay(2, {
+  records: [
+    register({ Service: { ID: "consul", Service: "consul", Meta: { version: "1.8.7" } } }),
+    register({ Check: { Node: "Abc", CheckID: "alive", Status: "passing" } }),
+  ],
+});
+
+it.each<[string, Files, string[], string]>([
+  ["by the time in the archive", { a: second, b: first }, [], "a"],
+  ["by the time in the name of a copy", { [copy(2)]: second, [copy(1)]: first }, [], copy(2)],
+  ["among encrypted copies", { [copy(1)]: first, [`${copy(2)}.age`]: secret }, withKit, `${copy(2)}.age`],
+  ["among renamed encrypted copies", { a: first, b: secret }, withKit, "b"],
+  ["of the named datacenter", { a: first, b: ofDc2 }, ["--datacenter", "dc1"], "a"],
+  [
+    "of the named cluster",
+    { [copy(1, "prod_eu/dc1")]: first, [copy(2)]: second },
+    ["--cluster", "prod eu"],
+    copy(1, "prod_eu/dc1"),
+  ],
+  [
+    "across replaced servers",
+    { a: first, b: ofDay(2, { servers: ["a", "b"] }), c: ofDay(3, { servers: ["b"] }) },
+    [],
+    "c",
+  ],
+  ["without safety snapshots", { a: first, "before-restore-dc1.snap": second }, [], "a"],
+  ["without unfinished files", { a: first, "b.partial": second }, [], "a"],
+  ["without backups of the database", { a: first, "snapkeep-database/1.age": secret }, [], "a"],
+])("latest is chosen %s", async (_, files, flags, chosen) => {
+  const { code, out, errors } = await runWith(files, [...latest, ...flags]);
+  expect(code, errors).toBe(0);
+  expect(JSON.parse(out).file).toMatch(new RegExp(`/${chosen}$`));
+});
+
+it.each<[string, Uint8Array]>([
+  ["is incomplete", second.subarray(0, -20)],
+  ["is empty", Buffer.alloc(0)],
+  ["is encrypted and incomplete", secret.subarray(0, -20)],
+  ["Consul can't load", unloadable],
+])("a later archive that %s is skipped and named", async (_, bad) => {
+  const { out, errors } = await runWith({ a: first, "b.snap": bad }, [...latest, ...withKit]);
+  expect(JSON.parse(out).file).toMatch(/\/a$/);
+  expect(errors).toMatch(/Skipped .*b\.snap\. \w/);
+});
+
+it.each<[string, Files, string[], string]>([
+  ["no archive", {}, [], "No good archive"],
+  ["two datacenters", { a: first, b: ofDc2 }, [], "several datacenters"],
+  [
+    "two clusters",
+    { [copy(1)]: first, [copy(2, "test/dc1")]: second },
+    [],
+    "--cluster test --datacenter dc1",
+  ],
+  ["other servers under the same name", { a: first, b: ofDay(2, { servers: ["b"] }) }, [], "sets of servers"],
+  ["only another datacenter", { a: first }, ["--datacenter", "dc2"], "no archive of this datacenter"],
+  ["a time in the future", { [copy(1).replace("2025", "2999")]: first }, [], "a clock is or was wrong"],
+  ["a later copy and no key", { [copy(1)]: first, [`${copy(2)}.age`]: secret }, [], "Add --recovery-key"],
+  [
+    "a later copy for another key",
+    { [copy(1)]: first, [`${copy(2)}.age`]: secret, kit: otherKey },
+    withKit,
+    "no matching key",
+  ],
+  ["a mistyped key", { a: secret, kit: key.slice(0, -1) }, withKit, "mistyped or incomplete"],
+  ["a key instead of its file", { a: secret }, ["--recovery-key", key], "takes the name of a file"],
+])("nothing is chosen with %s", async (_, files, flags, words) => {
+  const { code, out, errors } = await runWith(files, [...latest, ...flags]);
+  expect({ code, out, errors }).toEqual({ code: 2, out: "", errors: expect.stringContaining(words) });
+  expect(errors).not.toContain(key.slice(20, 40));
+});
+
+it.each<[string, number]>([
+  ["inspect secret --recovery-key kit", 0],
+  ["browse secret --get big --recovery-key kit", 0],
+  ["diff secret plain --values --recovery-key kit", 0],
+  ["diff secret plain --recovery-key other", 2],
+  ["verify secret", 1],
+  ["verify cut --recovery-key kit", 1],
+  ["verify longer --recovery-key kit", 1],
+])("snapkeep %s exits with %i", async (line, code) => {
+  const files = {
+    secret,
+    plain: second,
+    cut: secret.subarray(0, -1),
+    longer: Buffer.concat([secret, Buffer.from("x")]),
+    other: otherKey,
+  };
+  expect((await runWith(files, line.split(" "))).code).toBe(code);
+});

@@ -1,0 +1,94 @@
+import { folderNameOf } from "#core/backup/destinations/index.ts";
+import { inspectArchive } from "#core/engine/archive/index.ts";
+import { hourMs } from "#core/kernel/durations.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { countOf } from "#core/kernel/words.ts";
+import type { ArchiveFile } from "../archive-file.ts";
+import { UsageError } from "../exit.ts";
+import { type CommandIo, complain } from "../io.ts";
+import { loadProblemOf } from "../load-text.ts";
+import { formatTime } from "../numbers.ts";
+import { visible } from "../visible-text.ts";
+import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
+
+type FolderSearch = {
+  cluster?: string | undefined;
+  datacenter?: string | undefined;
+  keys: readonly string[];
+};
+
+const choicesMax = 20;
+
+/**
+ * Finds the latest archive of a datacenter that verifies and that Consul can load, and names the later ones that don't.
+ * The time decides, because the raft index starts again on new servers.
+ * @throws UsageError if there is none, or if the choice would be a guess.
+ */
+export async function latestInFolder(
+  folder: string,
+  search: FolderSearch,
+  io: CommandIo,
+): Promise<ArchiveFile> {
+  if (folder.trim() === "" || folder.includes("://"))
+    throw new UsageError("--in needs a folder on this host. Download the copies of a bucket first.");
+  const all = await listArchives(folder, search.keys, io);
+  for (const { file, takenMs } of ofOneDatacenter(folder, all, search)) {
+    const time = formatTime(takenMs);
+    if (takenMs > Date.now() + hourMs)
+      throw new UsageError(
+        `${visible(file)} is from ${time}, so a clock is or was wrong. Name a file instead of latest.`,
+      );
+    const archive = await openInFolder(file, search.keys, io);
+    const { report, inspection } = await inspectArchive(archive.open());
+    const problem = loadProblemOf(inspection);
+    if (report.ok && problem?.isCertain !== true) {
+      const keys = countOf(inspection.kv.count, "key");
+      await complain(io, `The latest good archive is ${visible(file)}, from ${time}, with ${keys}.`);
+      return archive;
+    }
+    await complain(
+      io,
+      visible(`Skipped ${file}. ${sentence(report.findings[0]?.text ?? problem?.title ?? "")}`),
+    );
+  }
+  throw new UsageError(`No good archive found in ${visible(folder)}.`);
+}
+
+function ofOneDatacenter(
+  folder: string,
+  all: readonly FolderArchive[],
+  search: FolderSearch,
+): FolderArchive[] {
+  const fits = (name: string | null, wanted: string | undefined) =>
+    wanted === undefined || name === folderNameOf(wanted.trim());
+  const matching = all.filter(
+    ({ cluster, datacenter }) => fits(cluster, search.cluster) && fits(datacenter, search.datacenter),
+  );
+  if (all.length === 0 || latestOfEach(matching).length === 1) return matching;
+  const fault =
+    matching.length === 0
+      ? "no archive of this datacenter"
+      : "archives of several datacenters or sets of servers";
+  const choices = latestOfEach(matching.length === 0 ? all : matching)
+    .slice(0, choicesMax)
+    .map(choiceText);
+  throw new UsageError(`${visible(folder)} has ${fault}. Choose one:\n${choices.join("\n")}`);
+}
+
+/** Servers that were replaced one at a time still connect the archives of their datacenter. */
+function latestOfEach(newestFirst: readonly FolderArchive[]): FolderArchive[] {
+  const seen = new Set<string>();
+  return newestFirst.filter(({ origins }) => {
+    const isFirst = !origins.some((origin) => seen.has(origin));
+    for (const origin of origins) seen.add(origin);
+    return isFirst;
+  });
+}
+
+function choiceText({ file, cluster, datacenter, takenMs }: FolderArchive): string {
+  return visible(
+    cluster === null
+      ? `  ${file} (${datacenter ?? "unknown datacenter"}, ${formatTime(takenMs)})`
+      : `  --cluster ${cluster} --datacenter ${datacenter} (${file})`,
+  );
+}

@@ -1,0 +1,77 @@
+import { decrypt } from "#core/engine/storage/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { readSecretFile } from "#core/kernel/secret-file.ts";
+import { type ArchiveFile, asBuffers } from "../archive-file.ts";
+import { UsageError } from "../exit.ts";
+import { type CommandIo, complain } from "../io.ts";
+import { visible } from "../visible-text.ts";
+
+const ageStart = "age-encryption.org/";
+
+export const isEncrypted = (start: Buffer): boolean =>
+  start.toString("latin1", 0, ageStart.length) === ageStart;
+
+export const needsKeyText = (name: string): string =>
+  `${visible(name)} is encrypted. Add --recovery-key with the file of the recovery kit.`;
+
+/** Reads the keys of recovery kits from a file as `age` does: comments and lower case are allowed. */
+export function readRecoveryKeys(file: string | undefined): string[] {
+  if (file === undefined) return [];
+  const pattern = /AGE-SECRET-KEY-1[0-9A-Z]+/g;
+  // The error for a missing file would print the key.
+  if (file.toUpperCase().match(pattern) !== null)
+    throw new UsageError("--recovery-key takes the name of a file. Save the key to one first.");
+  const keys = readSecretFile("--recovery-key", file).toUpperCase().match(pattern) ?? [];
+  if (keys.length === 0)
+    throw new UsageError(`${file} has no key of a recovery kit. The key starts with AGE-SECRET-KEY-1.`);
+  return keys;
+}
+
+/**
+ * Decrypts an archive while it is read, if it is encrypted. A damaged copy ends before its damaged piece, so every command
+ * treats it like any other incomplete archive. Reading throws a UsageError if no key fits.
+ */
+export function decrypting(archive: ArchiveFile, keys: readonly string[], io: CommandIo): ArchiveFile {
+  const name = visible(archive.name);
+
+  async function* decrypted(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    try {
+      yield* decrypt(source, keys);
+    } catch (error) {
+      if (!isAppError(error)) throw error;
+      if (error.code !== "archive_invalid")
+        throw new UsageError(`${name}: ${error.userMessage} Check the file of --recovery-key.`);
+      await complain(io, `${name}: ${error.userMessage}`);
+    }
+  }
+
+  async function* open(): AsyncGenerator<Buffer> {
+    const rest = asBuffers(archive.open());
+    try {
+      const start = await takeStart(rest);
+      if (isEncrypted(start) && keys.length === 0) await complain(io, needsKeyText(archive.name));
+      const whole = joined(start, rest);
+      yield* isEncrypted(start) && keys.length > 0 ? decrypted(whole) : whole;
+    } finally {
+      await rest.return(undefined);
+    }
+  }
+
+  return { ...archive, open };
+}
+
+/** A pipe can deliver the first bytes in several pieces. */
+async function takeStart(source: AsyncGenerator<Buffer>): Promise<Buffer> {
+  let start = Buffer.alloc(0);
+  while (start.length < ageStart.length) {
+    const { done, value } = await source.next();
+    if (done) break;
+    start = Buffer.concat([start, value]);
+  }
+  return start;
+}
+
+async function* joined(start: Buffer, rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  if (start.length > 0) yield start;
+  yield* rest;
+}
