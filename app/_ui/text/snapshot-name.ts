@@ -28,3 +28,6 @@ export const sourceWords: Record<SnapshotSource, string> = {
   schedule: "Schedule",
   safety: "Safety snapshot",
 };
+
+export const sourceOf = (row: { source: SnapshotSource; isFoundCopy?: boolean | undefined }): string =>
+  row.isFoundCopy ? "Found copy" : sourceWords[row.source];

@@ -256,6 +256,15 @@ describe("a file with one of Snapkeep's names and without a row", () => {
     await fixture.pass(minuteMs, other);
     expect(await other.listRows()).toEqual([]);
     await other.execute("copies.confirmDestination", { id });
+    await fixture.pass(minuteMs, other);
+    const dc = { clusterId: "c-environment", datacenter: "dc1" };
+    expect(await other.listRows()).toMatchObject([{ isFoundCopy: true }, { isFoundCopy: true }]);
+    expect(await other.execute("datacenters.check", dc)).toMatchObject({ lastGood: null, pickedId: ids[1] });
+    const { rows } = await other.execute("datacenters.timeline", dc);
+    expect(rows.find((row) => row.id === ids[1])).toMatchObject({
+      title: [{ text: "Snapshot from a copy" }],
+      detail: expect.stringContaining("latest, may be stale"),
+    });
     const own = (await other.take()).id;
     for (const ms of [minuteMs, hourMs, hourMs]) await fixture.pass(ms, other);
     expect(await other.listRows()).toMatchObject(

@@ -3,6 +3,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { loadProblemColumn } from "./load-problem.ts";
@@ -63,6 +64,14 @@ export function createAdopter(deps: {
     return named?.archiveSha256 === sha256 ? named : store.goodBySha256(sha256);
   }
 
+  /** A copy doesn't name the token that took it. A restore onto new servers needs it, so the one before it counts. */
+  async function accessorBefore({ clusterId, own }: ForeignArchive, datacenter: string | null) {
+    if (own === null || clusterId === null || datacenter === null) return null;
+    const dc = { clusterId, datacenter };
+    const before = (await store.lastGood([dc], own.takenAt)).get(keyOf(dc));
+    return (before && (await store.find(before.id))?.tokenAccessorId) ?? null;
+  }
+
   return async (foreign: ForeignArchive): Promise<Adoption> => {
     const { source, name, own, signal, subject, saveLocation } = foreign;
     // A snapshot that was still running when the database was backed up has failed, as far as its row knows.
@@ -82,11 +91,13 @@ export function createAdopter(deps: {
 
     await writer.commit();
     const consulVersion = inspection?.serverVersions.names[0] ?? null;
+    const datacenter = onlyOne(inspection?.datacenters);
     const facts = {
       leader: null,
       consulVersion,
       ...loadProblemColumn(inspection, consulVersion),
-      datacenter: onlyOne(inspection?.datacenters),
+      datacenter,
+      tokenAccessorId: await accessorBefore(foreign, datacenter),
       ...(own !== null && { takenAt: own.takenAt }),
       durationMs: Math.round(clock.monotonicMs() - startedMs),
     };

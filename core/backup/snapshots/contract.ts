@@ -66,6 +66,8 @@ export const snapshotRow = z.object({
   /** null for an uploaded archive without this information. */
   datacenter: z.string().nullable(),
   source: z.enum(snapshotSources),
+  /** Snapkeep wrote it to a destination and has found it there again. Its original source and mode are unknown. */
+  isFoundCopy: z.boolean().optional(),
   mode: z.enum(snapshotModes),
   maxStaleMs: z.number().nullable(),
   note: z.string(),

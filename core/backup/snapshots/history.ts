@@ -68,6 +68,8 @@ export function createHistory(deps: {
       const sizes = [...latest.good.values()].map(({ archiveBytes }) => archiveBytes ?? 0);
       return { ...latest, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
     },
+    lastSuggested: (datacenters: readonly Datacenter[]) =>
+      store.lastSuggested(datacenters, withSlack(clock.nowMs())),
     lastGood: (datacenters: readonly Datacenter[]) => store.lastGood(datacenters, withSlack(clock.nowMs())),
     lastVerified: (datacenters: readonly Datacenter[]) =>
       store.lastVerified(datacenters, withSlack(clock.nowMs())),

@@ -46,3 +46,25 @@ it.each<[RestoreState, string, keyof typeof taken]>([
     expect(await createProtectionStore(db).latestCopies([dc1], ["a"], now)).toMatchObject([taken[id]]);
   },
 );
+
+it.each([
+  ["a found copy", {}, "later"],
+  ["a found copy that is damaged", { state: "corrupt" }, "earlier"],
+  ["a found copy from the future", { takenAt: daysAgo(-1) }, "earlier"],
+  ["a found copy that is older", { takenAt: daysAgo(3) }, "earlier"],
+  ["an upload of another snapshot's copy", { requestLine: "file 00Z-other.snap" }, "earlier"],
+] as const)(
+  "%s is never the latest good snapshot, and only a later copy is suggested",
+  async (_, change, id) => {
+    const { db, addSnapshots } = await newFixture();
+    const copy = {
+      takenAt: daysAgo(1),
+      mode: "file",
+      requestLine: "file prod/dc1/00Z-later.snap.age",
+    } as const;
+    await addSnapshots({ earlier: taken.earlier, later: { ...copy, ...change } });
+    const store = createSnapshotStore(db);
+    expect((await store.lastGood([dc1], now)).get(keyOf(dc1))?.id).toBe("earlier");
+    expect((await store.lastSuggested([dc1], now)).get(keyOf(dc1))?.id).toBe(id);
+  },
+);

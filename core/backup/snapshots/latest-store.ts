@@ -2,6 +2,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createAsk } from "./ask.ts";
+import { isFoundCopySql } from "./found-copy.ts";
 import type { SnapshotState } from "./names.ts";
 import { notReplacedSql } from "./row-filters.ts";
 import type { Span } from "./summary-sql.ts";
@@ -24,7 +25,9 @@ const provenSql = `
   FROM "Snapshot" WHERE "id" IN (SELECT "snapshotId" FROM "Drill" UNION SELECT "snapshotId" FROM "Restore")`;
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const columns = ["clusterId", "datacenter", "id", "state", "archiveBytes", "failureCode", "failureText"];
-const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1 AND "mode" <> 'file'`;
+const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
+const isTaken = `"mode" <> 'file'`;
+const isGood = `"state" = 'verified' AND "takenAt" <= ? AND ${notReplacedSql('"id"')}`;
 const newestFirst = 'ORDER BY "takenAt" DESC, "id" DESC';
 const toPairs = (datacenters: readonly Datacenter[]): string =>
   JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
@@ -42,11 +45,11 @@ export function createLatestStore({ prisma, words }: Database) {
 
   /** One step in an index for each datacenter. */
   const latest =
-    (condition: string, indexed = "") =>
+    (condition: string, indexed = "", origin = isTaken) =>
     async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
       const rows = await askJson<Datacenter & Latest>({
         text: `SELECT ${words.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
-          SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${condition} ${newestFirst} LIMIT 1)
+          SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${origin} AND ${condition} ${newestFirst} LIMIT 1)
           FROM ${words.elements("?", "dc")})`,
         params: [time, toPairs(datacenters)],
       });
@@ -60,8 +63,10 @@ export function createLatestStore({ prisma, words }: Database) {
 
   return {
     /** The latest good snapshots up to a time. */
-    lastGood: latest(`"state" = 'verified' AND "takenAt" <= ? AND ${notReplacedSql('"id"')}`),
-    /** The same with all safety snapshots. For alerts and metrics, they also show that snapshots succeed. */
+    lastGood: latest(isGood),
+    /** What to restore: the latest good snapshots, or later copies that were found in a destination. */
+    lastSuggested: latest(isGood, "", `(${isTaken} OR ${isFoundCopySql})`),
+    /** The latest good ones with all safety snapshots. For alerts and metrics, they also show that snapshots succeed. */
     lastVerified: latest(`"state" = 'verified' AND "takenAt" <= ?`),
     /** The latest finished attempts up to a time. Cancelled ones have no result. */
     lastAttempts: latest(`"state" NOT IN ('taking', 'deleting', 'cancelled') AND "takenAt" <= ?`, index),
@@ -90,7 +95,7 @@ export function createLatestStore({ prisma, words }: Database) {
       most: number,
     ): Promise<Map<string, number[]>> {
       const sizes = `(SELECT ${words.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}
-        WHERE ${inDatacenter} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
+        WHERE ${inDatacenter} AND ${isTaken} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
       const found = words.jsonArray(words.json('"dc"."value"'), words.json(sizes));
       const rows = await askJson<[[string, string], number[]]>({
         text: `SELECT ${words.jsonText(found)} AS "json" FROM ${words.elements("?", "dc")}`,

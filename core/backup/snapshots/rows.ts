@@ -8,6 +8,7 @@ import {
   snapshotDetail,
   snapshotRow,
 } from "./contract.ts";
+import { isFoundCopy } from "./found-copy.ts";
 import { toLoadProblem } from "./load-problem.ts";
 import type { SnapshotRecord } from "./store.ts";
 import type { Progress } from "./transfer-progress.ts";
@@ -43,6 +44,7 @@ export function toSnapshotRow(row: SnapshotRecord, live: Progress | null): Snaps
   const inProgress = row.state === "taking" || row.state === "uploading";
   return toJson(snapshotRow, {
     ...row,
+    isFoundCopy: isFoundCopy(row),
     recordChanges: toRecordChanges(row.recordChangesJson),
     drill: toDrill(row),
     restored:

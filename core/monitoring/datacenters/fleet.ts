@@ -22,7 +22,7 @@ function rowOf(known: Known): FleetRow {
     verdict: { kind, tone, isInTrouble, label, headline },
     facts: known.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
     lastGoodAt: known.lastVerifiedAt,
-    suggestedAt: known.lastGood?.takenAt ?? null,
+    suggestedAt: (known.laterCopy ?? known.lastGood)?.takenAt ?? null,
   };
 }
 

@@ -29,7 +29,7 @@ function pageOf(known: Known): DatacenterPage {
   const { live, lastGood, health, quorum } = known;
   const loss = leadingLoss(live);
   const whole = loss?.isRestorable ? loss.snapshot : live.removal?.lastFull;
-  const pickedId = whole?.snapshotId ?? lastGood?.id ?? null;
+  const pickedId = whole?.snapshotId ?? (known.laterCopy ?? lastGood)?.id ?? null;
   return { ...rowOf(known), now: nowOf(known), steps: stepsOf(health, quorum), pickedId };
 }
 
@@ -56,7 +56,7 @@ export function createDatacenterService(deps: Deps) {
     },
     async timeline(input: z.output<typeof timelineInput>) {
       const { key = "" } = input;
-      return key === "" ? timeline(input, await situations.lastGood(input)) : keyTimeline(input, key);
+      return key === "" ? timeline(input, await situations.suggested(input)) : keyTimeline(input, key);
     },
     pick: async (input: z.output<typeof pickInput>) => pick(input, await situations.lastGood(input)),
   };

@@ -10,6 +10,8 @@ export type Situation = {
   name: string;
   health: DatacenterHealth;
   lastGood: { id: string; takenAt: string } | null;
+  /** A copy in a destination that is later than `lastGood`. It may be stale, so it makes no verdict better. */
+  laterCopy?: { id: string; takenAt: string } | undefined;
   /** Consul's words if it rejects the ACL token now, or did so for the latest snapshot. */
   denial: string | null;
   live: Pick<LiveState, "check" | "losses" | "removal">;

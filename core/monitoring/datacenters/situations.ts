@@ -21,7 +21,10 @@ export type Known = Omit<Situation, "facts" | "lastGood"> &
   Pick<DatacenterRow, "lastGood"> & { facts: Fact[]; lastVerifiedAt: string | null };
 
 export type SituationDeps = {
-  snapshots: Pick<SnapshotService, "lastAttempts" | "lastGood" | "lastProven" | "lastVerified">;
+  snapshots: Pick<
+    SnapshotService,
+    "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
+  >;
   clusters: Pick<ClusterService, "client">;
   health: Pick<HealthMonitor, "datacenters">;
   losses: Pick<Losses, "all" | "of">;
@@ -57,8 +60,9 @@ export function createSituations(deps: SituationDeps) {
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
     const nowMs = clock.nowMs();
-    const [good, verified, attempts, proven, lives, alerts] = await Promise.all([
+    const [good, suggested, verified, attempts, proven, lives, alerts] = await Promise.all([
       lastGoodOf(wanted),
+      deps.snapshots.lastSuggested(wanted),
       deps.snapshots.lastVerified(wanted),
       deps.snapshots.lastAttempts(wanted),
       deps.snapshots.lastProven(),
@@ -76,12 +80,15 @@ export function createSituations(deps: SituationDeps) {
     const situations = wanted.map((health, at): Known => {
       const asked = quorums.get(keyOf(health));
       const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
+      const lastGood = good.get(keyOf(health)) ?? null;
+      const latest = suggested.get(keyOf(health));
       const attempt = attempts.get(keyOf(health));
       const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
       const scopes = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
       return {
         ...{ name: nameOf(health), health, nowMs },
-        lastGood: good.get(keyOf(health)) ?? null,
+        lastGood,
+        laterCopy: latest?.id === lastGood?.id ? undefined : latest,
         lastVerifiedAt: verified.get(keyOf(health))?.takenAt ?? null,
         denial: denial ?? health.tokenProblem ?? null,
         live: liveOf.get(keyOf(health)) ?? notChecked,
@@ -107,6 +114,7 @@ export function createSituations(deps: SituationDeps) {
     /** @throws AppError `not_found` */
     of: async (viewer: Rights | null, dc: Datacenter) => (await read(viewer, dc)).situations[0] as Known,
     lastGood: async (dc: Datacenter) => (await lastGoodOf([dc])).get(keyOf(dc)) ?? null,
+    suggested: async (dc: Datacenter) => (await deps.snapshots.lastSuggested([dc])).get(keyOf(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */
     async askServers(dc: Datacenter): Promise<void> {
       const key = keyOf(dc);

@@ -36,6 +36,7 @@ export function createDatacenterStore({ prisma }: Database) {
             note: true,
             pinned: true,
             byName: true,
+            requestLine: true,
           },
           ...{ leader: true, knownLeader: true, lastContactMs: true, maxStaleMs: true, failureText: true },
         },

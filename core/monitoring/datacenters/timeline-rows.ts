@@ -1,3 +1,4 @@
+import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import type { Unusual } from "#core/inspect/changes/index.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
@@ -29,6 +30,12 @@ export const row = (given: Given): TimelineRow => ({
 const listed = (...parts: readonly (string | false)[]): string =>
   parts.filter((one) => one !== false && one !== "").join(", ");
 
+function titleOf(one: SnapshotEntry): string {
+  if (one.source === "safety") return "Safety snapshot";
+  if (isFoundCopy(one)) return "Snapshot from a copy";
+  return one.mode === "file" ? "Uploaded snapshot" : "Snapshot";
+}
+
 export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: boolean): TimelineRow {
   const { id, state, mode, leader, knownLeader, maxStaleMs, source } = one;
   const common = { id, at: one.takenAt, href: `/snapshots/${id}` };
@@ -40,10 +47,11 @@ export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: b
   const lastContactMs = one.lastContactMs === null ? null : Number(one.lastContactMs);
   return row({
     ...{ ...common, kind: "snapshot", snapshotId: state === "taking" ? null : id },
-    title: say(source === "safety" ? "Safety snapshot" : mode === "file" ? "Uploaded snapshot" : "Snapshot"),
+    title: say(titleOf(one)),
     detail: listed(
       state === "taking" && "in progress",
       isLatest && "latest",
+      isFoundCopy(one) && "may be stale",
       one.note !== "" && `“${one.note}”`,
       by,
       one.pinned && "pinned",

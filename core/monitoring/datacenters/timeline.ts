@@ -148,7 +148,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     return { period, all: fold(rows, ({ id }) => folded.has(id), clock.nowMs()) };
   }
 
-  /** @param latest the latest good snapshot */
+  /** @param latest the latest good snapshot, or a later copy that was found */
   return async function timeline(
     input: z.output<typeof timelineInput>,
     latest: { id: string; takenAt: string } | null,

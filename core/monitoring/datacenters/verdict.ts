@@ -23,6 +23,8 @@ export const checkCluster = { kind: "link", label: "Check cluster…", href: "/c
 const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
 
 function unsavedText(all: Situation): string {
+  if (all.laterCopy !== undefined)
+    return `The latest snapshot is a copy from ${time(all.laterCopy.takenAt, all)}. Snapkeep doesn't know whether it is consistent.`;
   if (all.lastGood === null) return "Snapkeep has taken no good snapshot of it.";
   return `The latest good snapshot is from ${time(all.lastGood.takenAt, all)}.`;
 }

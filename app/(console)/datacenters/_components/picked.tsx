@@ -77,6 +77,7 @@ function About({ row, health }: { row: SnapshotRow; health: DatacenterHealth }) 
   const facts = [
     formatBytes(row.archiveBytes),
     ...(row.mode === "consistent" || row.mode === "stale" ? [`${row.mode} mode`] : []),
+    ...(row.isFoundCopy ? ["mode unknown"] : []),
     ...(row.leader === null ? [] : [`leader ${serverName(health, row.leader)}`]),
     ...(row.knownLeader === false ? ["no known leader"] : []),
     ...(row.lastContactMs === null ? [] : [`last contact ${formatDuration(row.lastContactMs)}`]),

@@ -8,7 +8,7 @@ import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { Age } from "#app/_ui/text/age.tsx";
 import { formatBytes, formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
+import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
@@ -33,7 +33,7 @@ export function FactsStrip({ row }: { row: SnapshotDetail }) {
         <Fact label="Mode" value={modeTitle(row)}>
           {answeredWords(row)}
         </Fact>
-        <Fact label="Source" value={sourceWords[row.source]}>
+        <Fact label="Source" value={sourceOf(row)}>
           {row.byName}
         </Fact>
         <Fact label="Consul" value={row.consulVersion ?? unknownText}>
@@ -94,7 +94,7 @@ function modeTitle(row: SnapshotDetail): string {
     case "stale":
       return "Stale";
     case "file":
-      return "From file";
+      return row.isFoundCopy ? "Unknown" : "From file";
     default:
       return row.mode satisfies never;
   }

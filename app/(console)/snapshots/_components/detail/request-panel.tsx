@@ -4,6 +4,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
+import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
@@ -44,7 +45,7 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
   ].filter((fact) => fact !== false);
   return (
     <Panel>
-      <PanelHeader title={row.mode === "file" ? "Upload" : "Request"} sub={`by ${row.byName}`} />
+      <PanelHeader title={row.mode === "file" ? sourceOf(row) : "Request"} sub={`by ${row.byName}`} />
       <Facts className={classes.facts} facts={facts} />
     </Panel>
   );

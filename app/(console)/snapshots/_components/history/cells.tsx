@@ -17,7 +17,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
 import { formatBytes, formatBytesChange, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { utcTitle } from "#app/_ui/text/format-time.ts";
-import { datacenterOf, sourceWords } from "#app/_ui/text/snapshot-name.ts";
+import { datacenterOf, sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
@@ -62,7 +62,7 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
     case "records":
       return <RecordChanges changes={row.recordChanges} />;
     case "source":
-      return <SourceCell source={row.source} />;
+      return <SourceCell row={row} />;
     case "verified":
       return verifiedOf(row);
     case "by":
@@ -122,12 +122,12 @@ function ChangeCell({ row }: { row: SnapshotRow }) {
   return <span className="t3 fs12">{formatBytesChange(row.changeBytes, { of: row.archiveBytes })}</span>;
 }
 
-function SourceCell({ source }: { source: SnapshotSource }) {
-  const Icon = sourceIcons[source];
+function SourceCell({ row }: { row: SnapshotRow }) {
+  const Icon = sourceIcons[row.source];
   return (
     <span className={classes.source}>
       <Icon size={14} aria-hidden />
-      {sourceWords[source]}
+      {sourceOf(row)}
     </span>
   );
 }

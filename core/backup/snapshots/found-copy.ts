@@ -1,0 +1,8 @@
+// A found copy is a snapshot that Snapkeep wrote to a destination and that its database didn't know, usually because the
+// database was restored. Only its row has a file name that ends in its own ID: uploads get a new one. A copy doesn't say
+// whether it was taken in consistent mode, so it can be suggested, but never counts as the latest good snapshot.
+
+export const isFoundCopy = ({ id, requestLine }: { id: string; requestLine: string | null }): boolean =>
+  requestLine?.includes(`Z-${id}.snap`) === true;
+
+export const isFoundCopySql = `"requestLine" LIKE '%Z-' || "Snapshot"."id" || '.snap%'`;
