@@ -61,7 +61,7 @@ export const download = {
 and its default is ID.snap. No file is overwritten.`,
   flags: { ...latestFlags, ...serverFlags, ...textOrJson("the snapshot as a JSON object, with its file") },
   examples: ["snapkeep download s-7f3k2m9qa0b1", "snapkeep download latest backup.snap --datacenter dc1"],
-  notes: `${serverText} It needs the permission to download snapshots.
+  notes: `It needs an address and an API token with the role restorer.
 
 Exit codes: 0 success. 1 the checksum is wrong. 2 usage error, or the server can't be reached or refuses the request.`,
 } as const satisfies Command;

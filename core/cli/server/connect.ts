@@ -25,6 +25,10 @@ export function connect(flags: ServerFlags): Api {
 /** Downloads a file, for as long as it takes. `fetch` gives up after five minutes without data. @throws RequestFailed */
 export async function* requestBytes(flags: ServerFlags, path: string): AsyncGenerator<Uint8Array> {
   const server = findServer(flags)();
+  if (server.isLocal)
+    throw new UsageError(
+      "A download needs --address and an API token. On this host, you can copy the file from the archive folder.",
+    );
   const response = await send(server, path, {});
   if (!response.ok || response.body === null)
     throw refusalOf(server, response, await response.json().catch(() => null));

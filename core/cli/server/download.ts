@@ -8,7 +8,7 @@ import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { assertLatestIsNamed } from "../sources/find-archive.ts";
 import { visible } from "../visible-text.ts";
-import { damagedText, findOnServer } from "./find-on-server.ts";
+import { damagedText, findLatestId, findOnServer } from "./find-on-server.ts";
 
 /** `snapkeep download ID [FILE]`. The file only gets its name when its checksum is right. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -18,7 +18,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (name.trim() === "") throw new UsageError("The ID is empty.");
   if (target === "-") throw new UsageError("download can't use a pipe. Enter a file name.");
   assertLatestIsNamed([name], values);
-  const { snapshot, saveTo } = await findOnServer(name.trim(), values, io);
+  const id = name === "latest" ? await findLatestId(values, io) : name.trim();
+  const { snapshot, saveTo } = await findOnServer(id, values, io);
   const isFolder = (await stat(target).catch(() => null))?.isDirectory() === true;
   const file = isFolder ? path.join(target, path.basename(`${snapshot.id}.snap`)) : target;
   await assertFree(file);

@@ -8,14 +8,11 @@ import { type CommandIo, complain } from "../io.ts";
 import { formatTime } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
 import { chooseDatacenter, type DatacenterFlags } from "./choose-datacenter.ts";
-import { type Api, connect, requestBytes, type ServerFlags } from "./connect.ts";
+import { connect, requestBytes, type ServerFlags } from "./connect.ts";
 
-export type SnapshotFlags = ServerFlags & DatacenterFlags;
-
-/** Finds a snapshot of the running server by its ID or as `latest`. @throws UsageError or RequestFailed */
-export async function findOnServer(name: string, flags: SnapshotFlags, io: CommandIo) {
+/** Finds a snapshot of the running server. @throws UsageError or RequestFailed */
+export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo) {
   const api = connect(flags);
-  const id = name === "latest" ? await findLatestId(api, flags, io) : name;
   const path = `/snapshots/${encodeURIComponent(id)}`;
   const snapshot = await api<SnapshotDetail>(path);
   return {
@@ -37,7 +34,9 @@ export async function findOnServer(name: string, flags: SnapshotFlags, io: Comma
 export const damagedText = ({ id }: SnapshotDetail): string =>
   `The download of ${visible(id)} doesn't match its checksum. It was damaged on the server or on the way.`;
 
-async function findLatestId(api: Api, flags: DatacenterFlags, io: CommandIo): Promise<string> {
+/** Asks the running server for the latest good snapshot, and tells the user which one that is. */
+export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: CommandIo): Promise<string> {
+  const api = connect(flags);
   const chosen = chooseDatacenter(await api<DatacenterList>("/datacenters"), flags);
   const otherwise = "Choose an ID with snapkeep list.";
   if (!("datacenter" in chosen))

@@ -41,7 +41,7 @@ describe("snapkeep take and list", () => {
   it("need no token on this host, and the history names the user", async () => {
     const { code, out } = await onHost("take", "--note", "before \u001b[31mrelease", "--pin");
     expect({ code, out }).toEqual({ code: 0, out: expect.stringMatching(/^s-\w+\n$/) });
-    expect((await onHost("verify", out.trim())).code).toBe(0);
+    expect((await onHost("verify", out.trim(), "latest")).code).toBe(0);
     expect(JSON.parse((await onHost("list", "--json")).out)).toMatchObject([
       {
         id: out.trim(),
@@ -146,12 +146,13 @@ describe("on another host", () => {
 
 it("every command that has --json prints only JSON with it", async () => {
   const archive = path.join(server.dataFolder, "archives", `${(await onHost("take")).out.trim()}.snap`);
+  await fixture.write("token", await createTokenInProcess(server.dataFolder, "restorer"));
   const today = new Date().toISOString().slice(0, 10);
   const more: Record<string, string[]> = {
     ...Object.fromEntries(
       ["verify", "inspect", "browse", "drill", "import"].map((call) => [call, [archive]]),
     ),
-    download: ["latest"],
+    download: ["latest", "--address", server.origin, "--token-file", "token"],
     diff: [archive, archive],
     restore: [archive, "--confirm", "dc1"],
     "token create": ["--role", "viewer", "--name", "json"],

@@ -26,7 +26,9 @@ export async function findArchive(name: string, flags: SourceFlags, io: CommandI
   }
   if (await exists(name)) return decrypting(await openFile(name, name, io), keys, io);
   if (!idPattern.test(name)) throw new UsageError(`File not found: ${visible(name)}.`);
-  return findSnapshot(name, flags, io);
+  if (name !== "latest") return findSnapshot(name, flags, io);
+  const { findLatestId } = await import("../server/find-on-server.ts");
+  return findSnapshot(await findLatestId(flags, io), flags, io);
 }
 
 /** Prefers the archive folder of this host, which needs no running server. */
@@ -37,7 +39,7 @@ async function findSnapshot(id: string, flags: SourceFlags, io: CommandIo): Prom
   const folder = archivesFolderOf(env);
   const file = path.join(folder, `${id}.snap`);
   if (flags.address === undefined && (await exists(file))) return openFile(id, file, io);
-  if (id === "latest" || (flags.address ?? env.SNAPKEEP_ADDR) !== undefined)
+  if ((flags.address ?? env.SNAPKEEP_ADDR) !== undefined)
     return (await import("./from-server.ts")).fromServer(id, flags, io);
   throw new UsageError(
     `No file ${id}, and no snapshot with this ID in ${visible(folder)} (set by SNAPKEEP_DATA or SNAPKEEP_ARCHIVES). To get it from a server, set SNAPKEEP_ADDR.`,

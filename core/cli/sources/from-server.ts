@@ -5,14 +5,15 @@ import path from "node:path";
 import { type ArchiveFile, readBytes } from "../archive-file.ts";
 import { RequestFailed } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { damagedText, findOnServer, type SnapshotFlags } from "../server/find-on-server.ts";
+import type { ServerFlags } from "../server/connect.ts";
+import { damagedText, findOnServer } from "../server/find-on-server.ts";
 
 /**
  * Downloads a snapshot once, however often the command reads it. The file has the cluster's secrets, so it loses its name
  * before it gets any data: the system then frees it however the process ends.
  */
-export async function fromServer(name: string, flags: SnapshotFlags, io: CommandIo): Promise<ArchiveFile> {
-  const { snapshot, saveTo } = await findOnServer(name, flags, io);
+export async function fromServer(id: string, flags: ServerFlags, io: CommandIo): Promise<ArchiveFile> {
+  const { snapshot, saveTo } = await findOnServer(id, flags, io);
   const file = path.join(tmpdir(), `snapkeep-${randomUUID()}`);
   const handle = await open(file, "wx+", 0o600);
   // This also keeps the garbage collector from closing the file, which Node reports as an error.
