@@ -1,8 +1,12 @@
 import { spawn } from "node:child_process";
-import { chmodSync, cpSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import path from "node:path";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { objectNameOf } from "#core/backup/destinations/object-name.ts";
 import { compareIdentity } from "#core/engine/archive/identity/index.ts";
+import { encrypt } from "#core/engine/storage/age.ts";
 import { bundledProgram } from "#testing/bundled-programs.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
@@ -15,12 +19,15 @@ import { type Block, readCommands } from "#testing/manual.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-// Runs the commands in docs/disaster-recovery.md in a shell, one block after the other. Only the two blocks that define
-// locations get values from this test.
+// Runs the commands in docs/disaster-recovery.md in a shell, one block after the other. Only the block that defines
+// locations gets values from this test.
 
 /** What remains of the old cluster and its Snapkeep. */
 type Left = {
   archives: string;
+  /** The same archives as an encrypted destination has them. */
+  copies: string;
+  raftIndex: number;
   ids: string[];
   newestId: string;
   managementToken: string;
@@ -30,6 +37,7 @@ type Left = {
 let fixture: CommandFixture;
 let left: Left;
 let consulFolder: string;
+const recoveryKey = await generateX25519Identity();
 const folders: string[] = [];
 
 beforeAll(async () => {
@@ -80,12 +88,29 @@ async function livedOnce(): Promise<Left> {
     await writeKey(old.target(), "last-write", name);
     ids.push((await snapkeep.take()).id);
   }
+  const rows = await snapkeep.listRows();
+  const copies = newFolder();
+  const recipients = [await identityToRecipient(recoveryKey)];
+  for (const row of rows.toReversed()) {
+    const file = path.join(copies, `${objectNameOf(row)}.age`);
+    mkdirSync(path.dirname(file), { recursive: true });
+    await writeFile(file, encrypt(piecesOf(readFileSync(snapkeep.archivePath(row.id))), recipients));
+    utimesSync(file, new Date(row.takenAt), new Date(row.takenAt));
+  }
   await snapkeep.stop();
   const archives = newFolder();
   cpSync(path.join(snapkeep.dataFolder, "archives"), archives, { recursive: true });
   await snapkeep.remove();
   await old.stop();
-  return { archives, ids, newestId: ids[2] ?? "", managementToken: old.managementToken ?? "", agentToken };
+  return {
+    archives,
+    copies,
+    raftIndex: rows[0]?.raftIndex ?? 0,
+    ids,
+    newestId: ids[2] ?? "",
+    managementToken: old.managementToken ?? "",
+    agentToken,
+  };
 }
 
 type Ended = { code: number | null; out: string };
@@ -130,28 +155,7 @@ function withOwnValues(block: Block, values: Readonly<Record<string, string>>): 
     .join("\n");
 }
 
-/** The archive with the highest raft index in the output of `snapkeep verify`. */
-function newestIn(verified: string): { file: string; raftIndex: number } {
-  const found = [...verified.matchAll(/^(.+\.snap): verified\n.*raft index (\d+)/gm)]
-    .map(([, file = "", index]) => ({ file, raftIndex: Number(index) }))
-    .sort((a, b) => b.raftIndex - a.raftIndex);
-  return found[0] ?? { file: "", raftIndex: Number.NaN };
-}
-
-async function restartOneByOne(fresh: ConsulCluster): Promise<void> {
-  for (const server of fresh.servers) {
-    await server.kill("SIGTERM");
-    await server.restart();
-    await fresh.leader();
-  }
-}
-
-const ways = {
-  "With Snapkeep": "With Consul alone",
-  "With Consul alone": "With Snapkeep",
-} as const;
-
-describe.each(Object.entries(ways))("docs/disaster-recovery.md, %s", (way, otherWay) => {
+describe.each(["2. Restore", "With Consul alone"])("docs/disaster-recovery.md, %s", (way) => {
   let fresh: ConsulCluster;
   let folder: string;
   let bootstrapToken = "";
@@ -163,22 +167,24 @@ describe.each(Object.entries(ways))("docs/disaster-recovery.md, %s", (way, other
   });
   afterAll(() => fresh?.stop());
 
-  const newest = () => newestIn(said.get("2. Find the latest good archive") ?? "");
-  const values = () => ({
-    ARCHIVES: left.archives,
-    DATACENTER: "dc1",
-    CONSUL_HTTP_ADDR: fresh.servers[0]?.httpAddress ?? "",
-    SERVERS: fresh.servers.map(({ httpAddress }) => httpAddress).join(" "),
-    OLD_TOKEN_FILE: path.join(folder, "old-token"),
-    AGENT_TOKEN_FILE: path.join(folder, "agent-token"),
-    SNAPSHOT: newest().file,
-    SNAPKEEP_DATA: path.join(folder, "data"),
-    SNAPKEEP_ARCHIVES: left.archives,
-  });
-
-  async function prepare(block: Block): Promise<void> {
-    if (block.code.includes("snapkeep import")) await startSnapkeepOnce(path.join(folder, "data"));
-    if (block.section.startsWith("7.")) await restartOneByOne(fresh);
+  /** The block with the values of this test, and with what a user would set or type. */
+  async function prepare(block: Block): Promise<string> {
+    const { code } = block;
+    if (code.includes("snapkeep import")) {
+      await startSnapkeepOnce(path.join(folder, "data"));
+      return `export ARCHIVES=${left.archives} SNAPKEEP_ARCHIVES=${left.archives} SNAPKEEP_DATA=data\n${code}`;
+    }
+    if (code.includes("snapkeep restore")) return `${code} --confirm dc1`;
+    if (code.includes("$SNAPSHOT")) return `SNAPSHOT=${left.archives}/${left.newestId}.snap\n${code}`;
+    if (!code.startsWith("export ")) return code;
+    return withOwnValues(block, {
+      CONSUL_HTTP_ADDR: fresh.servers[0]?.httpAddress ?? "",
+      ARCHIVES: left.copies,
+      KIT: "kit.txt",
+      OLD_TOKEN_FILE: "old-token",
+      // Any agent shows that the command and its token work.
+      CLIENT: `127.0.0.1:${fresh.servers[1]?.ports.serfLan}`,
+    });
   }
 
   /** Replaces `npm start`, which needs a build. */
@@ -198,24 +204,22 @@ describe.each(Object.entries(ways))("docs/disaster-recovery.md, %s", (way, other
 
   it("runs from its first command to its last", { timeout: 240_000 }, async () => {
     writeFileSync(path.join(folder, "old-token"), `${left.managementToken}\n`);
-    writeFileSync(path.join(folder, "agent-token"), left.agentToken);
+    writeFileSync(path.join(folder, "kit.txt"), recoveryKey);
     const shell = openShell(folder);
-    // A backup is restored where a data folder is to be had; backup.integration.test.ts does that.
-    // rescue.integration.test.ts has the dead server.
-    const others = [
-      otherWay,
-      "Snapkeep from a destination",
-      "Snapkeep from a backup",
-      "A rehearsal",
-      "An archive from a dead server",
+    // backup.integration.test.ts and rescue.integration.test.ts have the other sections.
+    const sections = [
+      "Without the console",
+      "1. Bootstrap ACLs",
+      way,
+      "3. Join the clients",
+      "Snapkeep from archives",
     ];
-    const blocks = readCommands("disaster-recovery.md").filter(({ section }) => !others.includes(section));
-    expect(new Set(blocks.map(({ section }) => section)).size).toBe(8);
+    const all = readCommands("disaster-recovery.md");
+    const blocks = sections.flatMap((name) => all.filter(({ section }) => section === name));
+    expect(blocks.map(({ section }) => section)).toEqual(sections);
     for (const block of blocks) {
-      const isOurs = /^export (ARCHIVES|SNAPSHOT|SNAPKEEP_DATA)=/.test(block.code);
-      const code = isOurs ? withOwnValues(block, values()) : block.code;
-      await prepare(block);
-      // A new or restarted cluster doesn't respond for a moment.
+      const code = await prepare(block);
+      // A new cluster doesn't respond for a moment.
       const ended = await waitFor(
         `this block to end well:\n${code}\n`,
         async () => {
@@ -223,20 +227,18 @@ describe.each(Object.entries(ways))("docs/disaster-recovery.md, %s", (way, other
           if (one.code !== 0) throw new Error(`It ended with ${one.code}: ${one.out}`);
           return one;
         },
-        { timeoutMs: block.section.startsWith("With") ? 1 : 90_000 },
+        { timeoutMs: block.section === way ? 1 : 90_000 },
       );
       said.set(block.section, `${said.get(block.section) ?? ""}${ended.out}`);
       if (block.code.includes("consul acl bootstrap"))
         bootstrapToken = readFileSync(path.join(folder, "bootstrap-token"), "utf8").trim();
     }
-    expect(said.get("4. Bootstrap ACLs")?.match(/^dc1-server-\d .*true/gm)).toHaveLength(3);
-    expect(said.get("7. Restart, one after the other")).toMatch(/^dc1-server-\d .*leader /m);
-    if (way === "With Snapkeep") expect(said.get(way)).toMatch(/^dc1: restored$/m);
+    expect(said.get("3. Join the clients")).toContain("Successfully joined");
+    if (way === "2. Restore") expect(said.get(way)).toMatch(/^dc1: restored$/m);
   });
 
   it("results in a cluster with the contents of the latest archive", async () => {
     const file = path.join(left.archives, `${left.newestId}.snap`);
-    expect(newest().file).toBe(file);
     const archive = readFileSync(file);
     const target = { httpAddress: fresh.servers[0]?.httpAddress ?? "", token: left.managementToken };
     expect(await readKey(target, "last-write")).toBe("third");
@@ -244,7 +246,7 @@ describe.each(Object.entries(ways))("docs/disaster-recovery.md, %s", (way, other
     const report = await compareIdentity({
       wanted: async () => piecesOf(archive),
       found: async () => piecesOf(found),
-      sinceIndex: newest().raftIndex,
+      sinceIndex: left.raftIndex,
       inProcess: true,
     });
     expect(report).toMatchObject({ matches: true, unexplained: 0, examples: [] });
@@ -265,7 +267,7 @@ describe.each(Object.entries(ways))("docs/disaster-recovery.md, %s", (way, other
   });
 
   it("and a Snapkeep with its history, whose contents can be looked at", async () => {
-    expect(said.get("8. Snapkeep again")).toContain("3 archives imported.");
+    expect(said.get("Snapkeep from archives")).toContain("3 archives imported.");
     const snapkeep = await openHistory(path.join(folder, "data"));
     const rows = await snapkeep.listRows();
     expect(rows.map(({ id }) => id).sort()).toEqual([...left.ids].sort());

@@ -27,13 +27,13 @@ const steps = {
     title: "Use ACL tokens from the snapshot",
     text: "They work again. Tokens created later are gone, including the bootstrap token of a new cluster.",
     command: null,
-    manual: "/manual/disaster-recovery#6-tokens",
+    manual: "/manual/disaster-recovery#tokens",
   },
   agentTokens: {
     title: "Set the agent tokens again",
     text: "Agents whose token isn't in the snapshot can't register. Set the token on each agent, then restart the servers one at a time.",
     command: "consul acl set-agent-token agent <token>",
-    manual: "/manual/disaster-recovery#6-tokens",
+    manual: "/manual/disaster-recovery#tokens",
   },
   vault: {
     title: "Start Vault again",

@@ -98,7 +98,11 @@ ${location}
 
 ${key}
 
-Save the line above as key.txt. Then run, with age and consul installed:
+Save the line above as key.txt. Then run, with the copies in FOLDER:
+
+  snapkeep restore latest --in FOLDER --recovery-key key.txt
+
+Or, with age and consul installed:
 
   age -d -i key.txt COPY.snap.age > copy.snap
   consul snapshot inspect copy.snap
