@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { cruise } from "dependency-cruiser";
 import config from "../.dependency-cruiser.cjs";
+import { findUncheckedJson } from "./lib/unchecked-json.mjs";
 
 const { forbidden, options } = /** @type {import("dependency-cruiser").IConfiguration} */ (config);
 const cruised = await cruise(
@@ -65,11 +66,23 @@ function chainsFromClientToServer() {
     .map((file) => findChain(graph, file, (next) => onlyForServer.test(next)));
 }
 
+/** The server's JSON needs a schema. Prisma's client and tests aren't checked. */
+function uncheckedJson() {
+  return output.modules
+    .map(({ source }) => source)
+    .filter(
+      (file) =>
+        /^(core|server)\/.*\.ts$/.test(file) && !/\.test\.ts$|\/generated\/|\/stored-json\.ts$/.test(file),
+    )
+    .flatMap((file) => findUncheckedJson(readFileSync(file, "utf8")).map((line) => `${file}:${line}`));
+}
+
 const linesOf = (rule, chains) => chains.filter(Boolean).map((chain) => `${rule}: ${chain.join(" → ")}`);
 const violations = [
   ...output.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`),
   ...linesOf("no-cycles", cycles()),
   ...linesOf("client-never-reaches-server", chainsFromClientToServer()),
+  ...uncheckedJson().map((call) => `json-needs-a-schema: ${call} (see core/kernel/stored-json.ts)`),
 ];
 for (const line of violations) console.log(line);
 process.exitCode = violations.length === 0 ? 0 : 1;

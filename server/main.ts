@@ -4,6 +4,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { setFlagsFromString } from "node:v8";
 import next from "next";
+import { z } from "zod";
 import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
@@ -49,7 +50,7 @@ function shareWithNext(runtime: Runtime): void {
 /** Next.js would need a compiler to read its settings, so a build contains them. */
 function takeBuiltSettings(): void {
   const file = path.join(appFolder, ".next", "required-server-files.json");
-  const { config } = JSON.parse(readFileSync(file, "utf8")) as { config: unknown };
+  const { config } = z.object({ config: z.unknown() }).parse(JSON.parse(readFileSync(file, "utf8")));
   process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(config);
 }
 

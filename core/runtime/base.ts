@@ -10,6 +10,7 @@ import { type Clock, systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
+import { watchUnreadableValues } from "#core/monitoring/alerts/index.ts";
 import { checkSettings } from "./check-settings.ts";
 import { openToOthers, prepareDataFolder } from "./data-folder.ts";
 import { createEvents } from "./events.ts";
@@ -48,7 +49,10 @@ export type RuntimeOptions = TestIntervals & {
 /** What the services of all features share. */
 export type Base = Awaited<ReturnType<typeof openBase>>;
 /** The part of it that a command beside the server has, too. */
-export type CommonBase = Omit<Base, "images" | "isChecked" | "isRestored" | "seenTime" | "close">;
+export type CommonBase = Omit<
+  Base,
+  "images" | "isChecked" | "isRestored" | "seenTime" | "unreadableValues" | "close"
+>;
 
 /**
  * Opens the data folder, the database and the audit log.
@@ -71,6 +75,8 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     lease,
   });
   opened.push(database.close);
+  const unreadable = watchUnreadableValues({ clock: wallClock, log });
+  opened.push(unreadable.stop);
   const { db } = database;
   if (env.isRehearsal) log.warn("this is a rehearsal: no schedules run, and nothing is sent");
   try {
@@ -109,6 +115,11 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     clock,
     box,
     deletion: createDeletion({ db, archives: options.aroundStore?.(localStore) ?? localStore, clock }),
+    unreadableValues: unreadable.names,
+    async close(): Promise<void> {
+      unreadable.stop();
+      await database.close();
+    },
     /** Whether this is the first start after the database was restored from a backup. */
     isRestored: restored !== null,
     /** Whether an archive folder without any known archive is accepted as a new one. */

@@ -3,6 +3,7 @@ import path from "node:path";
 import { z } from "zod";
 import type { OldDatabase, OldDatabaseCause } from "#core/backup/retention/index.ts";
 import { postgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "./base.ts";
 import { databaseOf } from "./open-records.ts";
 
@@ -16,6 +17,7 @@ const origin = z.object({
   /** What a restart or a remount keeps, but a copy doesn't. Not all file systems keep both, so one match is enough. */
   marks: z.array(z.string()),
 });
+const storedOrigin = storedJson("the origin of its database", origin);
 type Origin = z.infer<typeof origin>;
 type Deps = Pick<Base, "dataFolder" | "db" | "env" | "images" | "isRestored" | "log"> & {
   oldDatabase: Pick<OldDatabase, "note">;
@@ -29,10 +31,11 @@ export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Pro
   const { db, log } = deps;
   const file = path.join(deps.dataFolder, counterName);
   const stored = await readSetting(db.prisma, settingKey);
-  const before = stored === null ? null : origin.parse(JSON.parse(stored));
+  const before = storedOrigin.readOr(stored, null);
   const counted = Number(await readFile(file, "utf8").catch(() => "")) || 0;
   const now: Origin = { count: counted, ...(await identityOf(deps)) };
-  const cause = deps.isRestored ? "restored" : causeOf(before, now);
+  const doubt = stored !== null && before === null ? "unreadable" : causeOf(before, now);
+  const cause = deps.isRestored ? "restored" : doubt;
   if (cause !== null) await deps.oldDatabase.note(cause);
 
   let count = Math.max(counted, before?.count ?? 0);

@@ -16,6 +16,7 @@ import {
   ticketOwnerId,
 } from "#core/kernel/operation.ts";
 import { everywhere, type Permission, type Scope } from "#core/kernel/permission.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import {
@@ -28,6 +29,10 @@ import {
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { type AuditService, exportName, exportTypes } from "#core/platform/audit/index.ts";
 import { createRefusalRows } from "./refusal-rows.ts";
+
+const storedUpload = storedJson("the details of an upload", uploadContext);
+
+const storedExport = storedJson("the filter of an export", exportInput);
 
 const actions: Record<TicketKind, string> = {
   download: "snapshot.download",
@@ -153,7 +158,7 @@ export function createStreams(deps: {
       const about = subject("audit.export", caller, request, null, "audit log", ticket.correlationId);
       const { format, ...filter } = await stillTo(about, () => {
         assertStill(caller, "audit.read", [everywhere]);
-        return exportInput.parse(JSON.parse(ticket.contextJson));
+        return storedExport.read(ticket.contextJson);
       });
       return {
         contentType: exportTypes[format],
@@ -199,7 +204,7 @@ export function createStreams(deps: {
       declaredBytes: number | null,
     ): Promise<{ id: string }> {
       const ticket = await redeem("upload", text, caller, request);
-      const context = uploadContext.parse(JSON.parse(ticket.contextJson));
+      const context = storedUpload.read(ticket.contextJson);
       const id = ticket.objectId;
       const about = subject("snapshot.upload", caller, request, id, context.fileName, ticket.correlationId);
       await stillTo(about, () => {

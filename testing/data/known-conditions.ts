@@ -32,4 +32,5 @@ export const nobodyAsked: Known["ask"] = {
   managed: { doubt: () => null },
   proxyFault: async () => null,
   isChecked: () => true,
+  unreadableValues: () => [],
 };

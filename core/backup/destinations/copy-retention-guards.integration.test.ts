@@ -125,6 +125,9 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
   });
 
   it.each<Row>([
+    ["the destination's rules are no JSON", (r) => r.setDestination("a", { rulesJson: "{" })],
+    ["the destination's rules lack a count", (r) => r.setDestination("a", { rulesJson: '{"last":1}' })],
+    ["the hold on earlier snapshots is unreadable", (r) => r.store.putOldDatabase("{}")],
     ["a moment is missing", old(leftAgo(30 * dayMs - 1))],
     ["a moment is missing, and it is damaged", inTurn(damaged, old(leftAgo(30 * dayMs - 1)))],
     ["only the clock says so", inTurn(old(leftAgo(0)), (r) => r.setClock(99 * dayMs))],

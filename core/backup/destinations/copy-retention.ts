@@ -12,7 +12,7 @@ import { copiesToDelete, copiesToMake } from "./copy-rules.ts";
 import type { Drivers } from "./drivers.ts";
 import type { HeldCopy } from "./held-sql.ts";
 import type { Locks } from "./locks.ts";
-import { keepingOf, ownRules } from "./own-rules.ts";
+import { hasUnreadableRules, keepingOf, ownRules } from "./own-rules.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 const checkEveryMs = 600_000;
@@ -75,7 +75,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   /** After copying: deletes expired copies and extends locks. */
   async function deleteExpired(destination: DestinationRecord, driver: Driver): Promise<void> {
     const { id, updatedAt, createdAt, seenAt, outliveDays } = destination;
-    if (!isDue(destination)) return;
+    if (!isDue(destination) || hasUnreadableRules(destination)) return;
     const nowMs = clock.nowMs();
     lookedMs.set(id, nowMs);
     upToDate.add(id);

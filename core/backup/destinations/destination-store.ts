@@ -1,8 +1,11 @@
 import { archivesLostKey } from "#core/backup/snapshots/names.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { HeldFor } from "./names.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "./unencrypted.ts";
+
+const storedUnencrypted = storedJson("the list of unencrypted files in a destination", unencryptedFiles);
 
 export type DestinationRecord = Awaited<ReturnType<Tx["destination"]["findFirstOrThrow"]>>;
 
@@ -35,7 +38,7 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
     /** What the last listing of an encrypted destination found. null: everything is encrypted. */
     async unencrypted(id: string): Promise<UnencryptedFiles | null> {
       const text = await readSetting(prisma, unencryptedKey(id));
-      return text === null ? null : unencryptedFiles.parse(JSON.parse(text));
+      return storedUnencrypted.readOr(text, null);
     },
     async noteUnencrypted(id: string, found: UnencryptedFiles | null): Promise<void> {
       if (found === null) await prisma.setting.deleteMany({ where: { key: unencryptedKey(id) } });

@@ -1,4 +1,5 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { copyIdOf } from "./copy-row.ts";
 import type { CopyRecord, DestinationRecord } from "./store.ts";
 
@@ -26,7 +27,7 @@ export function createFoundStore({ prisma, words }: Database) {
       `SELECT ${words.jsonText(words.jsonList(row))} AS "json" FROM "Copy" WHERE "id" IN (${words.texts("?")})`,
       JSON.stringify(ids),
     );
-    return JSON.parse(found?.json ?? "[]");
+    return parseTransientJson(found?.json ?? "[]");
   }
 
   return {

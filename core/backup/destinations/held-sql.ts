@@ -1,5 +1,6 @@
 import type { SqlWords } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { CopyState } from "./names.ts";
 
 /** The data of a copy that retention rules need. Times in ms since 1970. */
@@ -105,7 +106,7 @@ export const heldSql = (
 const msOf = (time: Time | null): number | null => (time === null ? null : Date.parse(time));
 
 export function parseHeldCopies(json: string, { clusterId, datacenter }: Datacenter): HeldCopy[] {
-  return (JSON.parse(json) as Columns[]).map(([id, snapshotId, state, bytes, is, at, until]) => ({
+  return parseTransientJson<Columns[]>(json).map(([id, snapshotId, state, bytes, is, at, until]) => ({
     id,
     snapshotId,
     clusterId,

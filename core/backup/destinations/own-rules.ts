@@ -1,17 +1,37 @@
-import type { z } from "zod";
-import { type Effect, type KeepRules, keepRules } from "#core/backup/retention/contract.ts";
+import { z } from "zod";
+import { type Effect, type KeepRules, keepRules, ruleMax } from "#core/backup/retention/contract.ts";
 import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { keepPreviewInput, saveDestinationInput } from "./contract.ts";
 import { copiesToDelete, type Keeping } from "./copy-rules.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 
+/** A form can leave out a count. In stored rules, that would delete the copies that the count keeps. */
+const count = z.number().int().min(0);
+const storedRules = storedJson(
+  "the retention rules of a destination",
+  keepRules.extend({
+    last: count,
+    hourly: count,
+    daily: count,
+    weekly: count,
+    monthly: count,
+    yearly: count,
+  }),
+);
+/** These replace unreadable rules, so that copies are still written and the form still opens. */
+const widestRules = keepRules.parse({ last: ruleMax });
+
+export const hasUnreadableRules = (destination: DestinationRecord): boolean =>
+  ownRules(destination) === widestRules;
+
 /** The destination's own retention rules. null: copies stay as long as their snapshots, plus outliveDays. */
 export const ownRules = ({ rulesJson }: Pick<DestinationRecord, "rulesJson">): KeepRules | null =>
-  rulesJson === null ? null : keepRules.parse(JSON.parse(rulesJson));
+  rulesJson === null ? null : storedRules.readOr(rulesJson, widestRules);
 
 export const keepingOf = (destination: DestinationRecord): Keeping => ({
   rules: ownRules(destination),

@@ -3,6 +3,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { OldDatabaseView } from "./contract.ts";
 import type { RetentionStore } from "./store.ts";
 
@@ -12,6 +13,7 @@ const causeTexts = {
   "rolled back": "Snapkeep's database was replaced by an older one.",
   "used elsewhere": "Another instance has used a destination with a copy of Snapkeep's database.",
   "newer copies": "A destination has snapshots that are newer than Snapkeep's database.",
+  unreadable: "Snapkeep can't read whether its database was restored or copied.",
 } as const;
 export type OldDatabaseCause = keyof typeof causeTexts;
 
@@ -26,6 +28,7 @@ const finding = z.object({
   /** The destinations that can still prove that a copied database was only moved. */
   witnesses: z.array(z.string()).default([]),
 });
+const storedFinding = storedJson("the hold on earlier snapshots", finding);
 
 type Finding = z.infer<typeof finding>;
 export type OldDatabase = ReturnType<typeof createOldDatabase>;
@@ -44,10 +47,17 @@ export function createOldDatabase(deps: {
   log: Logger;
 }) {
   const { store, clock, log } = deps;
+  /** Findings are told apart by their time, so this one keeps that of the start. */
+  const unreadable = finding.parse({
+    text: causeTexts.unreadable,
+    atMs: clock.nowMs(),
+    seenMs: clock.seenMs(),
+    isCopy: true,
+  });
 
   async function last(tx?: Tx): Promise<Finding | null> {
     const text = await store.oldDatabase(tx);
-    return text === null ? null : finding.parse(JSON.parse(text));
+    return text === null ? null : storedFinding.readOr(text, unreadable);
   }
   async function read(tx?: Tx): Promise<Finding | null> {
     const found = await last(tx);

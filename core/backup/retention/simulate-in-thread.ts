@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { startThread } from "#core/kernel/start-thread.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { type Simulated, simulate } from "./simulate.ts";
 
 /** Up to this number, simulating is faster than starting a thread. */
@@ -11,5 +12,5 @@ export async function simulateInThread(...year: Parameters<typeof simulate>): Pr
   if (Math.max(last, hourly) <= fewSnapshots) return simulate(...year);
   const thread = startThread("year-thread", "core/backup/retention/year-thread.ts", { workerData: year });
   const [text] = await once(thread, "message");
-  return JSON.parse(text);
+  return parseTransientJson(text);
 }

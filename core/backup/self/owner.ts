@@ -4,6 +4,7 @@ import type { CopyStore } from "#core/backup/destinations/index.ts";
 import type { DatabaseChoice } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { type Owner, type Series, shortInstallation } from "./series.ts";
 
 const settingKey = "backup.owner";
@@ -17,6 +18,7 @@ const stored = z.object({
   /** The instances that had this database before. */
   before: z.array(z.string()),
 });
+const storedOwner = storedJson("the owner of its database backups", stored);
 type Stored = z.infer<typeof stored>;
 
 /** `before`: the instances whose series this one has taken over. */
@@ -36,9 +38,9 @@ export async function readOwner(deps: {
   const { prisma } = deps.db;
   const text = await readSetting(prisma, settingKey);
   const findingMs = (await deps.oldDatabase.read())?.atMs ?? null;
-  let known: Stored | null = text === null ? null : stored.parse(JSON.parse(text));
+  let known: Stored | null = storedOwner.readOr(text, null);
   if (known === null || (findingMs !== null && findingMs !== known.findingMs)) {
-    const first = known === null && (await deps.hasBackups()) ? [earlierVersion] : [];
+    const first = text === null && (await deps.hasBackups()) ? [earlierVersion] : [];
     const before = known === null ? first : [...known.before, known.instance];
     known = { instance: randomBytes(4).toString("hex"), findingMs, before };
     await writeSetting(prisma, settingKey, JSON.stringify(known));

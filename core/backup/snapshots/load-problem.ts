@@ -1,6 +1,9 @@
 import type { Inspection } from "#core/engine/archive/index.ts";
 import { describeOwnLoad } from "#core/engine/archive/loadable/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { loadProblem, type SnapshotRow } from "./contract.ts";
+
+const storedProblem = storedJson("why Consul may not load a snapshot", loadProblem);
 
 /**
  * A text about records that the Consul that wrote them can't load again. It can be saved, because that version never
@@ -15,5 +18,11 @@ export function loadProblemColumn(
 }
 
 export function toLoadProblem(json: string | null): SnapshotRow["loadProblem"] {
-  return json === null ? null : loadProblem.parse(JSON.parse(json));
+  if (json === null) return null;
+  return storedProblem.readOr(json, {
+    isCertain: false,
+    title: "Consul may not load this snapshot",
+    detail: "Snapkeep found a problem in it, but can't read the stored description.",
+    todo: "Run a restore drill.",
+  });
 }

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
+import { parseIfJson, storedJson } from "#core/kernel/stored-json.ts";
 import {
   raftServer,
   recordCount,
@@ -14,7 +15,9 @@ import type { SnapshotRecord } from "./store.ts";
 import type { Progress } from "./transfer-progress.ts";
 
 const headersSchema = z.array(z.tuple([z.string(), z.string()]));
+const storedHeaders = storedJson("the response headers of a snapshot", headersSchema);
 const recordsSchema = z.array(recordCount);
+const storedRecords = storedJson("the record types of a snapshot", recordsSchema);
 
 // The archive engine has validated meta.json. This only selects the fields for screens.
 const metaSchema = z.object({
@@ -62,11 +65,13 @@ const recordChanges = z.object({
   removed: z.number(),
   isFirst: z.boolean(),
 });
+const storedChanges = storedJson("the changes in a snapshot", recordChanges);
 export type RecordChanges = z.infer<typeof recordChanges>;
 
 function toRecordChanges(json: string | null): SnapshotRow["recordChanges"] {
-  if (json === null) return null;
-  const { isFirst, ...counts } = recordChanges.parse(JSON.parse(json));
+  const changes = storedChanges.readOr(json, null);
+  if (changes === null) return null;
+  const { isFirst, ...counts } = changes;
   return isFirst ? null : counts;
 }
 
@@ -102,19 +107,20 @@ export function toSnapshotDetail(
   return toJson(storedDetail, {
     ...row,
     ...toSnapshotRow(row, live),
-    responseHeaders: headersSchema.catch([]).parse(JSON.parse(row.responseHeadersJson)),
+    responseHeaders: storedHeaders.readOr(row.responseHeadersJson, []),
     transfer:
       row.transferMs === null || row.transferLimitMs === null
         ? null
         : { ms: row.transferMs, limitMs: row.transferLimitMs },
     meta: row.metaJson === null ? null : toMeta(row.metaJson),
-    records: recordsSchema.catch([]).parse(JSON.parse(row.recordsJson)),
+    records: storedRecords.readOr(row.recordsJson, []),
     copies: [...copies],
   });
 }
 
 function toMeta(json: string): SnapshotDetail["meta"] {
-  const parsed = metaSchema.safeParse(JSON.parse(json));
+  // The text comes from the archive, so another shape is no fault of the database.
+  const parsed = metaSchema.safeParse(parseIfJson(json));
   if (!parsed.success) return null;
   const meta = parsed.data;
   return {

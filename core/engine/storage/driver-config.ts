@@ -1,6 +1,7 @@
 import path from "node:path";
 import { z } from "zod";
 import { caFileSetting } from "#core/kernel/ca-file.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { readAccess } from "./azure/access.ts";
 import { addressingStyles, addressOf, styleBefore } from "./s3/address.ts";
 
@@ -83,13 +84,23 @@ export const driverConfig = z.discriminatedUnion("kind", [
 ]);
 export type DriverConfig = z.output<typeof driverConfig>;
 
-/** Parses stored settings, also from versions without addressing styles. */
-export function storedConfig(text: string): DriverConfig {
-  const stored = JSON.parse(text);
-  return driverConfig.parse(
-    stored.kind === "s3" ? { addressingStyle: styleBefore(stored), ...stored } : stored,
-  );
+const s3WithoutStyle = z.looseObject({
+  kind: z.literal("s3"),
+  bucket: z.string(),
+  endpoint: z.string().default(""),
+  addressingStyle: z.undefined().optional(),
+});
+
+function withAddressingStyle(stored: unknown): unknown {
+  const { data } = s3WithoutStyle.safeParse(stored);
+  return data === undefined ? stored : { ...data, addressingStyle: styleBefore(data) };
 }
+
+/** Parses stored settings, also from versions without addressing styles. */
+export const storedConfig = storedJson(
+  "the location of a destination",
+  z.preprocess(withAddressingStyle, driverConfig),
+).read;
 
 /** The location of a destination, without secrets. */
 export function locationWords(config: DriverConfig): string {

@@ -1,7 +1,11 @@
+import { z } from "zod";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { Database, SqlWords } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { parseTransientJson, storedJson } from "#core/kernel/stored-json.ts";
 import type { Counted } from "./rule.ts";
+
+export const storedCounts = storedJson("the record counts of a datacenter", z.record(z.string(), z.number()));
 
 export type CountStore = ReturnType<typeof createCountStore>;
 /** A snapshot with its counts. */
@@ -17,28 +21,37 @@ const isUsual = `(change."removalId" IS NULL OR EXISTS (SELECT 1 FROM "Loss"
 const newestChangeFirst = `ORDER BY change."takenAt" DESC, change."id" DESC`;
 
 const countedSql = (words: SqlWords, condition: string) => `
-  SELECT ${words.jsonText(words.jsonList(words.jsonArray('"id"', words.jsonTime('"takenAt"'), words.json('"countsJson"'))))} AS "json" FROM (
+  SELECT ${words.jsonText(words.jsonList(words.jsonArray('"id"', words.jsonTime('"takenAt"'), '"countsJson"')))} AS "json" FROM (
     SELECT change."id", change."takenAt", change."countsJson" FROM "SnapshotChange" change
     WHERE change."clusterId" = ? AND change."datacenter" = ? AND ${isCounted} AND ${condition} ${newestChangeFirst}`;
 
 /** For each datacenter of a JSON list, its latest kept snapshot and the counts of the latest one in a period. */
 function latestWithSampleSql({ elements, json, jsonArray, jsonList, jsonText }: SqlWords): string {
   const latest = (value: string, condition: string) =>
-    json(`(SELECT ${value} FROM "SnapshotChange" change WHERE change."clusterId" = "dc"."value" ->> 'clusterId'
-      AND change."datacenter" = "dc"."value" ->> 'datacenter' AND ${isCounted} AND ${condition} ${newestChangeFirst} LIMIT 1)`);
-  const kept = latest(jsonArray('change."id"', json('"countsJson"')), isKept);
+    `(SELECT ${value} FROM "SnapshotChange" change WHERE change."clusterId" = "dc"."value" ->> 'clusterId'
+      AND change."datacenter" = "dc"."value" ->> 'datacenter' AND ${isCounted} AND ${condition} ${newestChangeFirst} LIMIT 1)`;
+  const kept = json(latest(jsonArray('change."id"', '"countsJson"'), isKept));
   const sample = latest('"countsJson"', `"takenAt" >= ? AND "takenAt" <= ? AND "removalId" IS NULL`);
   return `SELECT ${jsonText(jsonList(jsonArray(json('"dc"."value"'), kept, sample)))} AS "json" FROM ${elements("?", "dc")}`;
+}
+
+type CountRow = [id: string, takenAt: string, countsJson: string];
+
+/** A snapshot with unreadable counts is like one that wasn't counted. */
+function toCounted([id, takenAt, countsJson]: CountRow): CountedSnapshot[] {
+  const counts = storedCounts.readOr(countsJson, null);
+  return counts === null ? [] : [{ id, atMs: Date.parse(takenAt), counts }];
 }
 
 /** Reads the numbers of records that were stored with the summaries. */
 export function createCountStore({ prisma, words }: Database) {
   /** As one text, because there can be a snapshot for every minute of a month. */
-  async function counted(text: string, params: readonly unknown[]): Promise<CountedSnapshot[]> {
+  async function rowsOf(text: string, params: readonly unknown[]): Promise<CountRow[]> {
     const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(`${text}) AS "counted"`, ...params);
-    const all = JSON.parse(found?.json ?? "[]") as [string, string, RecordCounts][];
-    return all.map(([id, takenAt, counts]) => ({ id, atMs: Date.parse(takenAt), counts }));
+    return parseTransientJson(found?.json ?? "[]");
   }
+  const counted = async (text: string, params: readonly unknown[]) =>
+    (await rowsOf(text, params)).flatMap(toCounted);
 
   return {
     /**
@@ -65,8 +78,8 @@ export function createCountStore({ prisma, words }: Database) {
       // The first one is usually wanted, and a full page would search the summaries of a whole year.
       for (let offset = 0, size = 1; ; offset += size, size = keptPage) {
         const params = [clusterId, datacenter, size, offset];
-        const found = await counted(`${countedSql(words, isKept)} LIMIT ? OFFSET ?`, params);
-        yield* found;
+        const found = await rowsOf(`${countedSql(words, isKept)} LIMIT ? OFFSET ?`, params);
+        yield* found.flatMap(toCounted);
         if (found.length < size) return;
       }
     },
@@ -84,18 +97,19 @@ export function createCountStore({ prisma, words }: Database) {
         until,
         list,
       );
-      const all = JSON.parse(found?.json ?? "[]") as [
-        Datacenter,
-        [string, RecordCounts] | null,
-        RecordCounts | null,
-      ][];
-      return all.flatMap(([dc, kept, sample]) =>
-        kept === null || sample === null ? [] : [{ dc, id: kept[0], counts: kept[1], sample }],
+      const all = parseTransientJson<[Datacenter, [string, string] | null, string | null][]>(
+        found?.json ?? "[]",
       );
+      return all.flatMap(([dc, kept, sampleJson]) => {
+        if (kept === null) return [];
+        const counts = storedCounts.readOr(kept[1], null);
+        const sample = storedCounts.readOr(sampleJson, null);
+        return counts === null || sample === null ? [] : [{ dc, id: kept[0], counts, sample }];
+      });
     },
     async countsOf(id: string): Promise<RecordCounts | null> {
       const found = await prisma.snapshotChange.findUnique({ where: { id }, select: { countsJson: true } });
-      return found?.countsJson == null ? null : (JSON.parse(found.countsJson) as RecordCounts);
+      return storedCounts.readOr(found?.countsJson ?? null, null);
     },
   };
 }

@@ -1,13 +1,14 @@
 import { z } from "zod";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { type ChangeBar, type PathChange, pathChange, type SnapshotChange } from "./contract.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { parseKinds } from "./stored-kinds.ts";
 import { totalsOf } from "./summaries.ts";
 
-const pathList = z.array(pathChange);
+const storedPaths = storedJson("the changed folders of a snapshot", z.array(pathChange));
 const barsMax = 100;
 
-export const toPaths = (json: string): PathChange[] => pathList.parse(JSON.parse(json));
+export const toPaths = (json: string): PathChange[] => storedPaths.readOr(json, []);
 
 /** @param kept the snapshots that still exist */
 export function toChange(row: ChangeRecord, kept: ReadonlySet<string>): SnapshotChange {

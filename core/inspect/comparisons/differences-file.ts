@@ -2,6 +2,7 @@ import { pageKeyBytesFull } from "#core/engine/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/engine/archive/index.ts";
 import type { DifferenceLine, DifferenceSection } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 
 /** How many lines are searched per page, so that a rare match doesn't block other requests. */
 const lookedAtMax = 50_000;
@@ -40,7 +41,7 @@ export function createDifferencesReader(
       let rest = Buffer.concat(begun);
       for (let end = rest.indexOf(10); end >= 0; end = rest.indexOf(10)) {
         const next = at + end + 1;
-        yield { line: JSON.parse(rest.toString("utf8", 0, end)) as DifferenceLine, at, next };
+        yield { line: parseTransientJson<DifferenceLine>(rest.toString("utf8", 0, end)), at, next };
         rest = rest.subarray(end + 1);
         at = next;
       }

@@ -52,6 +52,8 @@ export type Known = SystemStatus & {
     proxyFault: () => Promise<string | null>;
     /** Whether the database was checked since the start. */
     isChecked: () => boolean;
+    /** The names of the stored values that couldn't be read lately. */
+    unreadableValues: () => readonly string[];
   };
 };
 

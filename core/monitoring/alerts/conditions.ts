@@ -2,7 +2,7 @@ import { isMissing } from "#core/backup/snapshots/names.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { objectiveWords } from "#core/kernel/time-words.ts";
-import { bytesText, countOf } from "#core/kernel/words.ts";
+import { allOf, bytesText, countOf } from "#core/kernel/words.ts";
 import { textForAll } from "#core/platform/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
@@ -300,6 +300,13 @@ export const conditions = {
         const title = "Snapkeep's database is damaged.";
         const action = link("Download archives…", "/snapshots");
         found.push({ said: { severity: "critical", title, detail: recordsFault, action } });
+      }
+      const unreadable = ask.unreadableValues();
+      if (unreadable.length > 0) {
+        const title = "Snapkeep can't read some of its stored data.";
+        const detail = `It can't read ${allOf([...unreadable])}. Save that setting again, or restore the database from a backup.`;
+        const action = link("What to do", "/manual/troubleshooting#unreadable-values");
+        found.push({ key: "unreadable", said: { severity: "warning", title, detail, action } });
       }
       const old = await ask.oldDatabase.view();
       if (old !== null) {

@@ -11,7 +11,7 @@ export type { SilenceList, SilenceView } from "./silence-contract.ts";
 const deliveryStates = ["waiting", "sent", "failed"] as const;
 
 /** How to fix it: take a snapshot of the datacenter, or open a page. */
-const action = z.discriminatedUnion("kind", [
+export const alertAction = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("take"),
     label: z.string(),
@@ -33,7 +33,7 @@ const alert = z.object({
   title: z.string(),
   detail: z.string(),
   /** null after the alert has ended. */
-  action: action.nullable(),
+  action: alertAction.nullable(),
   since: z.string(),
   endedAt: z.string().nullable(),
   /** The last notifications about an open alert, and their state. Only for users who manage channels. */

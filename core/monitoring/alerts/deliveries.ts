@@ -8,11 +8,14 @@ import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
 import { type AlertText, type Message, send } from "#core/monitoring/channels/index.ts";
 import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
 import type { AlertStore, ChannelRecord, DeliveryRecord } from "./store.ts";
+
+const storedConfig = storedJson("the settings of a notification channel", channelConfig);
 
 /** One day in total. After that, users must read the alerts on the page. */
 const waitsMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
@@ -23,13 +26,13 @@ export type Deliveries = ReturnType<typeof createDeliveries>;
 
 export const configContext = encryptedColumns.Channel.sealedConfig;
 
-/** null: the settings were encrypted with a lost key. */
+/** null: the settings are damaged, or were encrypted with a lost key. */
 export function knownChannelConfig(
   box: SecretBox,
   { id, sealedConfig }: ChannelRecord,
 ): ChannelConfig | null {
   const text = openIfFits(box, sealedConfig, configContext(id));
-  return text === null ? null : (JSON.parse(text) as ChannelConfig);
+  return storedConfig.readOr(text, null);
 }
 
 /** Sends saved messages, and retries for one day. */
@@ -47,7 +50,7 @@ export function createDeliveries(deps: {
   const now = () => new Date(clock.nowMs());
 
   const configOf = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
-    channelConfig.parse(JSON.parse(box.decrypt(sealedConfig, configContext(id))));
+    storedConfig.read(box.decrypt(sealedConfig, configContext(id)));
 
   async function sendOne(delivery: DeliveryRecord): Promise<void> {
     if (deps.isRehearsal) return finish(delivery, "failed", { text: notInRehearsal("messages").userMessage });
@@ -57,6 +60,8 @@ export function createDeliveries(deps: {
       return finish(delivery, "failed", { text });
     }
     const message = readMessage(delivery);
+    if (message === null)
+      return finish(delivery, "failed", { text: "Snapkeep can't read the stored message." });
     const arrived: AlertText[] = [];
     // Saved before the attempt, because after a crash the outcome would be unknown.
     await store.updateDelivery(delivery.id, {
@@ -110,7 +115,7 @@ export function createDeliveries(deps: {
       const waiting = await store.waiting(channelId, tx);
       const ended = waiting
         .filter(({ kind }) => kind === "resolved")
-        .flatMap((row) => readMessage(row).alarms);
+        .flatMap((row) => readMessage(row)?.alarms ?? []);
       if (ended.length === 0) return;
       const since = new Date(Math.min(...ended.map((alert) => Date.parse(alert.since))));
       for (const { id, message } of settleEnded(await store.deliveriesSince(channelId, since, tx))) {

@@ -1,23 +1,45 @@
-import type { AlertText, Message } from "#core/monitoring/channels/index.ts";
+import { z } from "zod";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import type { AlertText } from "#core/monitoring/channels/index.ts";
+import { severities } from "#core/monitoring/channels/names.ts";
 import type { DeliveryRecord } from "./store.ts";
 
+/** Messages are written back after each attempt, so these schemas keep fields that they don't know. */
+const alertText: z.ZodType<AlertText> = z.looseObject({
+  key: z.string(),
+  severity: z.enum(severities),
+  title: z.string(),
+  detail: z.string(),
+  since: z.string(),
+  manual: z.string().exactOptional(),
+  link: z.string().exactOptional(),
+});
+const alertTexts = z.array(alertText).readonly();
+
 /** A stored message, with the state of its delivery. */
-export type StoredMessage = Message & {
+const queuedMessage = z.looseObject({
+  id: z.string(),
+  kind: z.enum(["raised", "repeated", "resolved", "test", "snapshot"]),
+  link: z.string(),
+  alarms: alertTexts,
+  snapshot: z.looseObject({}).exactOptional(),
   /** Alerts that arrived before the rest failed. They aren't sent again. */
-  arrived?: readonly AlertText[];
+  arrived: alertTexts.optional(),
   /** An attempt without a known result may have succeeded. */
-  mayHaveArrived?: boolean;
+  mayHaveArrived: z.boolean().optional(),
   /** Alerts that are still open in the channel, because the message about their end never arrived. */
-  stillOpen?: readonly AlertText[];
+  stillOpen: alertTexts.optional(),
   /** For the end of alerts: it only contains alerts that the channel may have received. */
-  isSettled?: boolean;
-};
+  isSettled: z.boolean().optional(),
+});
+export type StoredMessage = z.infer<typeof queuedMessage>;
+const storedMessage = storedJson("a notification", queuedMessage);
 
 type Row = Pick<DeliveryRecord, "id" | "kind" | "messageJson" | "state">;
 type Read = Row & { message: StoredMessage };
 
-export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMessage =>
-  JSON.parse(messageJson) as StoredMessage;
+export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMessage | null =>
+  storedMessage.readOr(messageJson, null);
 
 /**
  * Keeps the messages of a channel in order, although they wait for different times:
@@ -30,7 +52,10 @@ export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMe
  * @returns the changed messages with their remaining alerts.
  */
 export function settleEnded(rows: readonly Row[]): { id: string; message: StoredMessage }[] {
-  const all = rows.map((row): Read => ({ ...row, message: readMessage(row) }));
+  const all = rows.flatMap((row): Read[] => {
+    const message = readMessage(row);
+    return message === null ? [] : [{ ...row, message }];
+  });
   const ends = all.filter(({ kind, state }) => kind === "resolved" && state === "waiting");
   const beginnings = all.filter(({ kind }) => kind === "raised" || kind === "repeated");
   const heard = new Set(beginnings.flatMap(heardOf).map(nameOf));

@@ -9,5 +9,6 @@ export { createSilences } from "./silences.ts";
 export { createSnapshotSummaries } from "./snapshot-summaries.ts";
 export { type ChannelRecord, createAlertStore } from "./store.ts";
 export { createStatusReader, type DatacenterStatus } from "./system-status.ts";
+export { watchUnreadableValues } from "./unreadable-values.ts";
 export { channelHost } from "./view.ts";
 export { createWatch } from "./watch.ts";

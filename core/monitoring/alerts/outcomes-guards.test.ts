@@ -224,6 +224,10 @@ const table: Record<ConditionName, Row[]> = {
       fault: { own: { recordsFault: "It is malformed." } },
       ends: { ...works, "it isn't checked yet": [{ ask: { isChecked: () => false } }, "stays"] },
     },
+    {
+      fault: { ask: { unreadableValues: () => ["the silences"] } },
+      ends: { "none is met any more": [{}, "no unreadable value"] },
+    },
     { fault: { own: { unlisted: 1 } }, canWait: true, ends: works },
     {
       fault: asked("oldDatabase", { view: gives({ snapshots: 1, since: ago(1) }) }),

@@ -59,6 +59,8 @@ const rules: Record<ConditionName, OutcomeRule> = {
   locks: afterLocks,
   store: seen,
   async records({ key, since }, { ask }) {
+    if (key === "unreadable")
+      return { why: "Snapkeep has met no unreadable value for a day, or since its start." };
     if (key !== "old") return "works";
     const who = await ask.alerts.actorOf(releaseActions, since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };

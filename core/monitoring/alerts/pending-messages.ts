@@ -1,5 +1,7 @@
+import { z } from "zod";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
@@ -13,15 +15,21 @@ export type Sendable = AlertRecord & { sends?: "once" | "nothing" };
 export type Alerts = { open: readonly Sendable[]; ended: readonly AlertRecord[] };
 type Kind = Exclude<Message["kind"], "test">;
 
+const storedTimes = storedJson("when an alert was sent", z.record(z.string(), z.string()));
+const storedChoice = storedJson("the alerts that a channel gets", z.array(z.enum(conditionNames)));
+
+/** A channel whose choice can't be read gets all alerts. */
+export const chosenAlerts = (onlyJson: string) => storedChoice.readOr(onlyJson, []);
+
 export const sentTimesOf = ({ toldJson }: Pick<AlertRecord, "toldJson">): SentTimes =>
-  JSON.parse(toldJson) as SentTimes;
+  storedTimes.readOr(toldJson, {});
 
 /** Whether a channel's settings include an alert. */
 function concerns(
   { clusterId, datacenter, leastSeverity, onlyJson }: ChannelRecord,
   alert: Pick<AlertRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
-  const only = JSON.parse(onlyJson) as string[];
+  const only = chosenAlerts(onlyJson);
   // The notices of losses used to be warnings, and a channel that names losses has asked for them.
   const isNamedLoss = alert.condition === "loss" && only.includes("loss") && leastSeverity === "warning";
   if (!isNamedLoss && severities.indexOf(alert.severity) < severities.indexOf(leastSeverity)) return false;

@@ -1,25 +1,44 @@
+import { z } from "zod";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { covers, type Scope } from "#core/kernel/permission.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { type Severity, severities } from "#core/monitoring/channels/names.ts";
-import { type ConditionName, kindOf } from "./find-conditions.ts";
+import { severities } from "#core/monitoring/channels/names.ts";
+import { conditionNames, kindOf } from "./find-conditions.ts";
 import { causeOf, commonScope } from "./names.ts";
 
-type Alert = { key: string; condition: ConditionName; severity: Severity };
-/** One alert, or without it all alerts of a datacenter, of a cluster or of the installation. */
-export type SilenceScope = Scope & { clusterName: string; alert?: Alert };
+const silencedAlert = z.object({
+  key: z.string(),
+  condition: z.enum(conditionNames),
+  severity: z.enum(severities),
+});
+type Alert = z.infer<typeof silencedAlert>;
+
+/**
+ * One alert, or without it all alerts of a datacenter, of a cluster or of the installation. It is strict, because an
+ * alert under another name would silence all of them.
+ */
+const silenceScope = z.strictObject({
+  clusterId: z.string().nullable(),
+  clusterName: z.string(),
+  datacenter: z.string().nullable(),
+  alert: silencedAlert.optional(),
+});
+export type SilenceScope = z.infer<typeof silenceScope>;
 
 /** A silence as it is stored until its end. Times are milliseconds since 1970. */
-export type Silence = {
-  id: string;
-  scopes: SilenceScope[];
-  startsMs: number;
-  endsMs: number;
-  reason: string;
-  byName: string;
+const silence = z.object({
+  id: z.string(),
+  scopes: z.array(silenceScope),
+  startsMs: z.number(),
+  endsMs: z.number(),
+  reason: z.string(),
+  byName: z.string(),
   /** The wall clock minus the time that Snapkeep had been running, when the silence was created. */
-  clockOffsetMs: number;
-};
+  clockOffsetMs: z.number(),
+});
+export type Silence = z.infer<typeof silence>;
+export const storedSilences = storedJson("the silences", z.array(silence));
 
 type Clock = Pick<SeenClock, "nowMs" | "seenMs">;
 

@@ -1,7 +1,7 @@
 import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
-import type { Silence, SilenceScope } from "./silence.ts";
+import { type Silence, type SilenceScope, storedSilences } from "./silence.ts";
 
 export type AlertRecord = Alarm;
 export type ChannelRecord = Channel;
@@ -14,11 +14,11 @@ const endedShown = 30;
 const silencesKey = "alerts.silences";
 
 export function createAlertStore({ prisma, transaction }: Database) {
-  const storedSilences = async (tx: Tx): Promise<string> => (await readSetting(tx, silencesKey)) ?? "[]";
+  const readSilences = async (tx: Tx) => storedSilences.readOr(await readSetting(tx, silencesKey), []);
 
   /** A silence ends with its cluster, unless an alert about that cluster is still open. */
   async function silences(tx: Tx = prisma): Promise<Silence[]> {
-    const stored = JSON.parse(await storedSilences(tx)) as Silence[];
+    const stored = await readSilences(tx);
     if (stored.length === 0) return stored;
     const clusters = await tx.cluster.findMany({ select: { id: true } });
     const alerts = await tx.alarm.groupBy({ by: ["clusterId"], where: { endedAt: null } });
@@ -77,7 +77,7 @@ export function createAlertStore({ prisma, transaction }: Database) {
     /** The same, if they differ from what is stored. */
     async keepSilences(all: readonly Silence[], tx: Tx): Promise<void> {
       const text = JSON.stringify(all);
-      if (text !== (await storedSilences(tx))) await writeSetting(tx, silencesKey, text);
+      if (text !== JSON.stringify(await readSilences(tx))) await writeSetting(tx, silencesKey, text);
     },
 
     channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }),

@@ -1,10 +1,13 @@
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { topicHref } from "#core/kernel/manual.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
-import type { ConditionAction } from "./condition.ts";
+import { alertAction } from "./contract.ts";
 import { commonScope } from "./names.ts";
 import type { AlertRecord } from "./store.ts";
+
+export const storedAction = storedJson("the action of an alert", alertAction);
 
 /** @param alertsUrl the page with all alerts. */
 export function toMessage(kind: Message["kind"], alerts: readonly AlertRecord[], alertsUrl: string): Message {
@@ -39,6 +42,6 @@ function linkOf(alerts: readonly AlertRecord[], alertsUrl: string): string {
 }
 
 function hrefOf({ actionJson }: AlertRecord): string | null {
-  const action = JSON.parse(actionJson ?? "null") as ConditionAction | null;
+  const action = storedAction.readOr(actionJson, null);
   return action?.kind === "link" ? action.href : null;
 }

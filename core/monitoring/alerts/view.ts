@@ -4,10 +4,13 @@ import { titleOf } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
 import { causeOf } from "./names.ts";
+import { chosenAlerts } from "./pending-messages.ts";
 import type { Silence } from "./silence.ts";
 import type { AlertRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
+import { storedAction } from "./to-message.ts";
 
-const lostText = "encrypted with an instance key that is lost. Edit the channel and enter its settings again";
+const lostText =
+  "damaged, or encrypted with an instance key that is lost. Edit the channel and enter its settings again";
 
 type Known = {
   /** null: its secrets don't open any more. */
@@ -24,7 +27,7 @@ export function toChannel(
 ): ChannelView {
   return {
     ...rest,
-    only: JSON.parse(onlyJson) as ChannelView["only"],
+    only: chosenAlerts(onlyJson),
     fixed,
     host: config === null ? lostText : channelHost(config),
     ...settingsOf(config),
@@ -68,7 +71,7 @@ export const toLatest = ({ since, endedAt, clusterName, datacenter }: AlertRecor
 });
 
 export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
-  const { alarms: alerts, arrived = [] } = readMessage(row);
+  const { alarms: alerts = [], arrived = [] } = readMessage(row) ?? {};
   return toJson(delivery, {
     ...row,
     title: titleOf([...arrived, ...alerts]),
@@ -83,8 +86,7 @@ export function toAlert(
   return {
     ...alert,
     cause: causeOf(key),
-    action:
-      actionJson === null || alert.endedAt !== null ? null : (JSON.parse(actionJson) as AlertView["action"]),
+    action: alert.endedAt === null ? storedAction.readOr(actionJson, null) : null,
     since: alert.since.toISOString(),
     endedAt: alert.endedAt?.toISOString() ?? null,
     told,

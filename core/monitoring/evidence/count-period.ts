@@ -1,3 +1,5 @@
+import { z } from "zod";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Evidence } from "./contract.ts";
 import { addGoodTime } from "./good-times.ts";
 import { listPartialRestores } from "./partial-restores.ts";
@@ -6,7 +8,13 @@ import type { EvidenceStore } from "./store.ts";
 import { addDeletion, addRun, createTallies, type Tallies, type Tally } from "./tallies.ts";
 
 type Reading = { store: EvidenceStore; span: Span; scope: ScopeFilter; tallies: Tallies };
-type Identity = { wanted: number; unexplained: number };
+const identity = z.object({ wanted: z.number(), unexplained: z.number() });
+type Identity = z.infer<typeof identity>;
+const storedReport = storedJson("the report of a restore drill", identity.nullable());
+const storedVerdict = storedJson(
+  "the comparison after a restore",
+  z.object({ snapshot: identity.nullish() }),
+);
 
 /** Goes through the rows of a period, and counts them by datacenter. */
 export async function countPeriod(store: EvidenceStore, span: Span, scope: ScopeFilter) {
@@ -109,7 +117,7 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
         ...{ id: row.id, at: row.startedAt.toISOString(), state: row.state, byName: row.byName },
         durationMs: row.durationMs,
-        records: recordsIn(row.reportJson === null ? null : JSON.parse(row.reportJson)),
+        records: recordsIn(storedReport.readOr(row.reportJson, null)),
         text: row.outcomeText,
       });
   for await (const slice of slicesOf(span, store.ends.restores))
@@ -117,7 +125,7 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
         ...{ id: row.id, at: row.startedAt.toISOString(), state: row.state, byName: row.byName },
         durationMs: row.finishedAt === null ? null : row.finishedAt.getTime() - row.startedAt.getTime(),
-        records: recordsIn(row.verdictJson === null ? null : JSON.parse(row.verdictJson).snapshot),
+        records: recordsIn(storedVerdict.readOr(row.verdictJson, {}).snapshot),
         text: row.outcomeText,
         reason: row.reason,
         approvedBy: row.approvedByName,

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { Grant, Permission } from "#core/kernel/permission.ts";
+import { parseIfJson } from "#core/kernel/stored-json.ts";
 import { grantView, permissionsOfRole, roles, type UserView } from "#core/platform/access/contract.ts";
 import type { AccessService } from "#core/platform/access/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
@@ -82,7 +83,7 @@ function recordedOf(
   rolesOf: RolesOf,
 ): Map<string, History> {
   const parsed = changes.flatMap(({ at, targetId, changesJson }) => {
-    const { data } = recordedChange.safeParse(JSON.parse(changesJson ?? "null"));
+    const { data } = recordedChange.safeParse(parseIfJson(changesJson ?? "null"));
     return data === undefined ? [] : [{ ...data, id: targetId, sinceMs: at.getTime() }];
   });
   // Old versions recorded a new user without the ID.

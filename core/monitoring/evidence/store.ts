@@ -1,5 +1,6 @@
 import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import { toStoredTime } from "#core/platform/audit/index.ts";
 import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
@@ -70,7 +71,7 @@ export function createEvidenceStore({ prisma, words }: Database) {
         ...boundsIn(table, slice),
         ...given.map(([, value]) => value),
       );
-      return JSON.parse(found?.json ?? "[]") as Row[];
+      return parseTransientJson<Row[]>(found?.json ?? "[]");
     };
 
   const sliceEnd =
@@ -82,7 +83,7 @@ export function createEvidenceStore({ prisma, words }: Database) {
         WHERE "${column}" >= ? AND "${column}" < ? ORDER BY "${column}" LIMIT 1 OFFSET ${rows}) AS "row"`,
         ...boundsIn(table, span),
       );
-      return found === undefined ? undefined : new Date(JSON.parse(found.json)[0]);
+      return found === undefined ? undefined : new Date(parseTransientJson<[string]>(found.json)[0]);
     };
   const ends = {
     runs: sliceEnd("ScheduleRun", "dueAt"),

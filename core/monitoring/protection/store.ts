@@ -9,12 +9,14 @@ import {
   writeSetting,
 } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { notNeeded } from "./contract.ts";
 import { factNames } from "./names.ts";
 
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const marksKey = "gaps-not-needed";
 const marks = z.record(z.string(), z.partialRecord(z.enum(factNames), notNeeded));
+const storedMarks = storedJson("the gaps that are marked as not needed", marks);
 /** The gaps that are not needed, by cluster ID. */
 export type Marks = z.infer<typeof marks>;
 
@@ -24,8 +26,7 @@ export type ProtectionStore = ReturnType<typeof createProtectionStore>;
 /** Each function is one query, however many datacenters there are. */
 export function createProtectionStore({ prisma, words }: Database) {
   return {
-    marks: async (tx: Tx = prisma): Promise<Marks> =>
-      marks.parse(JSON.parse((await readSetting(tx, marksKey)) ?? "{}")),
+    marks: async (tx: Tx = prisma): Promise<Marks> => storedMarks.readOr(await readSetting(tx, marksKey), {}),
     putMarks: (all: Marks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(all)),
 
     /** The latest runs that have a result, up to a time. A wrong clock may have left later ones. */

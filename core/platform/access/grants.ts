@@ -1,20 +1,17 @@
 import { z } from "zod";
 import type { Grant } from "#core/kernel/permission.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { grantView } from "./contract.ts";
 
 // Without a cluster, a role applies everywhere, so a datacenter alone would give more access than it says.
 const stored = z
   .array(grantView)
   .refine((grants) => grants.every((grant) => grant.clusterId !== null || grant.datacenter === null));
+const storedGrants = storedJson("the roles of a user", stored);
 
 /** Parses stored roles. Invalid data gives no permissions. */
 export function parseGrants(json: string | null | undefined): Grant[] {
-  try {
-    const parsed = stored.safeParse(JSON.parse(json ?? "[]"));
-    return parsed.success ? parsed.data : [];
-  } catch {
-    return [];
-  }
+  return storedGrants.readOr(json ?? null, []);
 }
 
 export function toGrantsJson(grants: readonly Grant[]): string {

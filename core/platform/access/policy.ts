@@ -2,8 +2,11 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { SessionLack } from "#core/kernel/operation.ts";
 import type { Grant, Permission } from "#core/kernel/permission.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { evaluate, recommendedPolicy, type SignInPolicy, signInPolicy } from "./contract.ts";
 import type { AccessStore } from "./store.ts";
+
+const storedPolicy = storedJson("the sign-in policy", signInPolicy);
 
 export const sessionMs = 12 * 3_600_000;
 const policyKey = "sign-in.policy";
@@ -51,11 +54,7 @@ export function createPolicy({ store, clock }: { store: AccessStore; clock: Cloc
 
 /** A damaged value must neither turn the policy off nor keep administrators from repairing it. */
 function parsePolicy(text: string): SignInPolicy {
-  try {
-    return signInPolicy.parse(JSON.parse(text));
-  } catch {
-    return recommendedPolicy;
-  }
+  return storedPolicy.readOr(text, recommendedPolicy);
 }
 
 export function needsTwoFactor({ twoFactor }: SignInPolicy, grants: readonly Grant[]): boolean {

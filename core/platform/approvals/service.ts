@@ -1,3 +1,4 @@
+import { z } from "zod";
 import type { ActContext } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
@@ -6,11 +7,14 @@ import { newApprovalId } from "#core/kernel/ids.ts";
 import { type Caller, type RequestContext, userIdOf } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { evaluate, type Reach, touches, type UserView } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { scopesOf, textForAll } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
+
+const storedInput = storedJson("a change that waits for approval", z.looseObject({}));
 
 /** What a change does. `text`: as a part of a sentence, "disable the schedule"; null: it needs no approval. */
 export type Effect = {
@@ -160,9 +164,9 @@ export function createApprovalService(deps: {
           code: "forbidden",
           userMessage: "You can't approve your own request.",
         });
-      const input = JSON.parse(
+      const input = storedInput.read(
         sealedInput === null ? inputJson : box.decrypt(sealedInput, inputContext(id)),
-      ) as object;
+      );
       await deps.perform(operation, caller, input, {
         ...context.request,
         cause: { kind: "approval", state },

@@ -7,7 +7,6 @@ import { z } from "zod";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 import { createSeals, type EarlierKey, type Seals, type StoredRow } from "./canonical.ts";
 import { isIntact } from "./chain-check.ts";
-import { parseStoredRow } from "./rows.ts";
 import { mapWithBreaks } from "./with-breaks.ts";
 
 const packed = promisify(gzip);
@@ -65,6 +64,12 @@ export async function writeArchive(
   return { fileBytes: bytes.length, fileSha256: sha256(bytes) };
 }
 
+const archivedRow = z.tuple([
+  z.array(z.union([z.string(), z.number()]).nullable()),
+  z.string().nullable(),
+  z.string().nullable(),
+]);
+
 export const sha256 = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
 
 /** @throws Error when the file can't be read, or is no archive of an audit log. */
@@ -76,7 +81,7 @@ export async function readArchive(
   const [first = "", ...lines] = text.trimEnd().split("\n");
   return {
     header: header.parse(JSON.parse(first)),
-    rows: await mapWithBreaks(lines, (line) => parseStoredRow(line)),
+    rows: await mapWithBreaks(lines, (line) => archivedRow.parse(JSON.parse(line))),
     fileSha256: sha256(bytes),
   };
 }

@@ -56,7 +56,8 @@ function flatten(fields: Record<string, unknown>, path: readonly string[]): [str
 
 function parsed(text: unknown): unknown {
   try {
-    return typeof text === "string" ? JSON.parse(text) : text;
+    if (typeof text !== "string") return text;
+    return JSON.parse(text) as unknown;
   } catch {
     return text;
   }

@@ -4,6 +4,7 @@ import { hostname } from "node:os";
 import path from "node:path";
 import { z } from "zod";
 import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { AuditStore } from "./store.ts";
 
 const idName = "folder-id";
@@ -14,6 +15,7 @@ const known = z.object({
   hosts: z.record(z.string(), z.string()),
   archives: z.record(z.string(), z.array(z.number())),
 });
+const storedFolders = storedJson("the list of audit folders", known);
 type Known = z.infer<typeof known>;
 
 export type FolderFiles = ReturnType<typeof createFolderFiles>;
@@ -37,7 +39,7 @@ export function createFolderFiles({
 
   async function readKnown(): Promise<Known | null> {
     const text = await store.setting(foldersKey);
-    return text === null ? null : known.parse(JSON.parse(text));
+    return text === null ? null : storedFolders.read(text);
   }
   const save = (now: Known) => store.putSetting(foldersKey, JSON.stringify(now));
 

@@ -1,9 +1,10 @@
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { type Column, columnOf, type StoredRow } from "./canonical.ts";
 import { type AuditEntry, actorKinds, auditOutcomes } from "./contract.ts";
 
 /** Parses the result of `storedRowSql`. Its structure doesn't depend on the values in the columns. */
-export const parseStoredRow = (text: string): StoredRow => JSON.parse(text) as StoredRow;
-export const parseStoredRows = (text: string): StoredRow[] => JSON.parse(text) as StoredRow[];
+export const parseStoredRow = (text: string): StoredRow => parseTransientJson(text);
+export const parseStoredRows = (text: string): StoredRow[] => parseTransientJson(text);
 
 /**
  * Converts a row for display. Unreadable values of a manipulated row become "unknown"; the chain reports the problem.

@@ -6,6 +6,7 @@ import {
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import {
   type Columns,
   canonicalOf,
@@ -105,7 +106,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
   };
   const ask = async <T>(query: Sql, tx?: Tx): Promise<T> => {
     const [text = "null"] = await texts(query, tx);
-    return JSON.parse(text) as T;
+    return parseTransientJson<T>(text);
   };
 
   /**
@@ -155,7 +156,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
   async function nextPosition(tx: Tx): Promise<ChainPosition & { isHead: boolean }> {
     const [locked] = await texts(endsSql.lockHead, tx);
     if (locked !== undefined) {
-      const [head, last] = JSON.parse(locked) as [Head, number | null];
+      const [head, last] = parseTransientJson<[Head, number | null]>(locked);
       if (head.seal === seals.head(head.entry, head.hash)) {
         const entry = Math.max(head.entry, last ?? 0) + 1;
         return { entry, previousHash: head.hash, isHead: entry === head.entry + 1 };

@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { storedJson } from "#core/kernel/stored-json.ts";
 
-const list = z.array(z.string());
+const storedAddresses = storedJson("the addresses that a restore used", z.array(z.string()));
 
 /**
  * Whether a cluster's addresses now lead to another Consul: none of the old ones is left. Adding an address or removing
@@ -9,12 +10,12 @@ const list = z.array(z.string());
  */
 export function hasOtherAddresses(thenJson: string | null, addresses: readonly string[]): boolean {
   if (thenJson === null) return false;
-  const then = new Set(list.parse(JSON.parse(thenJson)));
+  const then = new Set(storedAddresses.readOr(thenJson, []));
   return !addresses.some((address) => then.has(address));
 }
 
 /** Whether a cluster has an address that it didn't have at the time of an operation, or may have one. */
 export function hasNewAddress(thenJson: string | null, addresses: readonly string[]): boolean {
-  const then = new Set(list.parse(JSON.parse(thenJson ?? "[]")));
+  const then = new Set(storedAddresses.readOr(thenJson, []));
   return addresses.some((address) => !then.has(address));
 }

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { datacenterHealth } from "./contract.ts";
 
 const settingKey = "clusters.seen";
@@ -13,7 +14,8 @@ const seenDatacenter = datacenterHealth.pick({
   raftIndex: true,
 });
 const seenList = z.array(seenDatacenter);
-const keyList = z.array(z.string());
+const storedSeen = storedJson("the last known state of datacenters", seenList);
+const storedRemoved = storedJson("the list of removed datacenters", z.array(z.string()));
 export type SeenDatacenter = z.infer<typeof seenDatacenter>;
 
 /** The last known state of datacenters. It is stored, because it is most useful during an outage. */
@@ -21,7 +23,7 @@ export function createSeenDatacenters(db: Database) {
   let written = "";
   async function removed(tx: Tx = db.prisma): Promise<Set<string>> {
     const stored = await readSetting(tx, removedKey);
-    return new Set(stored === null ? [] : keyList.catch([]).parse(JSON.parse(stored)));
+    return new Set(storedRemoved.readOr(stored, []));
   }
   return {
     /** Datacenters that users have removed, by `keyOf`. */
@@ -35,7 +37,7 @@ export function createSeenDatacenters(db: Database) {
     },
     async read(): Promise<SeenDatacenter[]> {
       const stored = await readSetting(db.prisma, settingKey);
-      return stored === null ? [] : seenList.catch([]).parse(JSON.parse(stored));
+      return storedSeen.readOr(stored, []);
     },
     /** Only writes if more than the index has changed. */
     async write(all: readonly SeenDatacenter[]): Promise<void> {

@@ -7,9 +7,12 @@ import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { everywhere, type Grant } from "#core/kernel/permission.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { evaluate, grantsSchema, isWithin, strongestRole } from "#core/platform/access/contract.ts";
 import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
 import type { TokenRow, TokenStore } from "./store.ts";
+
+const storedGrants = storedJson("the roles of an API token", grantsSchema);
 
 /** 256 random bits: no dictionary helps, so a plain SHA-256 is enough to keep. */
 const tokenBytes = 32;
@@ -162,10 +165,5 @@ const hashOf = (text: string): string => createHash("sha256").update(text).diges
 
 /** A damaged row gives no permissions. */
 function parseGrants(json: string) {
-  try {
-    const parsed = grantsSchema.safeParse(JSON.parse(json));
-    return parsed.success ? parsed.data : [];
-  } catch {
-    return [];
-  }
+  return storedGrants.readOr(json, []);
 }

@@ -1,7 +1,10 @@
 import { toJson } from "#core/engine/db/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { catalogVersion } from "#core/restore/temp-consul/index.ts";
 import { type DrillPhase, type DrillRow, drillReport, drillRow } from "./contract.ts";
 import type { DrillRecord } from "./store.ts";
+
+const storedReport = storedJson("the report of a restore drill", drillReport);
 
 /** A row for pages and programs. @param livePhase the current phase; null: the drill doesn't run in this process. */
 export function toDrillRow(row: DrillRecord, livePhase: DrillPhase | null): DrillRow {
@@ -21,7 +24,5 @@ export function sameVersion(one: string | null, other: string | null): boolean |
 
 /** Another version of Snapkeep may have saved the report in another format. */
 function toReport(json: string | null): DrillRow["report"] {
-  if (json === null) return null;
-  const parsed = drillReport.safeParse(JSON.parse(json));
-  return parsed.success ? parsed.data : null;
+  return storedReport.readOr(json, null);
 }

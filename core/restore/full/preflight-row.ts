@@ -1,3 +1,4 @@
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { countOf } from "#core/kernel/words.ts";
 import {
   type Impact,
@@ -8,12 +9,15 @@ import {
 } from "./contract.ts";
 import type { PreflightRecord } from "./store.ts";
 
+const storedChecks = storedJson("the checks of a preflight", preflightLine.array());
+const storedImpact = storedJson("the impact of a restore", impactSchema);
+
 export function linesOf(row: PreflightRecord): PreflightLine[] {
-  return preflightLine.array().parse(JSON.parse(row.linesJson));
+  return storedChecks.read(row.linesJson);
 }
 
 export function impactOf(row: PreflightRecord): Impact | null {
-  return row.impactJson === null ? null : impactSchema.parse(JSON.parse(row.impactJson));
+  return row.impactJson === null ? null : storedImpact.read(row.impactJson);
 }
 
 export function validUntil(finishedAt: Date): string {

@@ -1,7 +1,8 @@
+import { z } from "zod";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 import { toJson } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import {
@@ -24,6 +25,11 @@ import type { RestoreProgress } from "./run/deps.ts";
 import { acceptedOf } from "./run/outcome-words.ts";
 import { workloadsOf } from "./run/replaced-workloads.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
+
+const storedFindings = storedJson(
+  "the comparison after a restore",
+  z.object({ snapshot: identityView.nullable(), safety: identityView.nullable() }),
+);
 
 const iso = (date: Date | null): string | null => date?.toISOString() ?? null;
 
@@ -102,13 +108,7 @@ export function toDetail(
 }
 
 function findingsOf(row: RestoreRecord): { snapshot: IdentityView | null; safety: IdentityView | null } {
-  if (row.verdictJson === null) return { snapshot: null, safety: null };
-  const { snapshot, safety } = JSON.parse(row.verdictJson) as Record<
-    "snapshot" | "safety",
-    IdentityReport | null
-  >;
-  const toView = (report: IdentityReport | null) => (report === null ? null : identityView.parse(report));
-  return { snapshot: toView(snapshot), safety: toView(safety) };
+  return storedFindings.readOr(row.verdictJson, { snapshot: null, safety: null });
 }
 
 /** The titles of each step, by its state. */

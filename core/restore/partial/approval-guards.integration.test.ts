@@ -68,6 +68,12 @@ describe("a partial restore without approval", () => {
     ["can't write a binding rule", selecting("acl-binding-rule"), "ACL records"],
     ["can't write an ACL role", selecting("intention", "acl-role"), "ACL records"],
     ["can't use a plan whose keys weren't counted", { countsJson: "{}" }, "older version"],
+    [
+      "can't use a plan whose selection is unreadable",
+      { selectionJson: '[{"type":"acl-token"}]' },
+      "can't read",
+    ],
+    ["can't use a plan whose warnings are unreadable", { countsJson: '{"warnings":1}' }, "can't read"],
   ])("%s", async (_, more, refused) => {
     await plan(more);
     await expectOutcome(run("recoveries.apply", ada), refused);

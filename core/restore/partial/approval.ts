@@ -4,7 +4,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
-import { parseFacts, parseSelections } from "./rows.ts";
+import { assertReadable, parseFacts, parseSelections } from "./rows.ts";
 import { selectsAcls } from "./selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
@@ -30,6 +30,7 @@ export function createApprovalCheck(deps: {
    * @returns why someone else must approve it, or null.
    */
   async function neededFor(found: PartialRestoreRecord, userId = found.byUserId): Promise<string | null> {
+    assertReadable(found);
     const { clusterId, datacenter } = found;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
@@ -40,6 +41,7 @@ export function createApprovalCheck(deps: {
     if (keys.written === 0) return null;
     const since = new Date(clock.nowMs() - dayMs);
     const others = await store.appliedBy({ clusterId, datacenter, userId, since });
+    for (const one of others) assertReadable(one);
     const before = others.reduce((sum, one) => sum + (parseFacts(one).keys?.written ?? 0), 0);
     const all = Math.min(keys.all, (await keysIn(clusterId, datacenter)) ?? keys.all);
     if (keys.written + before <= all * shareWithoutApproval) return null;

@@ -4,7 +4,7 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
-import type { ByteRange, StoredRecord } from "./plan-item.ts";
+import { type ByteRange, parseStoredRecord, type StoredRecord } from "./plan-item.ts";
 
 export type Line = { text: string; at: number; next: number };
 
@@ -93,7 +93,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
         async readRecord(range: ByteRange): Promise<StoredRecord> {
           const text = (await read(range)).toString("utf8");
           // Older versions didn't encrypt them.
-          return JSON.parse(text.startsWith("{") ? text : box.decrypt(text, contextOf(id))) as StoredRecord;
+          return parseStoredRecord(text.startsWith("{") ? text : box.decrypt(text, contextOf(id)));
         },
         close: () => handle.close(),
       };

@@ -1,41 +1,50 @@
-import type { PartialRestoreItem, partialRestoreActions } from "./contract.ts";
+import { z } from "zod";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import { partialRestoreItem } from "./contract.ts";
 import type { PlainFields } from "./records/kind.ts";
 
 /** A range in a file: its first byte and its length. */
-export type ByteRange = readonly [offset: number, bytes: number];
+const byteRange = z.tuple([z.number(), z.number()]).readonly();
+export type ByteRange = z.infer<typeof byteRange>;
 
 /** A value in the plan's file. `flags` is decimal: beyond 2^53 a number would lose digits. */
-export type StoredValue = { at: ByteRange; flags: string };
+const storedValue = z.object({ at: byteRange, flags: z.string() });
+export type StoredValue = z.infer<typeof storedValue>;
+
+/** The fields are Consul's, and go back to it unchanged. */
+const fields = z.custom<PlainFields>(
+  (value) => typeof value === "object" && value !== null && !Array.isArray(value),
+);
 
 /** The stored data of a record: the body to send, its current or previous ID, and what only its creation sets. */
-export type StoredRecord = { body: PlainFields; ref: string; atCreation?: PlainFields };
+const storedRecord = z.object({ body: fields, ref: z.string(), atCreation: fields.exactOptional() });
+export type StoredRecord = z.infer<typeof storedRecord>;
 
 /** An item of the plan, as stored in its line. */
-export type PlanItem = {
-  n: number;
-  kind: PartialRestoreItem["kind"];
+const planItem = z.object({
+  n: z.number(),
+  kind: partialRestoreItem.shape.kind,
   /** The key's bytes in base64url, or the record's identity. */
-  id: string;
-  label: string;
-  action: (typeof partialRestoreActions)[number];
-  parts: string[];
-  closed: string | null;
+  id: z.string(),
+  label: z.string(),
+  action: partialRestoreItem.shape.action,
+  parts: z.array(z.string()),
+  closed: z.string().nullable(),
   /** The ModifyIndex in the datacenter at the time of the plan. 0: it didn't exist. */
-  index: number;
-  liveBytes: number | null;
-  snapshotBytes: number;
+  index: z.number(),
+  liveBytes: z.number().nullable(),
+  snapshotBytes: z.number(),
   /** null if the item needs no change. */
-  want: StoredValue | null;
+  want: storedValue.nullable(),
   /** null if it didn't exist. */
-  before: StoredValue | null;
+  before: storedValue.nullable(),
   /** The permissions of a token. */
-  detail?: string;
+  detail: z.string().exactOptional(),
   /** For an existing token or role: its ID, and its links to deleted policies and roles, which any write erases. */
-  deadLinks?: { of: string; ids: string[] };
-};
+  deadLinks: z.object({ of: z.string(), ids: z.array(z.string()) }).exactOptional(),
+});
+export type PlanItem = z.infer<typeof planItem>;
 export type NewItem = Omit<PlanItem, "n">;
 
-/** Only Snapkeep writes these files, so the lines need no validation. */
-export function parsePlanItem(text: string): PlanItem {
-  return JSON.parse(text) as PlanItem;
-}
+export const parsePlanItem = storedJson("the plan of a partial restore", planItem).read;
+export const parseStoredRecord = storedJson("the plan of a partial restore", storedRecord).read;

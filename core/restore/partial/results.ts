@@ -1,16 +1,22 @@
-import type { partialRestoreResults } from "./contract.ts";
+import { z } from "zod";
+import { parseIfJson, storedJson } from "#core/kernel/stored-json.ts";
+import { partialRestoreResults } from "./contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 
 export type ResultName = (typeof partialRestoreResults)[number];
-export type ItemResult = {
-  result: ResultName;
+const itemResult = z.object({
+  result: z.enum(partialRestoreResults),
   /** The ModifyIndex of our write. 0: unknown, so it can't be undone. */
-  index: number;
-  text: string;
+  index: z.number(),
+  text: z.string(),
   /** The current ID of a record. */
-  ref?: string;
-};
-type Line = { sent: number[]; undo: boolean } | ({ n: number } & ItemResult);
+  ref: z.string().exactOptional(),
+});
+export type ItemResult = z.infer<typeof itemResult>;
+export const storedResult = storedJson(
+  "the results of a partial restore",
+  z.union([itemResult.extend({ n: z.number() }), z.object({ sent: z.array(z.number()), undo: z.boolean() })]),
+);
 export type Results = {
   of: Map<number, ItemResult>;
   /** Sent requests without a result at the end of the file: at most one transaction or one record. */
@@ -19,13 +25,8 @@ export type Results = {
 };
 
 /** Returns null for an empty line, and for an incomplete one after a crash. */
-function parseLine(text: string): Line | null {
-  try {
-    return JSON.parse(text) as Line;
-  } catch {
-    return null;
-  }
-}
+const parseLine = (text: string) =>
+  parseIfJson(text) === undefined ? null : storedResult.readOr(text, null);
 
 export async function loadResults(files: PartialRestoreFiles, id: string): Promise<Results> {
   const results: Results = { of: new Map(), open: [], openIsUndo: false };

@@ -1,11 +1,11 @@
+import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type NextStepName, toNextSteps } from "#core/restore/verdict/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import { nextStepNames, toNextSteps } from "#core/restore/verdict/index.ts";
 import {
-  type Missing,
   type PartialRestore,
   type PartialRestoreCounts,
-  type PlanWarning,
   partialRestore,
   planKeptDays,
   type Selection,
@@ -23,53 +23,45 @@ export const undoableStates: readonly PartialRestoreState[] = [
   "undone-partial",
 ];
 
-/** The data of a row outside of its columns: the counts, the plan's notes, and facts about the snapshot. */
-export type Facts = {
-  counts: PartialRestoreCounts;
-  notes: string[];
-  missing: Missing;
+const { shape } = partialRestore;
+const planFacts = z.object({
+  notes: shape.notes.default([]),
+  missing: shape.missing.default(nothingMissing),
   /** Known once the plan was applied. */
-  steps: NextStepName[];
-  warnings: PlanWarning[];
+  steps: z.array(z.enum(nextStepNames)).default([]),
+  warnings: shape.warnings.default([]),
   /** The warnings that the caller who applied it didn't have to accept, for the audit log. Empty if there are none. */
-  unacceptedText: string;
+  unacceptedText: z.string().default(""),
   /** How many records the plan creates. null until it is ready, and for plans of older versions. */
-  created: { acl: number; config: number } | null;
+  created: z.object({ acl: z.number(), config: z.number() }).nullable().default(null),
   /**
    * How many keys the plan writes, and how many the snapshot has. null until the plan is ready, and for plans of older
    * versions.
    */
-  keys: { written: number; all: number } | null;
-  snapshotTakenAt: string | null;
-  snapshotDatacenter: string | null;
-};
+  keys: z.object({ written: z.number(), all: z.number() }).nullable().default(null),
+  snapshotTakenAt: shape.snapshotTakenAt.default(null),
+  snapshotDatacenter: shape.snapshotDatacenter.default(null),
+  counts: shape.counts,
+});
+/** The data of a row outside of its columns: the counts, the plan's notes, and facts about the snapshot. */
+export type Facts = z.infer<typeof planFacts>;
 
-/** Written by Snapkeep alone. */
+/** The counts are stored beside the other facts. */
+const flatFacts = z
+  .looseObject({})
+  .transform((flat): unknown => ({ ...flat, counts: { ...noCounts, ...flat } }))
+  .pipe(planFacts);
+const storedFacts = storedJson("the summary of a partial restore", flatFacts);
+const storedSelections = storedJson("the selection of a partial restore", shape.selections);
+
 export function parseFacts(row: Pick<PartialRestoreRecord, "countsJson">): Facts {
-  const {
-    notes,
-    missing,
-    steps,
-    warnings,
-    unacceptedText,
-    created,
-    keys,
-    snapshotTakenAt,
-    snapshotDatacenter,
-    ...counts
-  } = JSON.parse(row.countsJson) as Partial<PartialRestoreCounts & Omit<Facts, "counts">>;
-  return {
-    counts: { ...noCounts, ...counts },
-    notes: notes ?? [],
-    missing: missing ?? nothingMissing,
-    steps: steps ?? [],
-    warnings: warnings ?? [],
-    unacceptedText: unacceptedText ?? "",
-    created: created ?? null,
-    keys: keys ?? null,
-    snapshotTakenAt: snapshotTakenAt ?? null,
-    snapshotDatacenter: snapshotDatacenter ?? null,
-  };
+  return storedFacts.readOr(row.countsJson, null) ?? flatFacts.parse({});
+}
+
+/** Lists show an unreadable row as empty, but no decision can rest on that. @throws AppError `storage_failed` */
+export function assertReadable(row: Pick<PartialRestoreRecord, "countsJson" | "selectionJson">): void {
+  storedFacts.read(row.countsJson);
+  storedSelections.read(row.selectionJson);
 }
 
 export function toFactsJson({ counts, ...rest }: Facts): string {
@@ -131,7 +123,6 @@ export function toPartialRestore(
   });
 }
 
-/** Written by Snapkeep alone. */
 export function parseSelections(row: Pick<PartialRestoreRecord, "selectionJson">): Selection[] {
-  return JSON.parse(row.selectionJson) as Selection[];
+  return storedSelections.readOr(row.selectionJson, []);
 }

@@ -32,7 +32,14 @@ import { readItems } from "./items.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
 import { nothingMissing } from "./missing.ts";
 import { createPlanCleanup } from "./plan-cleanup.ts";
-import { type Facts, parseFacts, toFactsJson, toPartialRestore, undoableStates } from "./rows.ts";
+import {
+  assertReadable,
+  type Facts,
+  parseFacts,
+  toFactsJson,
+  toPartialRestore,
+  undoableStates,
+} from "./rows.ts";
 import { noCounts } from "./run.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
@@ -169,6 +176,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const sendsBefore = await deps.restores.sendsSoFar(tx);
       const to = { state: "applying" as const, reason, correlationId, byUserId, byName, appliedAt };
       const claimed = await claim(id, ["planned"], to, tx);
+      assertReadable(claimed);
       const facts = parseFacts(claimed);
       const countsJson = toFactsJson({ ...facts, unacceptedText: checkAccepted(facts.warnings, input) });
       await store.update(id, { sendsBefore, countsJson }, tx);

@@ -68,8 +68,9 @@ const steps = {
 } as const satisfies Record<string, ExplainedStep>;
 
 export type NextStepName = keyof typeof steps;
+export const nextStepNames = Object.keys(steps) as NextStepName[];
 
 /** The steps that are needed, once each and in their order. */
 export function toNextSteps(needed: Partial<Record<NextStepName, boolean>>): ExplainedStep[] {
-  return (Object.keys(steps) as NextStepName[]).filter((name) => needed[name]).map((name) => steps[name]);
+  return nextStepNames.filter((name) => needed[name]).map((name) => steps[name]);
 }

@@ -8,6 +8,7 @@ import { keyFileOf, markInFile, markOf, oldKeyFiles } from "#core/engine/db/inde
 import { hasSecret, locationWords, storedConfig } from "#core/engine/storage/contract.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { openIfFits } from "#core/kernel/secret-box.ts";
+import { parseIfJson } from "#core/kernel/stored-json.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import type { Keyring } from "./keyring.ts";
 
@@ -81,7 +82,7 @@ async function channelsIn({ prisma }: Database, box: Keyring): Promise<string[]>
     ({ id, name, sealedConfig }) => {
       const text = openIfFits(box, sealedConfig, encryptedColumns.Channel.sealedConfig(id));
       if (text === null) return [];
-      const config = channelConfig.safeParse(JSON.parse(text)).data;
+      const config = channelConfig.safeParse(parseIfJson(text)).data;
       if (config?.kind === "email") return config.password ? [name] : [];
       if (config?.kind === "consul") return config.token ? [name] : [];
       return [name];

@@ -9,12 +9,14 @@ import {
 } from "#core/engine/db/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import { createSecretBox, openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 
 const storedGenerations = z.object({
   newest: z.string(),
   /** Oldest first. `mark` is that of its instance key. `at` and `lastEntry` are of the rotation that ended it. */
   earlier: z.array(z.object({ secret: z.string(), mark: z.string(), at: z.string(), lastEntry: z.number() })),
 });
+const storedKeyring = storedJson("its keyring", storedGenerations);
 type Generations = z.infer<typeof storedGenerations>;
 
 /**
@@ -58,7 +60,7 @@ export async function readKeyring(db: Database, instanceKey: string): Promise<Ke
   const text = openIfFits(box, wrapped, context);
   if (text === null)
     throw conflict("The keyring in the database is damaged. Restore the database from a backup.");
-  return createKeyring(instanceKey, storedGenerations.parse(JSON.parse(text)));
+  return createKeyring(instanceKey, storedKeyring.read(text));
 }
 
 /** Adds a generation, and makes the database belong to another instance key. Call it inside a transaction. */

@@ -8,14 +8,15 @@ import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { openLocal } from "../local.ts";
 import { rotateKey } from "./rotate.ts";
 
-const oldKey = "released-data-folder-0123456789abcdef";
+const firstKey = "released-data-folder-0123456789abcdef";
 const newKey = "the key after a rotation # 0123456789abcdef";
 
 it.each([
-  ["6c159aa", 1],
-  ["afe5d7e", 3],
-  ["0dff15c", 6],
-])("the data folder of the release %s is rotated, and still verifies", async (release, secrets) => {
+  ["6c159aa", 1, firstKey],
+  ["afe5d7e", 3, firstKey],
+  ["0dff15c", 6, firstKey],
+  ["606792a", 8, "released-data-folder-after-its-rotation"],
+])("the data folder of the release %s is rotated, and still verifies", async (release, secrets, oldKey) => {
   const folder = makeTempFolder("snapkeep-released-");
   onTestFinished(() => removeTempFolder(folder));
   execFileSync("tar", ["xzf", `testing/released-data/${release}.tgz`, "--no-same-owner", "-C", folder]);

@@ -1,14 +1,17 @@
 import { createHash } from "node:crypto";
-import type { z } from "zod";
+import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
 import { type Entry, subjectOf } from "./doubts.ts";
 import { invalidSettings, readSettings, type Settings } from "./form.ts";
 import { readLastApplied, writeLastApplied } from "./last-applied.ts";
+
+const storedMarks = storedJson("which entries of the settings file were applied", z.array(z.string()));
 
 /** Runs the operations that apply the file, each with its audit entry. */
 export type ApplyDeps = {
@@ -97,13 +100,13 @@ function createMarks({ boxes: [newest, ...earlier] }: Keyring) {
  * so only their number is compared.
  */
 function hasRunBeforeUpgrade(before: string | null, marks: readonly string[]): boolean {
-  if (before?.startsWith("[")) return (JSON.parse(before) as string[]).length === marks.length;
+  if (before?.startsWith("[")) return storedMarks.readOr(before, []).length === marks.length;
   return before !== null && before !== "";
 }
 
 /** Earlier versions stored one hash of the whole file. */
 function knownMarks(before: string | null, text: string, marks: string[]): ReadonlySet<string> {
-  if (before?.startsWith("[")) return new Set(JSON.parse(before) as string[]);
+  if (before?.startsWith("[")) return new Set(storedMarks.readOr(before, []));
   return new Set(before === createHash("sha256").update(text).digest("hex") ? marks : []);
 }
 

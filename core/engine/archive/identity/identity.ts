@@ -1,4 +1,5 @@
 import { AppError } from "#core/kernel/errors.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { compareArchives } from "../compare/compare-archives.ts";
 import {
   type CompareResult,
@@ -247,7 +248,7 @@ function createLineReader(take: (line: DifferenceLine) => void) {
     write(bytes: Buffer): void {
       const parts = (rest + decoder.decode(bytes, { stream: true })).split("\n");
       rest = parts.pop() ?? "";
-      for (const part of parts) take(JSON.parse(part) as DifferenceLine);
+      for (const part of parts) take(parseTransientJson<DifferenceLine>(part));
     },
   };
 }

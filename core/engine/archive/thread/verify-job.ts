@@ -1,3 +1,4 @@
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import {
   type ContentsFacts,
   type ContentsIndexWriter,
@@ -93,7 +94,7 @@ function finishIndex(writer: ContentsIndexWriter, report: VerifyReport, inspecti
     lastIndex: report.lastIndex ?? 0,
     stateBytes: report.stateBytes,
     // Only plain numbers, texts and lists, so JSON loses nothing.
-    inspection: JSON.parse(JSON.stringify(inspection)),
+    inspection: parseTransientJson(JSON.stringify(inspection)),
   };
   writer.finish(facts);
 }

@@ -94,7 +94,8 @@ export async function readRecordNames(
   let count = 0;
   // The services are one object with a field for each name.
   for await (const item of jsonItems(kind === "service" ? asList(body) : body, itemBytesMax)) {
-    const fields: object = JSON.parse(item);
+    const fields: unknown = JSON.parse(item);
+    if (typeof fields !== "object" || fields === null) continue;
     const found =
       kind === "service" ? Object.keys(fields).map((name) => name.toLowerCase()) : presentNames(kind, fields);
     for (const name of found) names.add(Buffer.from(name));

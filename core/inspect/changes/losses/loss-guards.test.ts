@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
 import { continues, newLoss, type StoredLoss, secondLookMs } from "./loss.ts";
-import { parseMissing, together, toMissingJson, toNameSet } from "./missing.ts";
+import { storedMissing, together, toMissingJson, toNameSet } from "./missing.ts";
 import { toFolder } from "./missing-parts.ts";
 import { itemsOf, presentNames } from "./record-names.ts";
 
@@ -50,7 +50,7 @@ it("finds exactly the stored keys that aren't back", () => {
   const names = fc.array(fc.string({ maxLength: 2 }), { maxLength: 200, size: "max" });
   fc.assert(
     fc.property(names, names, (lost, present) => {
-      const { keys } = parseMissing(toMissingJson({ ...together([]), keys: setOf(lost).hashes() }));
+      const { keys } = storedMissing.read(toMissingJson({ ...together([]), keys: setOf(lost).hashes() }));
       const expected = setOf(lost.filter((name) => !present.includes(name)));
       expect(toNameSet(setOf(present).lacking(keys)).digest()).toBe(expected.digest());
     }),

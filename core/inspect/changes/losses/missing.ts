@@ -1,4 +1,6 @@
 // A loss knows exactly which records it lacks. So later removals can't join it, and only its own records can end it.
+
+import { z } from "zod";
 import {
   createNameSet,
   findAbsentPaths,
@@ -10,7 +12,9 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { MissingPart } from "../contract.ts";
+import { lossKinds } from "../names.ts";
 import { isFull } from "../rule.ts";
 import { countOfParts } from "./loss.ts";
 import {
@@ -22,29 +26,43 @@ import {
   selectionsOf,
 } from "./missing-parts.ts";
 import type { RecordKind } from "./record-names.ts";
-import { countIn, type Sight, type TurnoverKind } from "./sight.ts";
+import { countIn, type Sight, turnoverKinds } from "./sight.ts";
 
-export type MissingRecord = {
-  kind: RecordKind;
-  identity: string;
+const missingRecord = z.object({
+  kind: z.enum(lossKinds).exclude(["kv"]),
+  identity: z.string(),
   /** It is back if any of them exists. The last one is for users. */
-  names: string[];
+  names: z.array(z.string()),
   /** Whether applications depend on it. */
-  isNeeded: boolean;
+  isNeeded: z.boolean(),
   /** It is an item of the config entry with this identity. */
-  isItem?: true;
-};
+  isItem: z.literal(true).exactOptional(),
+});
+export type MissingRecord = z.infer<typeof missingRecord>;
 /** The net fall of a type with turnover. */
-export type Shortfall = { kind: TurnoverKind; count: number; of: number; names: string[] };
-export type Missing = {
+const shortfall = z.object({
+  kind: z.enum(turnoverKinds),
+  count: z.number(),
+  of: z.number(),
+  names: z.array(z.string()),
+});
+export type Shortfall = z.infer<typeof shortfall>;
+const nameHashes = z
+  .string()
+  .transform((text): Buffer => Buffer.from(text, "base64"))
+  .refine(({ length }) => length % hashBytes === 0);
+const recordSet = z.object({
   /** The hashes of the keys' names. Those in watched folders are in both lists. */
-  keys: Buffer;
-  watchedKeys: Buffer;
-  records: MissingRecord[];
-  shortfalls: Shortfall[];
+  keys: nameHashes,
+  watchedKeys: nameHashes,
+  records: z.array(missingRecord),
+  shortfalls: z.array(shortfall),
+});
+const missingSet = recordSet.extend({
   /** What has come back since the latest snapshot. No comparison with that snapshot would miss it if it went again. */
-  back?: Missing;
-};
+  back: recordSet.exactOptional(),
+});
+export type Missing = z.infer<typeof missingSet>;
 
 /** A plan takes 200 selections, and the other types need some of them. */
 const entriesMax = 100;
@@ -58,10 +76,7 @@ const toStored = ({ keys, watchedKeys, back, ...rest }: Missing): object => ({
 
 export const toMissingJson = (missing: Missing): string => JSON.stringify(toStored(missing));
 
-export const parseMissing = (json: string): Missing =>
-  JSON.parse(json, (name, value) =>
-    name === "keys" || name === "watchedKeys" ? Buffer.from(value, "base64") : value,
-  );
+export const storedMissing = storedJson("the records of a loss", missingSet);
 
 export const sizeOf = ({ keys, records, shortfalls }: Missing): number =>
   keys.length / hashBytes + records.length + countOfParts(shortfalls);

@@ -1,11 +1,16 @@
+import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { LiveCheck } from "../contract.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import { liveCheck } from "../contract.ts";
 import type { Summary } from "../routine.ts";
+import { toPaths } from "../rows.ts";
 import { parseKinds } from "../stored-kinds.ts";
 
 /** `validUntil`: the next check is overdue from then on. */
-export type StoredCheck = LiveCheck & { validUntil: string };
+const datedCheck = liveCheck.extend({ validUntil: z.string() });
+export type StoredCheck = z.infer<typeof datedCheck>;
+export const storedCheck = storedJson("the result of a live check", datedCheck.nullable());
 /** `seenAt` orders snapshots even if the clock was changed between them. */
 export type Taken = { id: string; takenAt: Date; seenAt: Date };
 
@@ -40,10 +45,15 @@ export function createSearchStore({ prisma }: Database) {
 
   return {
     check: async (dc: Datacenter, tx?: Tx): Promise<StoredCheck | null> =>
-      JSON.parse((await report(dc, tx))?.checkJson ?? "null"),
+      storedCheck.readOr((await report(dc, tx))?.checkJson ?? null, null),
     /** By `keyOf`. */
     checks: async (): Promise<Map<string, StoredCheck | null>> =>
-      new Map((await prisma.lossReport.findMany()).map((row) => [keyOf(row), JSON.parse(row.checkJson)])),
+      new Map(
+        (await prisma.lossReport.findMany()).map((row) => [
+          keyOf(row),
+          storedCheck.readOr(row.checkJson, null),
+        ]),
+      ),
     putCheck: (dc: Datacenter, check: StoredCheck, tx: Tx) =>
       putReport(dc, { checkJson: JSON.stringify(check) }, tx),
     formerReports: (tx: Tx = prisma) => tx.lossReport.findMany({ where: { foundJson: { not: "null" } } }),
@@ -124,8 +134,8 @@ export function createSearchStore({ prisma }: Database) {
           id: row.id,
           takenAt: row.takenAt.toISOString(),
           kinds: parseKinds(row.kindsJson),
-          mostlyIn: JSON.parse(row.mostlyInJson),
-          removedFrom: JSON.parse(row.removedFromJson),
+          mostlyIn: toPaths(row.mostlyInJson),
+          removedFrom: toPaths(row.removedFromJson),
         }));
     },
   };

@@ -1,13 +1,17 @@
+import { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { missingPart } from "../contract.ts";
+import { storedCounts } from "../count-store.ts";
 import { type LossLevel, lossLevels } from "../names.ts";
 import type { LossRecord } from "../store.ts";
 import type { Followed } from "./look.ts";
 import { endedAt, rankOf, type StoredLoss } from "./loss.ts";
-import { parseMissing, toMissingJson } from "./missing.ts";
+import { storedMissing, toMissingJson } from "./missing.ts";
 import { createSearchStore } from "./search-store.ts";
 
 export type { StoredCheck, Taken } from "./search-store.ts";
@@ -29,6 +33,13 @@ const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
   ],
 });
 
+const storedParts = storedJson("the records of a loss", z.array(missingPart));
+export const storedFalls = storedJson(
+  "the size of a loss",
+  z.array(z.object({ name: z.string(), usual: z.number(), left: z.number() })),
+);
+
+/** Its level and its snapshot are columns, so a loss with unreadable details still keeps the snapshot. */
 const toLoss = ({
   partsJson,
   fallsJson,
@@ -36,9 +47,9 @@ const toLoss = ({
   ...row
 }: Omit<LossRecord, "missingJson">): StoredLoss => ({
   ...row,
-  parts: JSON.parse(partsJson),
-  falls: JSON.parse(fallsJson),
-  counts: JSON.parse(countsJson),
+  parts: storedParts.readOr(partsJson, []),
+  falls: storedFalls.readOr(fallsJson, []),
+  counts: storedCounts.readOr(countsJson, {}),
 });
 
 const toRow = ({ parts, falls, counts, missing: _, ...loss }: Followed) => ({
@@ -108,7 +119,7 @@ export function createLossStore(db: Database) {
       const rows = await prisma.loss.findMany({ where, orderBy: newestFirst });
       return rows.map(({ missingJson, ...row }) => ({
         ...toLoss(row),
-        missing: missingJson === null ? null : parseMissing(missingJson),
+        missing: storedMissing.readOr(missingJson, null),
       }));
     },
     /** Writes what has changed. A loss that a user has marked in the meantime stays as it is. */

@@ -1,22 +1,32 @@
 // Earlier versions stored the losses of a datacenter as one JSON text, which a migration in SQL can't take apart.
+
+import { z } from "zod";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { type Loss, type MissingPart, missingPart } from "../contract.ts";
+import { missingPart, loss as shownLoss } from "../contract.ts";
 import type { Followed } from "./look.ts";
 import { levelOf, newLoss, rankOf } from "./loss.ts";
 import { byKindAndSize, overlap, toFolder } from "./missing-parts.ts";
 import type { LossStore } from "./store.ts";
 
 /** What was missing in one folder or of one record type. */
-type Piece = MissingPart &
-  Pick<Loss, "snapshot" | "missingIn" | "removalId"> & {
-    seenAtMs: number;
-    isIntended: boolean;
-    isLarge?: boolean;
-  };
+const formerPiece = missingPart.extend({
+  snapshot: shownLoss.shape.snapshot,
+  missingIn: shownLoss.shape.missingIn,
+  removalId: z.string().nullable(),
+  seenAtMs: z.number(),
+  isIntended: z.boolean(),
+  isLarge: z.boolean().optional(),
+});
+type Piece = z.infer<typeof formerPiece>;
+export const storedReport = storedJson(
+  "the losses of an earlier version",
+  z.object({ pieces: z.array(formerPiece) }),
+);
 
 /** Pieces of one snapshot that were seen within this time were shown as one loss. */
 const togetherMs = 10 * minuteMs;
@@ -33,11 +43,12 @@ export async function upgradeLosses(deps: {
   const clusters = await deps.clusters.list();
   await store.transaction(async (tx) => {
     for (const report of await store.formerReports(tx)) {
+      const pieces = storedReport.readOr(report.foundJson, null)?.pieces;
+      if (pieces === undefined) continue;
       await store.clearFormerReport(report, tx);
       const cluster = clusters.find(({ id }) => id === report.clusterId);
       if (cluster === undefined) continue;
       const removals = await store.followed(report);
-      const { pieces } = JSON.parse(report.foundJson) as { pieces: Piece[] };
       const losses = inGroups(pieces).flatMap((its) =>
         toLoss(its, { cluster, datacenter: report.datacenter, removals, clock }),
       );

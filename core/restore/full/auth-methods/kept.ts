@@ -13,10 +13,14 @@ import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { conflict, toAppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
+
+const storedNames = storedJson("the saved auth methods", authMethodName.array());
+const storedMethods = storedJson("the saved auth methods", authMethod.array());
 
 const contextOf = encryptedColumns.Restore.sealedAuthMethods;
 
@@ -79,7 +83,7 @@ export function createKeptMethods(deps: {
       const set = await setOf(row);
       if (set === null) return null;
       return {
-        methods: authMethodName.array().parse(JSON.parse(set.authMethodsJson ?? "[]")),
+        methods: storedNames.readOr(set.authMethodsJson, []),
         writtenBackAt: row.authMethodsBackAt?.toISOString() ?? null,
         whyNot: await whyNot(row),
       };
@@ -95,7 +99,7 @@ export function createKeptMethods(deps: {
       if (set === null || encrypted === null) throw conflict("No auth methods were saved with this restore.");
       const problem = await whyNot(row);
       if (problem !== null) throw conflict(problem);
-      const methods = authMethod.array().parse(JSON.parse(box.decrypt(encrypted, contextOf(set.id))));
+      const methods = storedMethods.read(box.decrypt(encrypted, contextOf(set.id)));
       const client = await clusters.client(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
       const there = new Set((await listAuthMethods(client, where)).map(({ name }) => name));

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import { replacedNode } from "#core/restore/new-servers/index.ts";
 import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
 import { workloadImpact } from "./workloads.ts";
@@ -19,8 +20,9 @@ export const checkResult = preflightLine.extend({
 });
 export type CheckResult = z.output<typeof checkResult>;
 
+const storedChecks = storedJson("the checks of a preflight", checkResult.array());
 export const storedLines = (preflight: { linesJson: string } | null): CheckResult[] =>
-  checkResult.array().parse(JSON.parse(preflight?.linesJson ?? "[]"));
+  storedChecks.read(preflight?.linesJson ?? "[]");
 
 const unasked = { todo: "", accept: "", reason: null, extent: 0 };
 

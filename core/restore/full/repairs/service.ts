@@ -5,6 +5,7 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { conflict, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   findStaleNodes,
@@ -25,6 +26,8 @@ import { readArchived } from "../preflight/new-servers-lines.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import { previousAccessorOf, readPreviousToken } from "./previous-token.ts";
 
+const storedRepairs = storedJson("the open repairs of a restore", openRepairs);
+
 export type RepairsDeps = {
   db: Database;
   store: RestoreStore;
@@ -37,7 +40,7 @@ export type RepairsDeps = {
 export const openRepairsOf = ({
   openRepairsJson,
 }: Pick<RestoreRecord, "openRepairsJson">): OpenRepairs | null =>
-  openRepairsJson === null ? null : openRepairs.parse(JSON.parse(openRepairsJson));
+  openRepairsJson === null ? null : storedRepairs.read(openRepairsJson);
 
 /** What is still wrong after a restore has succeeded: nodes with old addresses, and a rejected token of Snapkeep. */
 export function createRepairs(deps: RepairsDeps) {

@@ -1,6 +1,8 @@
+import { z } from "zod";
 import type { Outcome } from "#core/engine/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import {
   type Examination,
   type Proof,
@@ -9,8 +11,11 @@ import {
   unexaminedText,
 } from "#core/restore/verdict/index.ts";
 import type { PreflightName } from "../contract.ts";
+import { preflightNames } from "../names.ts";
 import { moment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
+
+const storedAccepted = storedJson("the accepted warnings of a restore", z.array(z.enum(preflightNames)));
 
 export const auditOutcome: Record<Outcome["state"], "ok" | "failed" | "unknown"> = {
   succeeded: "ok",
@@ -19,8 +24,8 @@ export const auditOutcome: Record<Outcome["state"], "ok" | "failed" | "unknown">
   cancelled: "failed",
   unknown: "unknown",
 };
-export function acceptedOf(row: RestoreRecord): PreflightName[] {
-  return JSON.parse(row.acceptedJson) as PreflightName[];
+export function acceptedOf(row: Pick<RestoreRecord, "acceptedJson">): PreflightName[] {
+  return storedAccepted.readOr(row.acceptedJson, []);
 }
 
 /** The datacenter could not be compared, so nothing new is known. */

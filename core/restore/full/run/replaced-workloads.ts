@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { storedJson } from "#core/kernel/stored-json.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
 import type { CheckResult } from "../preflight/line.ts";
 import { findWorkloadImpact, type WorkloadImpact, workloadImpact } from "../preflight/workloads.ts";
@@ -23,8 +24,11 @@ export async function findReplacedWorkloads(
   }
 }
 
-const stored = z.object({ workloads: workloadImpact.optional() });
+const stored = storedJson(
+  "the comparison after a restore",
+  z.object({ workloads: workloadImpact.optional() }),
+);
 
 /** The workloads that were saved with the verdict, or else those of the preflight. */
 export const workloadsOf = ({ verdictJson }: RestoreRecord, lines: readonly CheckResult[]) =>
-  stored.parse(JSON.parse(verdictJson ?? "{}")).workloads ?? workloadsIn(lines);
+  stored.readOr(verdictJson, {}).workloads ?? workloadsIn(lines);

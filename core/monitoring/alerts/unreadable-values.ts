@@ -1,0 +1,18 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { onUnreadable } from "#core/kernel/stored-json.ts";
+
+/** Logs the stored values that can't be read, and remembers them for an alert. */
+export function watchUnreadableValues({ clock, log }: { clock: Clock; log: Logger }) {
+  const lastReadMs = new Map<string, number>();
+  /** Many values are only read now and then, so each counts for a day. */
+  const names = (): string[] =>
+    [...lastReadMs].flatMap(([name, atMs]) => (clock.monotonicMs() - atMs < dayMs ? name : []));
+
+  const stop = onUnreadable(({ name, fault }) => {
+    if (!names().includes(name)) log.error({ value: name, fault }, "stored value could not be read");
+    lastReadMs.set(name, clock.monotonicMs());
+  });
+  return { names, stop };
+}

@@ -1,0 +1,98 @@
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import Sqlite from "better-sqlite3";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { storedCounts } from "#core/inspect/changes/count-store.ts";
+import { storedCheck } from "#core/inspect/changes/losses/search-store.ts";
+import { storedFalls } from "#core/inspect/changes/losses/store.ts";
+import { storedReport } from "#core/inspect/changes/losses/upgrade.ts";
+import { toPaths } from "#core/inspect/changes/rows.ts";
+import { parseKinds } from "#core/inspect/changes/stored-kinds.ts";
+import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
+import { readMessage } from "#core/monitoring/alerts/ended.ts";
+import { chosenAlerts, sentTimesOf } from "#core/monitoring/alerts/pending-messages.ts";
+import { storedSilences } from "#core/monitoring/alerts/silence.ts";
+import { storedAction } from "#core/monitoring/alerts/to-message.ts";
+import { parseGrants } from "#core/platform/access/grants.ts";
+import { parseTexts } from "#core/platform/clusters/view.ts";
+import { storedLines } from "#core/restore/full/preflight/line.ts";
+import { acceptedOf } from "#core/restore/full/run/outcome-words.ts";
+import { parsePlanItem } from "#core/restore/partial/plan-item.ts";
+import { storedResult } from "#core/restore/partial/results.ts";
+import { parseFacts, parseSelections, toFactsJson } from "#core/restore/partial/rows.ts";
+import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
+
+const filesIn = (folder: string, ending: string): string[] =>
+  readdirSync(folder, { recursive: true, encoding: "utf8" }).flatMap((name) =>
+    name.endsWith(ending) ? path.join(folder, name) : [],
+  );
+
+let folders: string[];
+const unreadable: UnreadableValue[] = [];
+
+beforeAll(() => {
+  folders = filesIn("testing/released-data", ".tgz").map((file) => {
+    const folder = makeTempFolder("snapkeep-released-");
+    execFileSync("tar", ["xzf", file, "--no-same-owner", "--strip-components=1", "-C", folder]);
+    return folder;
+  });
+  return onUnreadable((value) => unreadable.push(value));
+});
+afterAll(() => folders.forEach(removeTempFolder));
+
+/** @param source `Table.column`, `Setting.key`, or a pattern for files with one value per line */
+function textsIn(folder: string, source: string): string[] {
+  if (source.includes("*"))
+    return filesIn(folder, source.slice(1)).flatMap((file) => readFileSync(file, "utf8").split("\n"));
+  const [table, name] = source.split(/\.(.*)/);
+  const db = new Sqlite(path.join(folder, "snapkeep.db"));
+  const ask = (query: string) => db.prepare<[], string>(query).pluck().all();
+  try {
+    if (table === "Setting") return ask(`SELECT value FROM Setting WHERE key = '${name}'`);
+    return ask(`SELECT name FROM pragma_table_info('${table}') WHERE name = '${name}'`).flatMap((column) =>
+      ask(`SELECT ${column} FROM ${table}`),
+    );
+  } finally {
+    db.close();
+  }
+}
+
+function released(source: string): string[] {
+  const texts = folders.flatMap((folder) => textsIn(folder, source)).filter(Boolean);
+  expect(texts).not.toEqual([]);
+  return texts;
+}
+
+it.each<[string, (text: string) => unknown]>([
+  ["Setting.alerts.silences", storedSilences.read],
+  ["Alarm.actionJson", storedAction.read],
+  ["Alarm.toldJson", (toldJson) => sentTimesOf({ toldJson })],
+  ["Channel.onlyJson", chosenAlerts],
+  ["Delivery.messageJson", (messageJson) => readMessage({ messageJson })],
+  ["Cluster.addressesJson", parseTexts],
+  ["Cluster.watchedJson", parseTexts],
+  ["User.grantsJson", parseGrants],
+  ["SnapshotChange.kindsJson", parseKinds],
+  ["SnapshotChange.mostlyInJson", toPaths],
+  ["SnapshotChange.removedFromJson", toPaths],
+  ["SnapshotChange.countsJson", storedCounts.read],
+  ["Removal.lostJson", storedFalls.read],
+  ["LossReport.checkJson", storedCheck.read],
+  ["RestorePreflight.linesJson", (linesJson) => storedLines({ linesJson })],
+  ["Restore.acceptedJson", (acceptedJson) => acceptedOf({ acceptedJson })],
+  ["Recovery.selectionJson", (selectionJson) => parseSelections({ selectionJson })],
+  ["Recovery.countsJson", (countsJson) => JSON.parse(toFactsJson(parseFacts({ countsJson })))],
+  ["*.items", parsePlanItem],
+  ["*.results", storedResult.read],
+])("%s of every release is read with all its fields", (source, read) => {
+  const texts = released(source);
+  const values = texts.map((text) => read(text));
+  expect(unreadable.splice(0)).toEqual([]);
+  expect(values).toMatchObject(texts.map((text) => JSON.parse(text)));
+});
+
+it("the losses of 1.0.0 can be read for their upgrade", () => {
+  const reports = released("LossReport.foundJson").filter((text) => text !== "null");
+  expect(reports.flatMap((text) => storedReport.read(text).pieces)).not.toEqual([]);
+});
