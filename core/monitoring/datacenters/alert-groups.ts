@@ -8,7 +8,8 @@ import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertGroup } from "./contract.ts";
 import { sentences } from "./phrase.ts";
 import type { Situation } from "./situation.ts";
-import { checkCluster, deniedText, replaceToken } from "./verdict.ts";
+import { deniedText, replaceToken } from "./token-words.ts";
+import { checkCluster } from "./verdict.ts";
 
 type Known = Pick<Situation, "health" | "denial">;
 type Words = Pick<AlertGroup, "title" | "detail" | "action">;

@@ -7,6 +7,7 @@ import { fleetOf } from "./fleet.ts";
 import { createKeyTimeline } from "./key-timeline.ts";
 import { nowOf } from "./now.ts";
 import { createPick } from "./pick.ts";
+import { rebuildOf, snapshotForNewServers } from "./rebuilt.ts";
 import { leadingLoss } from "./situation.ts";
 import { createSituations, type Known, type SituationDeps } from "./situations.ts";
 import { stepsOf } from "./steps.ts";
@@ -29,8 +30,9 @@ function pageOf(known: Known): DatacenterPage {
   const { live, lastGood, health, quorum } = known;
   const loss = leadingLoss(live);
   const whole = loss?.isRestorable ? loss.snapshot : live.removal?.lastFull;
-  const pickedId = whole?.snapshotId ?? (known.laterCopy ?? lastGood)?.id ?? null;
-  return { ...rowOf(known), now: nowOf(known), steps: stepsOf(health, quorum), pickedId };
+  const pickedId = (rebuildOf(known)?.snapshot ?? whole)?.snapshotId ?? (known.laterCopy ?? lastGood)?.id ?? null;
+  const steps = stepsOf(health, quorum, snapshotForNewServers(known)?.snapshotId);
+  return { ...rowOf(known), now: nowOf(known), steps, pickedId };
 }
 
 /** The verdicts of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */

@@ -57,9 +57,9 @@ it("lists every running server in peers.json, also one whose HTTP address Snapke
   );
 });
 
-it("doesn't offer the form for the cluster of CONSUL_HTTP_ADDR, because it has no address there", () => {
+it("says how the cluster of CONSUL_HTTP_ADDR gets a new address, and offers no restore without a snapshot", () => {
   expect(stepsOf({ ...health, clusterId: "c-environment" }, null).at(-1)).toMatchObject({
-    text: expect.stringContaining("Restart Snapkeep with their address in CONSUL_HTTP_ADDR"),
+    text: expect.stringContaining("restart Snapkeep with it in CONSUL_HTTP_ADDR"),
     action: null,
   });
 });

@@ -3,6 +3,7 @@ import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
 import { type Peer, type Quorum, votersOf } from "./quorum.ts";
+import { connectAndRestore } from "./rebuilt.ts";
 
 type Health = Pick<DatacenterHealth, "clusterId" | "consulVersion" | "isListed" | "state">;
 type Voters = ReturnType<typeof votersOf>;
@@ -15,12 +16,14 @@ const namesOf = (peers: readonly Peer[]): string[] => peers.map(({ name }) => na
  * What to do without a leader, the step that loses the least first. `steps.integration.test.ts` follows these texts
  * with real servers.
  * @param quorum null: the servers haven't been asked yet
+ * @param snapshotId what new servers would get, if Snapkeep has taken a good snapshot
  */
-export function stepsOf(health: Health, quorum: Quorum | null): OutageStep[] {
-  if (health.state === "unreachable" && health.isListed) return [startAny, newServersStep(health)];
+export function stepsOf(health: Health, quorum: Quorum | null, snapshotId?: string): OutageStep[] {
+  if (health.state === "unreachable" && health.isListed)
+    return [startAny, newServersStep(health, snapshotId)];
   if (health.state !== "no_leader") return [];
   const voters = votersOf(quorum ?? { peers: [] });
-  return [staleStep(voters), ...quorumSteps(voters, quorum !== null), newServersStep(health)];
+  return [staleStep(voters), ...quorumSteps(voters, quorum !== null), newServersStep(health, snapshotId)];
 }
 
 const startAny: OutageStep = {
@@ -87,18 +90,19 @@ function peersStep({ responding, silent, unknown }: Voters): OutageStep {
   };
 }
 
-function newServersStep({ clusterId, consulVersion }: Health): OutageStep {
+function newServersStep({ clusterId, consulVersion }: Health, snapshotId: string | undefined): OutageStep {
   const consul = consulVersion === null ? "the same version of Consul" : `Consul ${consulVersion}`;
-  const hasForm = clusterId !== environmentClusterId;
-  const connect = hasForm
-    ? "Connect them with a new bootstrap token"
-    : "Restart Snapkeep with their address in CONSUL_HTTP_ADDR and a new bootstrap token in CONSUL_HTTP_TOKEN or its file";
-  const href = `/clusters?${new URLSearchParams({ edit: clusterId })}`;
+  const connect =
+    clusterId === environmentClusterId
+      ? " If their address is new, restart Snapkeep with it in CONSUL_HTTP_ADDR."
+      : "";
+  const upload =
+    snapshotId === undefined ? " Then pick a snapshot or upload one, and restore everything." : "";
   return {
     name: "new_servers",
     title: "If that fails, restore onto new servers",
-    text: `Writes after the snapshot are lost. Stop the old servers. Start ${consul} with empty data folders; the old node names are fine. ${connect}, pick a snapshot in the timeline, and restore everything. Then follow the next steps on the page of the restore.`,
+    text: `Writes after the snapshot are lost. Stop the old servers. Start ${consul} with empty data folders; the old node names are fine.${connect}${upload}`,
     code: null,
-    action: hasForm ? { kind: "link", label: "Connect new servers…", href } : null,
+    action: snapshotId === undefined ? null : connectAndRestore(snapshotId),
   };
 }

@@ -200,3 +200,43 @@ it("sums up several datacenters by the worst of them", () => {
   );
   expect(sum([good], typo)).toBe("bad | Snapkeep has never connected to typo | 1 datacenter is protected.");
 });
+
+const withHealth = (change: Partial<Situation["health"]>, all = fine): Situation => ({
+  ...all,
+  health: { ...all.health, ...change },
+});
+const replaced = withHealth({ newServersSince: at("03:10") });
+const rejected = withHealth({ tokenProblem: "ACL not found" }, { ...fine, denial: "ACL not found" });
+const fewKeys = { losses: [{ ...lossOf(keys), leads: false }] };
+
+it.each<[string, Situation, boolean]>([
+  ["reject the token", rejected, true],
+  [
+    "reject the token since a restore",
+    {
+      ...rejected,
+      alerts: [{ ...alert("repairs", "critical", ""), action: { kind: "link", label: "View", href: "/" } }],
+    },
+    false,
+  ],
+  ["are new and lack most records", live({ removal }, replaced), true],
+  [
+    "are new and empty in the latest snapshot, too",
+    live({ removal }, { ...replaced, lastGood: { id: "s-empty", takenAt: at("03:12") } }),
+    true,
+  ],
+  [
+    "are new and lack all of a few keys",
+    live({ ...fewKeys, check: { ...fine.live.check, keys: 0 } }, replaced),
+    true,
+  ],
+  ["are new and lack some keys", live(fewKeys, replaced), false],
+  ["are new and have the data", replaced, false],
+  ["are the old ones and lack most records", live({ removal }), false],
+  ["were new before the snapshot", live({ removal }, withHealth({ newServersSince: at("01:00") })), false],
+  ["are new and have no leader", live({ removal }, withHealth({ state: "no_leader" }, replaced)), false],
+])("decides whether to offer a restore first if the servers %s", (_, all, isOffered) => {
+  const { tone, actions } = verdictOf(all);
+  expect(actions[0]?.label === "Restore onto new servers…").toBe(isOffered);
+  if (isOffered) expect([tone, JSON.stringify(actions[0])]).toEqual(["bad", expect.stringContaining("s-1")]);
+});

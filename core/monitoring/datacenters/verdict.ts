@@ -11,14 +11,16 @@ import type { DatacenterAction, DatacenterVerdict, Phrase, Tone, VerdictKind } f
 import { intendedAction, lossPhrase, removalText, restoreActions, restoreAll } from "./loss-words.ts";
 import { say, sentences, textOf, withoutStop } from "./phrase.ts";
 import { votersOf } from "./quorum.ts";
+import { connectAndRestore, snapshotForNewServers } from "./rebuilt.ts";
+import { rebuiltVerdict } from "./rebuilt-verdict.ts";
 import { leadingLoss, type Situation } from "./situation.ts";
 import { takeStale } from "./steps.ts";
+import { deniedText, replaceToken } from "./token-words.ts";
 
 type Found = { tone: Tone; label: string; headline: Phrase; sentence: string; actions: DatacenterAction[] };
 type Rule = (situation: Situation) => Found | null;
 
 const take: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
-export const replaceToken = { kind: "link", label: "Replace token…", href: "/clusters" } as const;
 export const checkCluster = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;
 const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
 
@@ -100,9 +102,6 @@ const removal: Rule = (all) => {
   };
 };
 
-export const deniedText = ({ clusterName }: { clusterName: string }): string =>
-  `Consul rejected the ACL token of cluster ${clusterName}`;
-
 /** Names the ACL token as the reason for missing snapshots, because another attempt fails the same way. */
 function withDenial(found: Found, { denial, health }: Situation): Found {
   if (denial === null) return found;
@@ -169,13 +168,16 @@ const warning: Rule = (all) => {
   const title = withoutStop(worst.title).replace(`${health.datacenter} in ${health.clusterName}`, () => name);
   const isThisPage = worst.action?.kind === "link" && worst.action.href === datacenterHref(health);
   const action = isThisPage ? checkCluster : worst.action;
+  // The servers can be rebuilt while an earlier restore still has its alert.
+  const snapshot = health.tokenProblem === undefined ? null : snapshotForNewServers(all);
+  const other = snapshot === null ? take : connectAndRestore(snapshot.snapshotId);
   const more =
     open.length === 1 ? "" : `${countOf(open.length - 1, "more alert is", "more alerts are")} open.`;
   return {
     ...{ tone: worst.severity === "critical" ? "bad" : "warning", headline: say(title) },
     label: kindOf(worst.condition).label,
     sentence: sentences(sentence(worst.detail), more),
-    actions: action === null ? [take] : [action, ...(action.kind === "take" ? [] : [take])],
+    actions: action === null ? [other] : [action, ...(action.kind === "take" ? [] : [other])],
   };
 };
 
@@ -254,10 +256,13 @@ function toVerdict(kind: VerdictKind, { headline, ...rest }: Found): DatacenterV
 
 /** Decides the verdict of a datacenter for pages, the API and metrics: the first rule that applies. */
 export function verdictOf(all: Situation): DatacenterVerdict {
+  // Programs know a rebuilt datacenter by the kind of its symptom, so only the words and the tone change.
+  const rebuilt = rebuiltVerdict(all);
   for (const [kind, rule] of Object.entries(rules)) {
     const found = rule(all);
-    if (found !== null) return toVerdict(kind as VerdictKind, found);
+    if (found !== null) return toVerdict(kind as VerdictKind, rebuilt ?? found);
   }
+  if (rebuilt !== null) return toVerdict("loss", rebuilt);
   const headline = say(`${all.name} is protected`);
   return toVerdict("protected", {
     tone: "good",

@@ -140,6 +140,8 @@ export const datacenterHealth = z.object({
   problem: z.string().nullable(),
   /** Consul's error if it doesn't know the ACL token, or if the token has expired. */
   tokenProblem: z.string().optional(),
+  /** When Snapkeep last found that all servers had been replaced at once. */
+  newServersSince: z.string().optional(),
   serversTotal: z.number().nullable(),
   serversHealthy: z.number().nullable(),
   /** Only with a leader, and if the token has operator:read. */

@@ -61,9 +61,16 @@ export function createHealthMonitor(deps: HealthDeps) {
       };
     },
 
-    async check(clusterId: string, datacenter: string): Promise<DatacenterHealth> {
+    /** @param token reads the servers if Consul rejects the saved one, as new servers do. */
+    async check(clusterId: string, datacenter: string, token?: string): Promise<DatacenterHealth> {
       const cluster = await clusters.get(clusterId);
-      known.note(cluster, datacenter, await readHealth(await clusters.client(clusterId), datacenter));
+      const client = await clusters.client(clusterId);
+      const found = await readHealth(client, datacenter);
+      const asksAgain = found.tokenProblem !== undefined && token !== undefined;
+      known.note(cluster, datacenter, {
+        ...(asksAgain && (await readHealth(client, datacenter, token))),
+        ...found,
+      });
       const [checked] = await withLargeLosses([known.get(keyOf({ clusterId, datacenter })) as Known]);
       return checked as DatacenterHealth;
     },

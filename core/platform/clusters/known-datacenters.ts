@@ -15,6 +15,10 @@ export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
 const unlistedText =
   "Consul doesn't list this datacenter. If it was shut down for good, remove it on the Clusters page.";
 
+/** Servers that are replaced one by one hand their data on, and two checks in a row always have one in common. */
+const areAllNew = (before: readonly string[] = [], now: readonly string[] = []): boolean =>
+  before.length > 0 && now.length > 0 && !now.some((id) => before.includes(id));
+
 /** The last known state of every datacenter, in memory. */
 export function createKnownDatacenters(clock: Clock) {
   const known = new Map<string, Known>();
@@ -28,6 +32,9 @@ export function createKnownDatacenters(clock: Clock) {
     const nowMs = clock.nowMs();
     const before = known.get(key);
     const sinceMs = before?.stateBefore === found.state ? before.sinceMs : nowMs;
+    const newServersSince = areAllNew(before?.serverIds, found.serverIds)
+      ? new Date(nowMs).toISOString()
+      : before?.newServersSince;
     known.set(key, {
       clusterId: cluster.id,
       clusterName: cluster.name,
@@ -41,6 +48,7 @@ export function createKnownDatacenters(clock: Clock) {
       raftIndex: before?.raftIndex ?? null,
       serverIds: before?.serverIds ?? [],
       isListed: before?.isListed ?? true,
+      ...(newServersSince === undefined ? {} : { newServersSince }),
       ...found,
       objectiveMinutes: cluster.objectiveMinutes,
       checkedAt: new Date(nowMs).toISOString(),
@@ -54,14 +62,10 @@ export function createKnownDatacenters(clock: Clock) {
   function recall(clusters: readonly ClusterView[], before: readonly SeenDatacenter[], needed: Needed): void {
     const byKey = new Map<string, Datacenter & Partial<SeenDatacenter>>();
     for (const one of [...needed.datacenters, ...before]) byKey.set(keyOf(one), one);
-    for (const [key, { clusterId, datacenter, state, since, consulVersion, raftIndex }] of byKey) {
+    for (const [key, { clusterId, datacenter, state, since, ...facts }] of byKey) {
       const cluster = clusters.find(({ id }) => id === clusterId);
       if (cluster === undefined) continue;
-      note(cluster, datacenter, {
-        state: "unknown",
-        consulVersion: consulVersion ?? null,
-        raftIndex: raftIndex ?? null,
-      });
+      note(cluster, datacenter, { ...facts, state: "unknown" });
       const noted = known.get(key);
       if (noted === undefined) continue;
       noted.checkedAt = null;
@@ -112,7 +116,7 @@ export function createKnownDatacenters(clock: Clock) {
     /** What the next process recalls. */
     toSeen: (): SeenDatacenter[] =>
       all()
-        .map(({ stateBefore, serverIds: _, lastContactMs: __, ...one }) => ({ ...one, state: stateBefore }))
+        .map(({ stateBefore, lastContactMs: _, ...one }) => ({ ...one, state: stateBefore }))
         .sort((a, b) => a.clusterId.localeCompare(b.clusterId) || a.datacenter.localeCompare(b.datacenter)),
   };
 }

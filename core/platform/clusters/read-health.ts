@@ -15,7 +15,7 @@ export type Found = Partial<DatacenterHealth> & {
 };
 
 /** Reads a datacenter's leader, and its servers if the token has the permission. */
-export async function readHealth(client: ConsulClient, datacenter: string): Promise<Found> {
+export async function readHealth(client: ConsulClient, datacenter: string, token?: string): Promise<Found> {
   let leader: string | null;
   try {
     leader = await readLeader(client, datacenter);
@@ -27,7 +27,7 @@ export async function readHealth(client: ConsulClient, datacenter: string): Prom
   if (leader === null) return { state: "no_leader", problem: "No cluster leader" };
   // A server without a leader can still return the old one for a while. Autopilot needs a live leader.
   try {
-    const health = await readAutopilot(client, datacenter);
+    const health = await readAutopilot(client, datacenter, token);
     const index = Math.max(0, ...health.Servers.map((server) => server.LastIndex ?? 0));
     const [first] = health.Servers;
     const healthy = health.Servers.filter((server) => server.Healthy);
@@ -38,7 +38,7 @@ export async function readHealth(client: ConsulClient, datacenter: string): Prom
       ...(first === undefined
         ? {}
         : {
-            serverIds: health.Servers.map((server) => server.ID),
+            serverIds: health.Servers.map((server) => server.ID).sort(),
             serversTotal: health.Servers.length,
             serversHealthy: healthy.length,
             servers: health.Servers.map(({ Name, Leader, Healthy }) => ({

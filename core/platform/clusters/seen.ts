@@ -5,14 +5,17 @@ import { datacenterHealth } from "./contract.ts";
 
 const settingKey = "clusters.seen";
 const removedKey = "clusters.removed";
-const seenDatacenter = datacenterHealth.pick({
-  clusterId: true,
-  datacenter: true,
-  state: true,
-  since: true,
-  consulVersion: true,
-  raftIndex: true,
-});
+const seenDatacenter = datacenterHealth
+  .pick({
+    clusterId: true,
+    datacenter: true,
+    state: true,
+    since: true,
+    consulVersion: true,
+    raftIndex: true,
+    newServersSince: true,
+  })
+  .extend({ serverIds: z.array(z.string()).readonly().default([]) });
 const seenList = z.array(seenDatacenter);
 const storedSeen = storedJson("the last known state of datacenters", seenList);
 const storedRemoved = storedJson("the list of removed datacenters", z.array(z.string()));

@@ -1,0 +1,40 @@
+import { sentence } from "#core/kernel/sentence.ts";
+import { utcShort } from "#core/kernel/time-words.ts";
+import type { DatacenterVerdict, Phrase } from "./contract.ts";
+import { intendedAction } from "./loss-words.ts";
+import { say, sentences } from "./phrase.ts";
+import { connectAndRestore, rebuildOf, restoreOntoLabel } from "./rebuilt.ts";
+import type { Situation } from "./situation.ts";
+import { deniedText, replaceToken } from "./token-words.ts";
+
+type VerdictWords = Pick<DatacenterVerdict, "tone" | "label" | "sentence" | "actions"> & { headline: Phrase };
+
+/** What the page says about a rebuilt datacenter, or null for any other. */
+export function rebuiltVerdict(all: Situation): VerdictWords | null {
+  const rebuild = rebuildOf(all);
+  if (rebuild === null) return null;
+  const { name, health, nowMs } = all;
+  const { snapshotId, takenAt } = rebuild.snapshot;
+  const snapshot = `snapshot of ${utcShort(takenAt, nowMs)} UTC`;
+  if (rebuild.lacking === null)
+    return {
+      tone: "bad",
+      label: "ACL token rejected",
+      headline: say(`Snapkeep can't read ${name}: ${deniedText(health)}`),
+      sentence: sentences(
+        sentence(health.tokenProblem ?? ""),
+        `If the servers were rebuilt, restore the ${snapshot} onto them. Otherwise, replace the token.`,
+      ),
+      actions: [connectAndRestore(snapshotId), replaceToken],
+    };
+  return {
+    tone: "bad",
+    label: "New servers",
+    headline: say(`${name} has new servers, which lack ${rebuild.lacking.words}`),
+    sentence: `The ${snapshot} has the data of the old servers.`,
+    actions: [
+      { kind: "restoreAll", label: restoreOntoLabel, snapshotId },
+      intendedAction(rebuild.lacking.loss),
+    ],
+  };
+}
