@@ -118,7 +118,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await expect(row.first()).toContainText("OK");
 });
 
-/** Each warning has its own checkbox, and the button is disabled until all are ticked. */
+/** The button is disabled until the warnings are confirmed. */
 async function tickWarnings(page: Page): Promise<void> {
   const confirm = page.getByRole("button", { name: /^Restore dc1 to / });
   const boxes = page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox");

@@ -4,4 +4,4 @@ export { ConnectionTest } from "./_components/connection-test.tsx";
 export { ObjectiveField } from "./_components/objective-field.tsx";
 export { useClusterForm } from "./_components/use-cluster-form.ts";
 export { useConnectionTest } from "./_components/use-connection-test.ts";
-export { updateCluster } from "./actions.ts";
+export { testConnection, updateCluster } from "./actions.ts";

@@ -43,7 +43,7 @@ it("warns of new node IDs, still ends with 0, and names the command that repairs
   expect(out).toMatch(
     /- Repair the nodes: 1 node has an old address .* Run: snapkeep restore --repair-only FILE/,
   );
-  expect(out).toContain("- Restart agents and proxies that were running during the restore.");
+  expect(out).toContain("- If an agent or proxy logs a different trust domain, restart it.");
   expect(await lookUp(rebuilt.target(), "consul")).toEqual([oldAddress]);
 });
 

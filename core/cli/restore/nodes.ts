@@ -10,10 +10,9 @@ import {
   type RepairPlan,
   type ReplacedNode,
   repairNodes,
-  staleText,
   type Where,
 } from "#core/restore/new-servers/index.ts";
-import { unsyncedText } from "#core/restore/new-servers/names.ts";
+import { nodeTrouble, unsyncedText } from "#core/restore/new-servers/names.ts";
 import type { NextStep } from "#core/restore/verdict/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import type { RestoreOptions } from "./options.ts";
@@ -57,17 +56,24 @@ export async function checkNodes(
   if (left === null)
     return {
       nodes,
-      steps: known.replaced.length === 0 ? [] : [repairStep(known.replaced.map(({ name }) => name))],
+      steps: repairSteps(known.replaced),
     };
   nodes.stale = [...left.stale.map(({ live }) => live.name), ...left.unsynced];
   return { nodes, steps: stepsOf(left) };
 }
 
-const repairStep = (names: readonly string[]): NextStep => ({
-  title: `Repair the nodes: ${staleText(names.length)} (${someOf(names)})`,
-  text: "Until then, lookups can return hosts that no longer exist. Use a token from FILE with node:write.",
-  command: "snapkeep restore --repair-only FILE",
-});
+function repairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | "address">[]): NextStep[] {
+  const sameAddressNodes = nodes.filter(({ oldAddress, address }) => oldAddress === address).length;
+  const trouble = nodeTrouble({ staleNodes: nodes.length, sameAddressNodes, unsyncedNodes: 0 });
+  if (trouble === null) return [];
+  return [
+    {
+      title: `Repair the nodes: ${trouble.title} (${someOf(nodes.map(({ name }) => name))})`,
+      text: `${trouble.detail} Use a token from FILE with node:write.`,
+      command: "snapkeep restore --repair-only FILE",
+    },
+  ];
+}
 
 function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[] {
   const locks = sessions.flatMap((session) => session.locks);
@@ -87,7 +93,7 @@ function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[]
     command: "snapkeep restore --repair-only FILE",
   };
   return [
-    ...(stale.length > 0 ? [repairStep(stale.map(({ live }) => live.name))] : []),
+    ...repairSteps(stale.map(({ live, listed }) => ({ ...live, oldAddress: listed.Address }))),
     ...(unsynced.length > 0 ? [waiting] : []),
     ...(sessions.length > 0 ? [ending] : []),
     ...(members === null && stale.length === 0 ? [elsewhere] : []),

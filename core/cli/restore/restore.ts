@@ -5,6 +5,7 @@ import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
+import { joinSteps } from "#core/restore/verdict/index.ts";
 import { type ArchiveFile, asBuffers, assertFree, unreadable } from "../archive-file.ts";
 import { askOnTerminal } from "../ask.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -164,7 +165,7 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
         isSecondary: target.primary !== null,
         hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
         workloads: isSent ? await findReplacedWorkloads(before, safetyFile) : undefined,
-        nodeSteps: after?.steps ?? [],
+        nodeSteps: [...joinSteps(before.lines), ...(after?.steps ?? [])],
       },
     ),
     ...outcome,

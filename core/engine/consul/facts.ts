@@ -191,9 +191,17 @@ function toJson(text: string): unknown {
 }
 
 /** The cluster's id, from the trust domain of its certificates; null where Connect is off. */
-export async function readClusterId(client: ConsulClient, datacenter: string): Promise<string | null> {
+export async function readClusterId(
+  client: ConsulClient,
+  datacenter: string,
+  token?: string,
+): Promise<string | null> {
   const path = `/v1/connect/ca/roots?${dcQuery(datacenter)}`;
-  const roots = parseAs(z.object({ TrustDomain: z.string().nullish() }), await client.getJson(path), path);
+  const roots = parseAs(
+    z.object({ TrustDomain: z.string().nullish() }),
+    await client.getJson(path, { token }),
+    path,
+  );
   const [id = ""] = (roots.TrustDomain ?? "").split(".");
   return id === "" ? null : id;
 }

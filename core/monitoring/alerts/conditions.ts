@@ -6,7 +6,7 @@ import { allOf, bytesText, countOf } from "#core/kernel/words.ts";
 import { textForAll } from "#core/platform/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
-import { staleText } from "#core/restore/new-servers/index.ts";
+import { nodeTrouble } from "#core/restore/new-servers/names.ts";
 import { auditFeedProblems } from "./audit-feed-problems.ts";
 import { backupProblems } from "./backup-problems.ts";
 import type { ConditionKind, Found } from "./condition.ts";
@@ -204,20 +204,19 @@ export const conditions = {
     find: async ({ ask }) =>
       (await ask.restores.withOpenRepairs()).map((row): Found => {
         const { id, clusterId, clusterName, datacenter } = row;
-        const { staleNodes = 0, unsyncedNodes = 0 } = openRepairsOf(row) ?? {};
+        const open = openRepairsOf(row);
+        const nodes = open && nodeTrouble(open);
         const name = nameOf({ clusterName, datacenter });
         const words =
-          staleNodes + unsyncedNodes > 0
-            ? {
-                title: `${staleText(staleNodes + unsyncedNodes)} in the catalog of ${name}.`,
-                detail: "Since the restore, lookups can return hosts that no longer exist.",
-              }
+          nodes !== null
+            ? { title: `${nodes.title} in the catalog of ${name}.`, detail: nodes.detail }
             : {
                 title: `Snapshots of ${name} fail since its restore.`,
                 detail: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
               };
-        const action = link(staleNodes > 0 ? "Repair nodes…" : "View", `/restores/${id}`);
-        return { id, clusterId, clusterName, datacenter, said: { severity: "critical", ...words, action } };
+        const severity = nodes?.isCritical || open?.isTokenRejected ? "critical" : "warning";
+        const action = link(open?.staleNodes ? "Repair nodes…" : "View", `/restores/${id}`);
+        return { id, clusterId, clusterName, datacenter, said: { severity, ...words, action } };
       }),
   },
   approval: {

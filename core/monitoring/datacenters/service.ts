@@ -30,7 +30,8 @@ function pageOf(known: Known): DatacenterPage {
   const { live, lastGood, health, quorum } = known;
   const loss = leadingLoss(live);
   const whole = loss?.isRestorable ? loss.snapshot : live.removal?.lastFull;
-  const pickedId = (rebuildOf(known)?.snapshot ?? whole)?.snapshotId ?? (known.laterCopy ?? lastGood)?.id ?? null;
+  const pickedId =
+    (rebuildOf(known)?.snapshot ?? whole)?.snapshotId ?? (known.laterCopy ?? lastGood)?.id ?? null;
   const steps = stepsOf(health, quorum, snapshotForNewServers(known)?.snapshotId);
   return { ...rowOf(known), now: nowOf(known), steps, pickedId };
 }

@@ -154,7 +154,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     await Promise.all(started.splice(0).map((one) => one.stop()));
     await open("no response", ({ verdict }) => verdict.kind === "unreachable");
     const { text, action } = stepOf("new_servers");
-    expect(action).toMatchObject({ href: `/clusters?edit=${dc.clusterId}` });
+    expect(action).toMatchObject({ href: `/restores/new?snapshot=${page.lastGood?.id}&servers=new` });
     cluster = await startConsulCluster({ address: newAddress, acl });
     started.push(cluster);
     expect(text).toContain(
@@ -168,17 +168,8 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
 
     const { rows } = await snapkeep.execute("datacenters.timeline", dc);
     expect(rows.find(({ snapshot }) => snapshot?.state === "stale")?.snapshotId).toBe(staleId);
-    const restore = await restoreWords(() => snapkeep, staleId).restore(dc);
-    expect(restore).toMatchObject({
-      state: "succeeded",
-      openRepairs: { staleNodes: 3, isTokenRejected: true },
-    });
-    await snapkeep.execute("restores.usePreviousToken", { id: restore.id });
-    await snapkeep.execute("restores.repairNodes", {
-      id: restore.id,
-      reason: "new servers",
-      token: tokens.management,
-    });
+    const restore = await restoreWords(() => snapkeep, staleId).restore({ ...dc, repair: true });
+    expect(restore).toMatchObject({ state: "succeeded", openRepairs: null });
 
     expect(await lookUp(consul(), "consul")).toEqual([newAddress, newAddress, newAddress]);
     expect(await valueIn("later", consul(tokens.own))).toBe("after the snapshot");

@@ -141,8 +141,8 @@ export function createClusterService(deps: {
       return toView({ ...before, ...changes });
     },
 
+    /** A running restore does this itself, so the caller has to make sure that no other one is running. */
     async replaceToken(id: string, token: string, tx: Tx): Promise<void> {
-      await assertFree(id);
       const { sealedToken } = encrypt(id, { token, httpAuth: null });
       await store.update(id, { sealedToken, updatedAt: new Date(clock.nowMs()) }, tx);
     },

@@ -18,6 +18,7 @@ import { createRestoreApprovals } from "./approvals.ts";
 import { startRestoreInput } from "./contract.ts";
 import { createRestoreJobs } from "./jobs.ts";
 import { createNewRows } from "./new-row.ts";
+import { createRepairs } from "./repairs/service.ts";
 
 const hourMs = 60 * minuteMs;
 const [ada, bob] = [user("ada"), user("bob", "restorer", dc1)];
@@ -216,7 +217,7 @@ describe("a request that was read earlier", () => {
     const deps = { ...fixture.services, store: { ...fixture.services.store, waiting } };
     const jobs = createRestoreJobs({
       ...deps,
-      checkRepairs: async () => undefined,
+      repairs: createRepairs(deps),
       keepAuthMethods: async () => [],
     });
     return { jobs, ...createRestoreApprovals({ ...deps, jobs, newRows: createNewRows(deps) }) };

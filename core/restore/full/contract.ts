@@ -30,8 +30,10 @@ export const preflightLine = z.object({
   detail: z.string(),
   /** How to fix a warning or a blocker. Empty for a passed check. */
   todo: z.string(),
-  /** For a warning: the text of its checkbox, in the first person ("I can still sign in to Consul with a token …"). */
+  /** For a warning: what the user confirms, in the first person ("I can still sign in to Consul with a token …"). */
   accept: z.string(),
+  /** The warning follows from any restore onto empty servers, so the console doesn't ask. `accepted` still needs it. */
+  isExpected: z.boolean().optional(),
 });
 export type PreflightLine = z.infer<typeof preflightLine>;
 
@@ -49,6 +51,8 @@ export const impactKey = z.object({
 export const impact = z.object({
   /** ISO time at which the live state was read. */
   readAt: z.string(),
+  /** The target only has what Consul itself writes on new servers. */
+  isTargetEmpty: z.boolean().optional(),
   total: z.object(counts),
   /** How many of these belong to the primary datacenter, which sends them again. */
   replicated: z.number().default(0),
@@ -183,6 +187,11 @@ export const startRestoreInput = z
      * then `token`.
      */
     tokenAfter: oneTimeToken,
+    /**
+     * After a success, also use the previous token again and repair the nodes, as far as that is needed and the caller has
+     * the permissions. It ends no sessions.
+     */
+    repair: z.boolean().default(false),
   })
   .refine((input) => input.confirmDatacenter.split("/").at(-1) === input.datacenter, {
     path: ["confirmDatacenter"],
@@ -254,6 +263,8 @@ export const openRepairs = z.object({
   /** The numbers of `nodes` and `unsynced` in the plan of a repair. */
   staleNodes: z.number(),
   unsyncedNodes: z.number(),
+  /** How many of the stale nodes have the right address, and only an old ID. */
+  sameAddressNodes: z.number().optional(),
   /** Consul rejects the cluster's saved token, so snapshots fail. */
   isTokenRejected: z.boolean(),
 });

@@ -94,6 +94,8 @@ export const restoreSteps = [
   "leader",
   "compared",
   "token",
+  "previous_token",
+  "nodes",
   "watch",
 ] as const;
 export type RestoreStep = (typeof restoreSteps)[number];

@@ -113,7 +113,7 @@ describe("a restore onto new servers with the old names", () => {
       "used the token that took the snapshot",
     );
     expect(row.nextSteps.map(({ title }) => title)).toContain(
-      "Restart agents and proxies that were running during the restore",
+      "If an agent or proxy logs a different trust domain, restart it",
     );
     const entry = (await snapkeep.auditRows()).findLast(({ action }) => action === "restore.run");
     expect(entry?.detail).toContain('Warnings that weren\'t accepted: "node_ids"');
@@ -197,7 +197,7 @@ describe("a restore onto new servers with the old names", () => {
   it("isn't finished until the agent has corrected a service that has the old address as its own", async () => {
     expect(await lookUp(consul(), "db")).toEqual([oldAddress]);
     expect(await repairAlerts()).toEqual([
-      "critical: 1 node has an old address in the catalog of dc1 in prod.",
+      "critical: 1 node is waiting for its agent in the catalog of dc1 in prod.",
     ]);
     const agent = { httpAddress: rebuilt.client.httpAddress, token: old.management };
     await callConsul(agent, "PUT", "/v1/agent/service/register", { Name: "db", Address: newAddress });
@@ -214,7 +214,7 @@ describe("a restore onto new servers with the old names", () => {
     );
     const row = await words.restore({ clusterId, snapshotId, preflightId: preflight.id });
     expect(row).toMatchObject({ state: "succeeded", openRepairs: null, unaccepted: [] });
-    expect(JSON.stringify(row.nextSteps)).not.toMatch(/Restart agents|ACL token/);
+    expect(JSON.stringify(row.nextSteps)).not.toMatch(/trust domain|ACL token/);
   });
 
   it("raises the alert, too, if only the saved token is gone after a later restore", async () => {

@@ -14,18 +14,18 @@ const titles = (...names: PreflightName[]) =>
     restored,
     names.map((name) => warned(name)),
   );
-const agents = "Set the agent tokens again";
+const agents = "If an agent logs ACL not found, set its token again";
 
 describe("steps after a restore", () => {
   it("follow from each warning of the preflight", () => {
     expect(titles("token")).toEqual([agents]);
     expect(titles("administrators")).toEqual([agents]);
     expect(titles("vault")).toEqual(["Start Vault again"]);
-    expect(titles("sessions")).toEqual(["Check services that use sessions and locks"]);
+    expect(titles("sessions")).toEqual(["If a service keeps waiting for a lock, check who holds it"]);
     expect(titles("same_cluster")).toEqual([agents]);
     expect(titlesOf(restored, [warned("same_cluster", otherTrustDomain)])).toEqual([
       agents,
-      "Restart agents and proxies that were running during the restore",
+      "If an agent or proxy logs a different trust domain, restart it",
     ]);
   });
 
@@ -33,10 +33,15 @@ describe("steps after a restore", () => {
     expect(titles("token", "administrators", "same_cluster", "vault", "nodes", "sessions")).toEqual([
       agents,
       "Start Vault again",
-      "Check services that use sessions and locks",
+      "If a service keeps waiting for a lock, check who holds it",
     ]);
     expect(titles("age", "servers", "room", "drill")).toEqual([]);
     expect(titlesOf(restored, [pass("sessions", "")])).toEqual([]);
+  });
+
+  it("begin with the command for clients that can't find the servers", () => {
+    const nodes = { ...warned("nodes"), stranded: ["10.0.0.7", "10.0.0.8"] };
+    expect(nextStepsOf(restored, [warned("vault"), nodes])[0]?.command).toBe("consul join 10.0.0.7 10.0.0.8");
   });
 
   it("name Snapkeep's token while Consul rejects it, or may", () => {

@@ -1,4 +1,4 @@
-import { toNextSteps } from "#core/restore/verdict/index.ts";
+import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
 import type { CheckResult } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/target-lines.ts";
@@ -29,5 +29,5 @@ export function nextStepsOf(
     cachedIntentions: workloads?.hasIntentionsBack === true,
   });
   // Workloads come last, because they need agents and Vault to start.
-  return [...steps, ...workloadSteps(workloads)];
+  return [...joinSteps(lines), ...steps, ...workloadSteps(workloads)];
 }

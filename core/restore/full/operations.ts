@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { operation } from "#core/engine/db/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
@@ -23,6 +23,7 @@ import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
 const all = { kind: "restore", id: null, label: "restores" };
+const requesterOf = (context: ActContext) => ({ ...startedBy(context), subject: context.subject });
 
 export function createRestoreOperations(deps: {
   restores: RestoreService;
@@ -94,7 +95,7 @@ export function createRestoreOperations(deps: {
       reason: (input) => input.reason,
       before,
       run: async (context, input) =>
-        beginAfterCommit(context, await restores.prepare(input, startedBy(context), context.tx)),
+        beginAfterCommit(context, await restores.prepare(input, requesterOf(context), context.tx)),
     }),
     "restores.request": operation({
       api: ["POST /restores/requests", "Request a restore that requires approval"],
@@ -108,7 +109,7 @@ export function createRestoreOperations(deps: {
       reason: (input) => input.reason,
       before,
       run: async (context, input) => {
-        const { id } = await restores.request(input, startedBy(context), context.tx);
+        const { id } = await restores.request(input, requesterOf(context), context.tx);
         context.subject.target = { ...context.subject.target, id };
         return { id };
       },

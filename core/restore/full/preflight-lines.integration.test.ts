@@ -238,7 +238,10 @@ describe("after a restore whose warnings were of agents, Vault and nodes", () =>
     const row = await fixture.restore(input);
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot" });
     expect(row.nextSteps).toMatchObject([
-      { title: "Set the agent tokens again", command: "consul acl set-agent-token agent <token>" },
+      {
+        title: "If an agent logs ACL not found, set its token again",
+        command: "consul acl set-agent-token agent <token>",
+      },
       { title: "Start Vault again", text: expect.stringMatching(/unseal/), command: null },
     ]);
     const kept = await fixture.snapkeep().execute("restores.get", { id: row.id });

@@ -22,6 +22,8 @@ type Deps = Pick<RunDeps, "store" | "snapshots" | "clusters" | "clock" | "watchM
   safetyOf: (found: RestoreRecord) => Promise<SnapshotDetail | null>;
 };
 
+type Requester = StartedBy & { subject?: AuditSubject };
+
 /** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */
 export function createPreparations(deps: Deps) {
   const { store, clusters, clock, jobs, newRows, row, isOverrun, safetyOf } = deps;
@@ -45,7 +47,7 @@ export function createPreparations(deps: Deps) {
   /** @param isRequest whether it waits for approval. */
   async function prepare(
     input: z.output<typeof startRestoreInput>,
-    by: StartedBy,
+    by: Requester,
     isRequest: boolean,
     tx: Tx,
   ): Promise<Prepared> {
@@ -58,7 +60,7 @@ export function createPreparations(deps: Deps) {
       throw conflict("Restores in this cluster don't require approval. Start the restore directly.");
     const { liveIndex, accepted } = await newRows.bound(input);
     await newRows.assertAlone(input.clusterId, input.datacenter, tx);
-    const secrets = secretsFrom(input);
+    const secrets = { ...secretsFrom(input), repairFor: input.repair ? by.subject : undefined };
     const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
     const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
     const wanted = { ...input, liveIndex, accepted, returnOf: null, approvalExpiresAt, hasTypedToken };
@@ -77,9 +79,9 @@ export function createPreparations(deps: Deps) {
 
   return {
     /** Writes the row. Call `start` after the commit. */
-    prepare: (input: z.output<typeof startRestoreInput>, by: StartedBy, tx: Tx) =>
+    prepare: (input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx) =>
       prepare(input, by, false, tx),
-    request: (input: z.output<typeof startRestoreInput>, by: StartedBy, tx: Tx) =>
+    request: (input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx) =>
       prepare(input, by, true, tx),
 
     /**

@@ -161,6 +161,18 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
     failed: "No working ACL token",
     skipped: "ACL token unchanged",
   },
+  previous_token: {
+    running: "Saving the previous ACL token",
+    done: "Previous ACL token saved",
+    failed: "Previous ACL token not saved",
+    skipped: "Previous ACL token not saved",
+  },
+  nodes: {
+    running: "Repairing nodes",
+    done: "Nodes repaired",
+    failed: "Nodes not repaired",
+    skipped: "Nodes not repaired",
+  },
   watch: {
     running: "Monitoring leader, servers and checks",
     done: "Monitoring finished",

@@ -21,7 +21,7 @@ import type { RunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { mayGoWithout } from "./without-safety.ts";
 
-export type RestoreServiceDeps = Omit<RunDeps, "keepAuthMethods" | "checkRepairs"> &
+export type RestoreServiceDeps = Omit<RunDeps, "keepAuthMethods" | "repairs"> &
   Pick<NewRowDeps, "runner" | "partialRestoresIn"> & { box: SecretBox };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
@@ -37,7 +37,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
   const { store, snapshots, clusters, preflights, clock, log } = deps;
   const authMethods = createKeptMethods(deps);
   const repairs = createRepairs(deps);
-  const jobs = createRestoreJobs({ ...deps, keepAuthMethods: authMethods.keep, checkRepairs: repairs.check });
+  const jobs = createRestoreJobs({ ...deps, keepAuthMethods: authMethods.keep, repairs });
   const newRows = createNewRows(deps);
   const approvals = createRestoreApprovals({ ...deps, jobs, newRows });
   const expiry = createRounds(approvals.expire, {

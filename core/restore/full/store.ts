@@ -93,7 +93,8 @@ export function createRestoreStore(db: Database) {
       });
       return found.map(keyOf);
     },
-    busyInCluster: (clusterId: string) => prisma.restore.count({ where: { clusterId, state: busy } }),
+    busyInCluster: (clusterId: string, exceptId = "") =>
+      prisma.restore.count({ where: { clusterId, id: { not: exceptId }, state: busy } }),
     /** The snapshots restored by rollbacks. Old audit entries name the previous restore instead. */
     async restoredByRollbacks(correlationIds: readonly string[]): Promise<Map<string, string>> {
       const where = { correlationId: { in: [...correlationIds] }, NOT: { returnOf: null } };

@@ -19,6 +19,8 @@ export type Archived = {
   /** Sessions without a TTL by their ID, each with the keys that it locks. */
   sessions: ReadonlyMap<string, string[]>;
   bound: readonly BoundRecord[];
+  /** The nodes that have the service `consul`. */
+  servers: ReadonlySet<ArchivedNode>;
 };
 
 /** Collects the facts from records in the order of an archive, where nodes and sessions come before what refers to them. */
@@ -26,6 +28,7 @@ export function createArchived() {
   const nodes = new Map<string, ArchivedNode>();
   const sessions = new Map<string, string[]>();
   const bound: BoundRecord[] = [];
+  const servers = new Set<ArchivedNode>();
 
   function bind(kind: BoundRecord["kind"], name: FieldValue | undefined, lists: string[][]): void {
     for (const datacenters of lists)
@@ -43,6 +46,7 @@ export function createArchived() {
       }
       const node = kind === "service" ? nodes.get(name.toLowerCase()) : undefined;
       if (node !== undefined && mapOf(fields.Service).Address === node.address) node.hasServiceAddress = true;
+      if (node !== undefined && mapOf(fields.Service).Service === "consul") servers.add(node);
       if (kind === "session" && ["", "0s"].includes(text(fields.TTL))) sessions.set(text(fields.ID), []);
       if (kind === "acl-policy") bind("policy", fields.Name, [listOf(fields.Datacenters).map(text)]);
       if (kind === "acl-role") bind("role", fields.Name, datacentersOfIdentities(fields));
@@ -51,7 +55,7 @@ export function createArchived() {
     lock({ key, session }: { key: Uint8Array; session: string }): void {
       sessions.get(session)?.push(Buffer.from(key).toString("utf8"));
     },
-    result: (): Archived => ({ nodes, sessions, bound }),
+    result: (): Archived => ({ nodes, sessions, bound, servers }),
   };
 }
 

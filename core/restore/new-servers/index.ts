@@ -2,5 +2,6 @@ export { type Archived, archivedKinds, createArchived } from "./archived.ts";
 export { type Member, readMembers, type Where } from "./consul-nodes.ts";
 export { planRepair, type RepairPlan, repairNodes } from "./repair.ts";
 export { findReplaced, type ReplacedNode, replacedNode } from "./replaced.ts";
-export { findStaleNodes } from "./stale-nodes.ts";
-export { otherNameWarning, replacedWarning, staleText } from "./words.ts";
+export { findStaleNodes, hasSameAddress } from "./stale-nodes.ts";
+export { strandedClients } from "./stranded.ts";
+export { otherNameWarning, replacedWarning } from "./words.ts";

@@ -1,5 +1,34 @@
 // Without zod, because the browser imports this file.
 
-/** Why nodes that wait for their agents still have old addresses. */
+import { countOf } from "#core/kernel/words.ts";
+
+/** What lookups return for nodes that wait for their agents. */
 export const unsyncedText =
-  "Consul returns an old address for each of them until its agent runs and has a valid token, and for up to two minutes afterwards. It removes a node whose agent doesn't join within a minute.";
+  "Lookups return what the snapshot has for such a node until its agent has joined with a valid token, and for up to two minutes afterwards. Consul removes a node whose agent doesn't join within a minute.";
+
+export const oldIdsText =
+  "The addresses are right, but until the repair, Consul rejects updates of services and health checks there.";
+
+type NodeCounts = { staleNodes: number; sameAddressNodes?: number | undefined; unsyncedNodes: number };
+
+/** The worst that is wrong with the nodes after a restore, or null. `isCritical`: lookups may return dead hosts. */
+export function nodeTrouble({ staleNodes, sameAddressNodes = 0, unsyncedNodes }: NodeCounts) {
+  if (staleNodes > sameAddressNodes)
+    return {
+      title: countOf(staleNodes - sameAddressNodes, "node has an old address", "nodes have old addresses"),
+      detail: "Since the restore, lookups can return hosts that no longer exist.",
+      isCritical: true,
+    };
+  if (staleNodes > 0)
+    return {
+      title: countOf(staleNodes, "node has an old ID", "nodes have old IDs"),
+      detail: oldIdsText,
+      isCritical: unsyncedNodes > 0,
+    };
+  if (unsyncedNodes === 0) return null;
+  return {
+    title: countOf(unsyncedNodes, "node is waiting for its agent", "nodes are waiting for their agents"),
+    detail: unsyncedText,
+    isCritical: true,
+  };
+}

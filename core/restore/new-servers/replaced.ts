@@ -17,12 +17,12 @@ export type ReplacedNode = z.output<typeof replacedNode>;
 export async function findReplaced(
   where: Where,
   archived: Archived,
-): Promise<{ replaced: ReplacedNode[]; knowsMembers: boolean }> {
+): Promise<{ replaced: ReplacedNode[]; members: LiveNode[] | null }> {
   const members = await readMembers(where);
   const live =
     members ??
     (await readCatalog(where)).map(({ Node, ID, Address }) => ({ name: Node, id: ID, address: Address }));
-  return { replaced: replacedAmong(live, archived), knowsMembers: members !== null };
+  return { replaced: replacedAmong(live, archived), members };
 }
 
 export function replacedAmong(live: readonly LiveNode[], { nodes }: Pick<Archived, "nodes">): ReplacedNode[] {

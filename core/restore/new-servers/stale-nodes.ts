@@ -23,6 +23,8 @@ export type StaleNodes = {
   members: Member[] | null;
 };
 
+export const hasSameAddress = ({ listed, live }: StaleNode): boolean => listed.Address === live.address;
+
 /**
  * Compares the catalog with the live members.
  * @param replaced what was found before the restore.

@@ -1,5 +1,6 @@
 import { countOf, someOf } from "#core/kernel/words.ts";
 import type { BoundRecord } from "./archived.ts";
+import { oldIdsText } from "./names.ts";
 import type { ReplacedNode } from "./replaced.ts";
 
 /** A title without a full stop, and whole sentences about it. */
@@ -7,8 +8,9 @@ export type Warning = { title: string; detail: string };
 
 export function replacedWarning(replaced: readonly ReplacedNode[]): Warning | null {
   if (replaced.length === 0) return null;
-  const consequence =
-    replaced.length === 1
+  const consequence = replaced.every(({ oldAddress, address }) => oldAddress === address)
+    ? oldIdsText
+    : replaced.length === 1
       ? "Until it is repaired, Consul returns its old address."
       : "Until they are repaired, Consul returns their old addresses.";
   return {
@@ -16,10 +18,6 @@ export function replacedWarning(replaced: readonly ReplacedNode[]): Warning | nu
     detail: `${someOf(replaced.map(({ name }) => name))}. ${consequence}`,
   };
 }
-
-/** "2 nodes have old addresses" */
-export const staleText = (count: number): string =>
-  countOf(count, "node has an old address", "nodes have old addresses");
 
 const kinds = [
   ["policy", "policies"],

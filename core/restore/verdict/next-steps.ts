@@ -3,7 +3,7 @@ import type { ExplainedStep } from "./contract.ts";
 /** A step as the command prints it. */
 export type NextStep = Omit<ExplainedStep, "manual">;
 
-/** In the order in which they are needed. */
+/** In the order in which they are needed. If Snapkeep can't know whether one is, its title names the symptom. */
 const steps = {
   leader: {
     title: "Restart the leader",
@@ -30,8 +30,8 @@ const steps = {
     manual: "/manual/disaster-recovery#tokens",
   },
   agentTokens: {
-    title: "Set the agent tokens again",
-    text: "Agents whose token isn't in the snapshot can't register. Set the token on each agent, then restart the servers one at a time.",
+    title: "If an agent logs ACL not found, set its token again",
+    text: "Agents that kept their old token need nothing. One whose token is newer than the snapshot needs a token from it, also in its configuration.",
     command: "consul acl set-agent-token agent <token>",
     manual: "/manual/disaster-recovery#tokens",
   },
@@ -42,15 +42,15 @@ const steps = {
     manual: "/manual/restores#next-steps",
   },
   mesh: {
-    title: "Restart agents and proxies that were running during the restore",
-    text: "The snapshot has another certificate authority for the service mesh. Until they are restarted, Consul agents, dataplanes, sidecar proxies and gateways get no new certificates.",
+    title: "If an agent or proxy logs a different trust domain, restart it",
+    text: "The snapshot has another certificate authority for the service mesh. An agent, dataplane or gateway that still uses the replaced one gets no new certificates. The others need no restart.",
     command: null,
     manual: "/manual/restores#next-steps",
   },
   sessions: {
-    title: "Check services that use sessions and locks",
-    text: "Sessions restarted with their full TTL. Those without a TTL keep their locks, also for hosts that were replaced. Services that elect a leader through a Consul lock may have a different leader now.",
-    command: null,
+    title: "If a service keeps waiting for a lock, check who holds it",
+    text: "Sessions restarted with their full TTL. Those without a TTL keep their locks, also for hosts that were replaced.",
+    command: "consul kv get -detailed <key>",
     manual: "/manual/restores#next-steps",
   },
   cachedAcls: {
@@ -73,4 +73,18 @@ export const nextStepNames = Object.keys(steps) as NextStepName[];
 /** The steps that are needed, once each and in their order. */
 export function toNextSteps(needed: Partial<Record<NextStepName, boolean>>): ExplainedStep[] {
   return nextStepNames.filter((name) => needed[name]).map((name) => steps[name]);
+}
+
+/** The step for the clients that can't find new servers, if the checks of a preflight have found any. */
+export function joinSteps(lines: readonly { stranded?: string[] | undefined }[]): ExplainedStep[] {
+  const addresses = lines.flatMap(({ stranded }) => stranded ?? []);
+  if (addresses.length === 0) return [];
+  return [
+    {
+      title: "If client agents are still running, join them to the new servers",
+      text: "They only look for the servers at the old addresses. If the old servers are gone for good, run this on a new one, with a management token from the snapshot. One client that responds brings the others along.",
+      command: `consul join ${addresses.join(" ")}`,
+      manual: "/manual/restores#next-steps",
+    },
+  ];
 }

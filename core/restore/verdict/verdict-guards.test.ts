@@ -52,10 +52,10 @@ describe("the steps after a restore", () => {
       "Update Snapkeep's ACL token",
       "Check Snapkeep's ACL token",
       "Use ACL tokens from the snapshot",
-      "Set the agent tokens again",
+      "If an agent logs ACL not found, set its token again",
       "Start Vault again",
-      "Restart agents and proxies that were running during the restore",
-      "Check services that use sessions and locks",
+      "If an agent or proxy logs a different trust domain, restart it",
+      "If a service keeps waiting for a lock, check who holds it",
     ]);
   });
 });

@@ -2,6 +2,7 @@
 
 import { InputBase, Switch, TextInput } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
+import type { Ref } from "react";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { WithoutSafety } from "#core/restore/full/contract.ts";
@@ -60,14 +61,16 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
   );
 }
 
-type WhyProps = { label: string; value: string; onChange: (value: string) => void };
+type ReasonRef = Ref<HTMLTextAreaElement> | undefined;
+type WhyProps = { ref?: ReasonRef; label: string; value: string; onChange: (value: string) => void };
 
 /** Without Mantine's Textarea, which loads code for automatic resizing. */
-export function Why({ label, value, onChange }: WhyProps) {
+export function Why({ ref, label, value, onChange }: WhyProps) {
   return (
     <InputBase
       component="textarea"
       multiline
+      ref={ref}
       className={classes.why}
       rows={2}
       label={label}
@@ -79,13 +82,18 @@ export function Why({ label, value, onChange }: WhyProps) {
   );
 }
 
-type FieldsProps = Change & { name: string; blocked: boolean };
+type FieldsProps = Change & { name: string; blocked: boolean; reasonRef?: ReasonRef };
 
 /** The reason, the ACL tokens for this restore, and the name to type as confirmation. */
-export function ActFields({ draft, onChange, name, blocked }: FieldsProps) {
+export function ActFields({ draft, onChange, name, blocked, reasonRef }: FieldsProps) {
   return (
     <>
-      <Why label="Reason" value={draft.reason} onChange={(reason) => onChange({ ...draft, reason })} />
+      <Why
+        label="Reason"
+        ref={reasonRef}
+        value={draft.reason}
+        onChange={(reason) => onChange({ ...draft, reason })}
+      />
       <OwnTokens
         token={draft.token}
         tokenAfter={draft.tokenAfter}

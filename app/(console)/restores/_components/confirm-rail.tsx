@@ -2,7 +2,7 @@
 
 import { IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
-import { useState } from "react";
+import { type Ref, useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
@@ -16,13 +16,13 @@ import type { Preflight } from "#core/restore/full/contract.ts";
 import {
   type ActDraft,
   blockedBy,
+  decisionsOf,
+  includesRepairs,
   missingInDraft,
-  type Ticks,
-  tickedOf,
-  toggled,
   toStartInput,
-  unticked,
+  unconfirmed,
 } from "../_lib/confirm-draft.ts";
+import { isTargetEmpty } from "../_lib/preflight-words.ts";
 import { requestRestore, startRestore } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { RestoreButtons } from "./restore-buttons.tsx";
@@ -33,17 +33,18 @@ type Props = {
   review: ReviewState;
   facts: { id: string; takenAt: string };
   draft: ActDraft;
+  reasonRef: Ref<HTMLTextAreaElement>;
   onChange: (draft: ActDraft) => void;
 };
 
 /** The last step. Not a form, so that Enter can't start a restore. The focus starts on the Back button. */
-export function ConfirmRail({ review, facts, draft, onChange }: Props) {
-  const [ticks, setTicks] = useState<Ticks>({ preflightId: "", names: [] });
+export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props) {
+  const [confirmedId, setConfirmedId] = useState<string | null>(null);
   const { preflight } = review;
   const name = review.target === null ? "" : datacenterLabel(review.target);
   const asks = preflight?.target.needsApproval ?? false;
   const start = useStart(asks);
-  const missing = useMissing(review, draft, ticks, name);
+  const missing = useMissing(review, draft, confirmedId, name);
   const isBlocked = preflight?.lines.some((line) => line.result === "block") ?? false;
   const since = review.can.allowed ? preflight?.startedAt : undefined;
   const proof = useProof(review.snapshot, since, () => review.run(undefined, draft.token.trim()));
@@ -60,9 +61,11 @@ export function ConfirmRail({ review, facts, draft, onChange }: Props) {
           without={preflight?.target.withoutSafety}
         />
         <hr />
-        {preflight !== undefined && <Warnings preflight={preflight} ticks={ticks} onTicks={setTicks} />}
         {asks && <ApprovalNeeded />}
-        <ActFields draft={draft} onChange={onChange} name={name} blocked={isBlocked} />
+        <ActFields draft={draft} onChange={onChange} name={name} blocked={isBlocked} reasonRef={reasonRef} />
+        {preflight !== undefined && (
+          <Decisions preflight={preflight} confirmedId={confirmedId} onConfirm={setConfirmedId} />
+        )}
         {start.isError && (
           <ErrorNote
             title={asks ? "Could not request approval." : "Could not start the restore."}
@@ -76,9 +79,20 @@ export function ConfirmRail({ review, facts, draft, onChange }: Props) {
           isBlocked={isBlocked}
           missing={missing}
           pending={start.isPending}
-          proof={proof}
+          // A drill protects the data of the target, and new servers have none.
+          proof={{
+            ...proof,
+            isOffered: proof.isOffered && !review.hasNewServers && !isTargetEmpty(preflight),
+          }}
+          takesFocus={!review.hasNewServers}
           onRestore={() => preflight !== undefined && start.mutate(toStartInput(preflight, draft))}
         />
+        {preflight !== undefined && includesRepairs(preflight) && (
+          <p className="fs12 t3">
+            After the restore, Snapkeep uses its previous ACL token again, repairs the nodes and keeps a
+            snapshot. It ends no sessions.
+          </p>
+        )}
         <p className="fs12 t3">
           {isBlocked
             ? "Blockers can't be overridden. Fix the cause, then run the checks again."
@@ -97,14 +111,22 @@ function expected(preflight: Preflight | undefined, withSafety: boolean): string
   return `Estimated time: ${formatDuration(Math.max(1_000, ms))}. `;
 }
 
-function useMissing(review: ReviewState, draft: ActDraft, ticks: Ticks, name: string): string | null {
+function useMissing(
+  review: ReviewState,
+  draft: ActDraft,
+  confirmedId: string | null,
+  name: string,
+): string | null {
   const now = useNow(10_000);
   const { can, preflight } = review;
   if (!can.allowed) return can.reason;
   if (review.target === null) return "Select a target first";
+  if (review.hasNewServers && preflight === undefined) return "Check the servers first";
   const blocked = blockedBy(preflight, now);
   if (blocked !== null || preflight === undefined) return blocked;
-  return unticked(preflight, ticks) ?? missingInDraft(draft, name);
+  if (review.hasNewServers && review.health?.tokenProblem !== undefined && draft.token.trim() === "")
+    return "Enter the bootstrap token";
+  return missingInDraft(draft, name) ?? unconfirmed(preflight, confirmedId);
 }
 
 /** Sends a request if the policy needs an approval. The restore starts when it is approved. */
@@ -113,24 +135,29 @@ function useStart(asks: boolean) {
   return useAction(asks ? requestRestore : startRestore, ({ id }) => router.push(`/restores/${id}`));
 }
 
-type WarningsProps = { preflight: Preflight; ticks: Ticks; onTicks: (ticks: Ticks) => void };
+type DecisionsProps = {
+  preflight: Preflight;
+  confirmedId: string | null;
+  onConfirm: (id: string | null) => void;
+};
 
-function Warnings({ preflight, ticks, onTicks }: WarningsProps) {
-  const warnings = preflight.lines.filter((line) => line.result === "warning");
-  const ticked = tickedOf(ticks, preflight.id);
-  if (warnings.length === 0) return null;
+function Decisions({ preflight, confirmedId, onConfirm }: DecisionsProps) {
+  const decisions = decisionsOf(preflight);
+  if (decisions.length === 0) return null;
   return (
     <fieldset className={classes.warnings}>
       <legend className="sr-only">Warnings to accept</legend>
-      {warnings.map((line) => (
-        <PlainCheckbox
-          key={line.name}
-          checked={ticked.includes(line.name)}
-          onToggle={(event) => onTicks(toggled(ticks, preflight.id, line.name, event.currentTarget.checked))}
-        >
-          {line.accept === "" ? line.title : line.accept}
-        </PlainCheckbox>
-      ))}
+      <ul>
+        {decisions.map(({ name, accept, title }) => (
+          <li key={name}>{accept === "" ? title : accept}.</li>
+        ))}
+      </ul>
+      <PlainCheckbox
+        checked={confirmedId === preflight.id}
+        onToggle={(event) => onConfirm(event.currentTarget.checked ? preflight.id : null)}
+      >
+        <b className="med">I confirm {decisions.length === 1 ? "this" : "all of this"}</b>
+      </PlainCheckbox>
     </fieldset>
   );
 }

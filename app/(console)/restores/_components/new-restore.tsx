@@ -11,7 +11,7 @@ const Review = lazy(() => import("./review.tsx").then((module) => ({ default: mo
 
 /** A restore before it starts. The URL contains snapshot and preflight, so the approver sees the same. */
 export function NewRestore() {
-  const [{ snapshot, preflight }, setParams] = useUrlState(newRestoreParams);
+  const [{ snapshot, preflight, servers }, setParams] = useUrlState(newRestoreParams);
   const onPreflight = useCallback(
     (snapshotId: string, preflightId: string | null) =>
       setParams({ snapshot: snapshotId, preflight: preflightId }),
@@ -21,7 +21,12 @@ export function NewRestore() {
     <>
       <Crumbs items={[{ label: "Restores", href: "/restores" }, { label: "New restore" }]} />
       <LazyContent fallback={<RestoreWaiting />}>
-        <Review snapshotId={snapshot} preflightId={preflight} onPreflight={onPreflight} />
+        <Review
+          snapshotId={snapshot}
+          preflightId={preflight}
+          hasNewServers={servers === "new"}
+          onPreflight={onPreflight}
+        />
       </LazyContent>
     </>
   );

@@ -19,7 +19,13 @@ import { formatNumber, formatSentence } from "#app/_ui/text/format.ts";
 import { Utc, useNow } from "#app/_ui/text/time.tsx";
 import { checkHref } from "#core/kernel/manual.ts";
 import type { Preflight, PreflightLine } from "#core/restore/full/contract.ts";
-import { isOutdated, lineAct, preflightDoing, preflightSummary } from "../_lib/preflight-words.ts";
+import {
+  isOutdated,
+  isStanding,
+  lineAct,
+  preflightDoing,
+  preflightSummary,
+} from "../_lib/preflight-words.ts";
 import classes from "./restores.module.css";
 
 const TokenDialog = lazy(() =>
@@ -84,19 +90,32 @@ export function PreflightPanel({ preflight, again, starting = false }: Props) {
   );
 }
 
-const isStanding = ({ result }: PreflightLine): boolean => result !== "pass";
-
-/** Passed checks come last, because they need no action. */
+/** These checks come last, because they need no action. */
 export function PassedPanel({ preflight }: { preflight: Preflight | undefined }) {
-  const passed = preflight?.lines.filter((line) => !isStanding(line)) ?? [];
-  const isShown = preflight !== undefined && preflight.state !== "running" && passed.length > 0;
+  return (
+    <>
+      <FoldedChecks
+        preflight={preflight}
+        title="Expected on empty servers"
+        has={(line) => line.isExpected === true}
+      />
+      <FoldedChecks preflight={preflight} title="Passed checks" has={(line) => line.result === "pass"} />
+    </>
+  );
+}
+
+type FoldedProps = Pick<Props, "preflight"> & { title: string; has: (line: PreflightLine) => boolean };
+
+function FoldedChecks({ preflight, title, has }: FoldedProps) {
+  const lines = preflight?.lines.filter(has) ?? [];
+  const isShown = preflight !== undefined && preflight.state !== "running" && lines.length > 0;
   // Only hidden while the preflight runs again, so that it stays open.
   return (
     <div hidden={!isShown}>
-      <Fold title="Passed checks" sub={formatNumber(passed.length)}>
+      <Fold title={title} sub={formatNumber(lines.length)}>
         {isShown && (
-          <ul className={`lines ${classes.checks}`} aria-label="Passed checks">
-            {passed.map((line) => (
+          <ul className={`lines ${classes.checks}`} aria-label={title}>
+            {lines.map((line) => (
               <Line
                 key={line.name}
                 line={line}
@@ -170,7 +189,7 @@ type LineProps = {
 };
 
 function Line({ line, ...acts }: LineProps) {
-  const why = [line.detail, line.todo].filter((part) => part !== "").join(" ");
+  const why = [line.detail, line.isExpected ? "" : line.todo].filter((part) => part !== "").join(" ");
   return (
     <li data-one={line.result === "pass" || undefined} data-block={line.result === "block" || undefined}>
       <StateText state={line.result} />

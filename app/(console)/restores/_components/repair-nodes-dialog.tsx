@@ -95,8 +95,12 @@ function Nodes({ plan: { nodes, source } }: { plan: NodeRepairPlan }) {
           rowKey={({ name }) => name}
           columns={[
             { head: "Node", className: "mono", cell: ({ name }) => name },
-            { head: "Old address", className: "mono t3", cell: ({ oldAddress }) => oldAddress },
-            { head: "New address", className: "mono", cell: ({ address }) => address },
+            { head: "In the catalog", className: "mono t3", cell: ({ oldAddress }) => oldAddress },
+            {
+              head: "New address",
+              className: "mono",
+              cell: ({ address, oldAddress }) => (address === oldAddress ? "unchanged" : address),
+            },
           ]}
         />
       </div>

@@ -13,7 +13,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatCount } from "#app/_ui/text/format.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { unsyncedText } from "#core/restore/new-servers/names.ts";
+import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
 import { restorePreviousToken } from "../actions.ts";
 
 const RepairNodesDialog = lazy(() =>
@@ -67,7 +67,13 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
 
 function Nodes({ row }: { row: RestoreDetail }) {
   const dialog = useDialog<string>();
-  const { staleNodes = 0, unsyncedNodes = 0, isTokenRejected = false } = row.openRepairs ?? {};
+  const {
+    staleNodes = 0,
+    sameAddressNodes = 0,
+    unsyncedNodes = 0,
+    isTokenRejected = false,
+  } = row.openRepairs ?? {};
+  const hasMoved = staleNodes > sameAddressNodes;
   const button = (
     <GuardedButton
       permission="restore.run"
@@ -82,9 +88,14 @@ function Nodes({ row }: { row: RestoreDetail }) {
   return (
     <>
       {staleNodes > 0 ? (
-        <Note tone="bad" title="Lookups can return hosts that no longer exist." action={button}>
+        <Note
+          tone={hasMoved ? "bad" : "warn"}
+          title={hasMoved ? "Lookups can return hosts that no longer exist." : oldIdsText}
+          action={button}
+        >
           The snapshot has brought back {formatCount(staleNodes, "old node")}, and Consul rejects new nodes
-          with the same names.
+          with the same names.{" "}
+          {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
         </Note>
       ) : (
         <Note action={button}>

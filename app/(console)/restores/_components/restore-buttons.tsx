@@ -19,15 +19,28 @@ type Props = {
   missing: string | null;
   pending: boolean;
   proof: Proof;
+  takesFocus: boolean;
   onRestore: () => void;
 };
 
 /** If the archive has no proof yet and a drill can run, the drill is the first button and the restore the second. */
-export function RestoreButtons({ facts, name, asks, isBlocked, missing, pending, proof, onRestore }: Props) {
+export function RestoreButtons({
+  facts,
+  name,
+  asks,
+  isBlocked,
+  missing,
+  pending,
+  proof,
+  takesFocus,
+  onRestore,
+}: Props) {
   const now = useNow(60_000);
   const router = useRouter();
   const back = useRef<HTMLButtonElement>(null);
-  useEffect(() => back.current?.focus({ preventScroll: true }), []);
+  useEffect(() => {
+    if (takesFocus) back.current?.focus({ preventScroll: true });
+  }, [takesFocus]);
   // A page opened from a link has no history.
   const goBack = () => (window.history.length > 1 ? router.back() : router.push(`/snapshots/${facts.id}`));
   const Picture = isBlocked ? IconBan : asks ? IconUsers : IconRestore;

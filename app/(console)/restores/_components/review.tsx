@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { IconAlertTriangle, IconRefresh } from "@tabler/icons-react";
-import { useState } from "react";
+import { lazy, Suspense, useRef, useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
@@ -16,12 +16,16 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
+import { troubleOf } from "#core/platform/clusters/names.ts";
 import { emptyDraft } from "../_lib/confirm-draft.ts";
+import { isTargetEmpty } from "../_lib/preflight-words.ts";
 import { ConfirmRail } from "./confirm-rail.tsx";
 import { FromTo } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { PassedPanel, PreflightPanel } from "./preflight-panel.tsx";
 import { type ReviewParams, type ReviewState, useReview } from "./use-review.ts";
+
+const NewServers = lazy(() => import("./new-servers.tsx").then((module) => ({ default: module.NewServers })));
 
 const stageOfTarget = 0;
 const stageOfReview = 1;
@@ -51,7 +55,14 @@ type BodyProps = { review: ReviewState; facts: { id: string; takenAt: string }; 
 function Body({ review, facts, name }: BodyProps) {
   // Typed text stays when the preflight runs again; the ticks don't.
   const [draft, setDraft] = useState(emptyDraft);
-  const { preflight } = review;
+  const reason = useRef<HTMLTextAreaElement>(null);
+  const { preflight, health } = review;
+  const isOutOfReach =
+    health?.tokenProblem !== undefined || (health !== undefined && troubleOf(health) !== null);
+  function checkNewServers() {
+    review.run(undefined, draft.token.trim());
+    reason.current?.focus({ preventScroll: true });
+  }
   function changeTarget(to: DatacenterChoice) {
     setDraft({ ...draft, typed: "", token: "", tokenAfter: "" });
     review.run(to);
@@ -65,8 +76,20 @@ function Body({ review, facts, name }: BodyProps) {
             {review.can.reason}.
           </Note>
         )}
-        <Loss name={name} takenAt={facts.takenAt} />
+        <Loss name={name} isEmpty={isTargetEmpty(preflight)} takenAt={facts.takenAt} />
         <FromTo review={review} onTarget={changeTarget} />
+        {health !== undefined && review.can.allowed && (review.hasNewServers || isOutOfReach) && (
+          <Suspense>
+            <NewServers
+              key={health.clusterId}
+              health={health}
+              takesFocus={review.hasNewServers}
+              token={draft.token}
+              onToken={(token) => setDraft({ ...draft, token })}
+              onConnected={checkNewServers}
+            />
+          </Suspense>
+        )}
         {review.startError !== null && (
           <ErrorPanel
             title="Could not start the preflight"
@@ -85,18 +108,24 @@ function Body({ review, facts, name }: BodyProps) {
           <>
             <RemoteArchiveNote snapshotId={facts.id} />
             <PreflightPanel preflight={preflight} again={again} starting={review.starting} />
-            <ImpactPanel preflight={preflight} name={name} />
+            {!isTargetEmpty(preflight) && <ImpactPanel preflight={preflight} name={name} />}
           </>
         )}
         <PassedPanel preflight={preflight} />
       </div>
-      <ConfirmRail review={review} facts={facts} draft={draft} onChange={setDraft} />
+      <ConfirmRail review={review} facts={facts} reasonRef={reason} draft={draft} onChange={setDraft} />
     </div>
   );
 }
 
-function Loss({ takenAt, name }: { takenAt: string; name: string }) {
+function Loss({ takenAt, name, isEmpty }: { takenAt: string; name: string; isEmpty: boolean }) {
   const now = useNow(60_000);
+  if (isEmpty)
+    return (
+      <Note title={`The preflight found ${name} empty.`}>
+        It gets all data of {pointInTime(takenAt, now)}.
+      </Note>
+    );
   return (
     <Note tone="bad" icon={IconAlertTriangle} title={`A restore replaces all data in ${name}.`}>
       KV, catalog, ACLs, sessions, prepared queries and config entries are all reset to{" "}

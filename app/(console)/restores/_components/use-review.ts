@@ -10,7 +10,7 @@ import { useFollowed } from "#app/_client/use-followed.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Verdict } from "#core/platform/access/contract.ts";
-import type { DatacenterList } from "#core/platform/clusters/contract.ts";
+import type { DatacenterHealth, DatacenterList } from "#core/platform/clusters/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import { startPreflight } from "../actions.ts";
 import { preflightQuery } from "../queries.ts";
@@ -18,6 +18,8 @@ import { preflightQuery } from "../queries.ts";
 export type ReviewParams = {
   snapshotId: string | null;
   preflightId: string | null;
+  /** The user has chosen to restore onto new servers, so the preflight waits for their token and addresses. */
+  hasNewServers?: boolean;
   /** Puts both IDs into the URL. null as preflight starts a new one. */
   onPreflight: (snapshotId: string, preflightId: string | null) => void;
 };
@@ -26,6 +28,9 @@ export type ReviewState = {
   snapshot: SnapshotDetail | undefined;
   preflight: Preflight | undefined;
   target: DatacenterChoice | null;
+  /** The state of the target as Snapkeep sees it with the saved token. */
+  health: DatacenterHealth | undefined;
+  hasNewServers: boolean;
   /** A missing target may still be on its way. */
   isLoading: boolean;
   /** Whether the viewer may restore this snapshot into this target. */
@@ -39,7 +44,12 @@ export type ReviewState = {
 };
 
 /** Loads the snapshot, its target and the preflight, and starts a preflight if there is none. */
-export function useReview({ snapshotId, preflightId, onPreflight }: ReviewParams): ReviewState {
+export function useReview({
+  snapshotId,
+  preflightId,
+  hasNewServers = false,
+  onPreflight,
+}: ReviewParams): ReviewState {
   const [chosen, setChosen] = useState<DatacenterChoice | null>(null);
   const { follow, followedId } = useFollowed();
   const read = useQuery({
@@ -69,11 +79,19 @@ export function useReview({ snapshotId, preflightId, onPreflight }: ReviewParams
     setChosen(dc);
     start.mutate({ snapshotId: id, ...dc, ...(token === "" ? {} : { token }) });
   }
-  useFirstRun(preflightId === null && detail.data !== undefined && target !== null && can.allowed, run);
+  const health = datacenters.data?.datacenters.find(
+    (one) => one.clusterId === target?.clusterId && one.datacenter === target.datacenter,
+  );
+  useFirstRun(
+    !hasNewServers && preflightId === null && detail.data !== undefined && target !== null && can.allowed,
+    run,
+  );
   return {
     snapshot: detail.data,
     preflight,
     target,
+    health,
+    hasNewServers,
     isLoading: datacenters.isPending || (preflightId !== null && preflight === undefined),
     can,
     error: preflightId === null ? errorOf(detail) : errorOf(read),

@@ -6,11 +6,9 @@ import {
   blockedBy,
   emptyDraft,
   missingInDraft,
-  tickedOf,
-  toggled,
   toReturnInput,
   toStartInput,
-  unticked,
+  unconfirmed,
 } from "./confirm-draft.ts";
 import { fullDiffHref, keyChangeWords, lineAct, preflightSummary } from "./preflight-words.ts";
 
@@ -57,14 +55,15 @@ describe("before the red button", () => {
     );
     expect(blockedBy(preflight, now)).toBeNull();
   });
-  it("forgets the ticks when the preflight runs again", () => {
-    const one = toggled({ preflightId: "", names: [] }, "p-1", "token", true);
-    expect(unticked(preflight, one)).toBe("Accept each warning");
-    const both = toggled(one, "p-1", "age", true);
-    expect(unticked(preflight, both)).toBeNull();
-    expect(tickedOf(both, "p-2")).toEqual([]);
-    expect(unticked({ ...preflight, id: "p-2" }, both)).toBe("Accept each warning");
-    expect(unticked(preflight, toggled(both, "p-1", "token", false))).toBe("Accept each warning");
+  it("needs a new confirmation when the preflight runs again", () => {
+    expect(unconfirmed(preflight, null)).toBe("Confirm the list above");
+    expect(unconfirmed(preflight, "p-1")).toBeNull();
+    expect(unconfirmed({ ...preflight, id: "p-2" }, "p-1")).toBe("Confirm the list above");
+  });
+  it("accepts expected warnings without asking, and has new nodes repaired", () => {
+    const rebuilt = { ...preflight, lines: [{ ...line("node_ids", "warning"), isExpected: true }] };
+    expect(unconfirmed(rebuilt, null)).toBeNull();
+    expect(toStartInput(rebuilt, typed)).toMatchObject({ accepted: ["node_ids"], repair: true });
   });
   it("sends valid input, and no empty token", () => {
     const input = toStartInput(preflight, typed);
@@ -75,6 +74,7 @@ describe("before the red button", () => {
       preflightId: "p-1",
       accepted: ["token", "age"],
       strict: true,
+      repair: false,
       confirmDatacenter: "dc1",
       reason: "CHG-4821",
     });

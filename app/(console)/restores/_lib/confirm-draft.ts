@@ -1,6 +1,6 @@
 import type { Preflight, ReturnInput, StartRestoreInput } from "#core/restore/full/contract.ts";
 import { reasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
-import { isOutdated, type PreflightName } from "./preflight-words.ts";
+import { isOutdated, isStanding, isTargetEmpty } from "./preflight-words.ts";
 
 /** The user's input before a restore or a rollback. */
 export type ActDraft = {
@@ -37,26 +37,22 @@ export function blockedBy(preflight: Preflight | undefined, now: number): string
   return isOutdated(preflight, now) ? "The preflight is out of date. Run it again" : null;
 }
 
-/** A new preflight can use the same name for another warning, so ticks count only for one run. */
-export type Ticks = { preflightId: string; names: readonly PreflightName[] };
+const warningsOf = ({ lines }: Preflight) => lines.filter((line) => line.result === "warning");
 
-export function tickedOf(ticks: Ticks, preflightId: string): readonly PreflightName[] {
-  return ticks.preflightId === preflightId ? ticks.names : [];
+/** What the user confirms. A running preflight can still find more. */
+export const decisionsOf = (preflight: Preflight) =>
+  preflight.state === "ready" ? warningsOf(preflight).filter(isStanding) : [];
+
+/** @param confirmedId a confirmation counts for one preflight, because the next one can have other warnings. */
+export function unconfirmed(preflight: Preflight, confirmedId: string | null): string | null {
+  return decisionsOf(preflight).length === 0 || confirmedId === preflight.id
+    ? null
+    : "Confirm the list above";
 }
 
-export function toggled(ticks: Ticks, preflightId: string, name: PreflightName, on: boolean): Ticks {
-  const others = tickedOf(ticks, preflightId).filter((each) => each !== name);
-  return { preflightId, names: on ? [...others, name] : others };
-}
-
-export function warningsOf(preflight: Preflight): PreflightName[] {
-  return preflight.lines.filter((line) => line.result === "warning").map((line) => line.name);
-}
-
-export function unticked(preflight: Preflight, ticks: Ticks): string | null {
-  const ticked = tickedOf(ticks, preflight.id);
-  return warningsOf(preflight).every((name) => ticked.includes(name)) ? null : "Accept each warning";
-}
+/** A restore onto new servers includes the repairs that it needs. */
+export const includesRepairs = (preflight: Preflight): boolean =>
+  isTargetEmpty(preflight) || preflight.lines.some(({ name }) => name === "node_ids");
 
 /** Contains both names: the target, and the name typed by the user. */
 export function toStartInput(preflight: Preflight, draft: ActDraft): StartRestoreInput {
@@ -66,8 +62,9 @@ export function toStartInput(preflight: Preflight, draft: ActDraft): StartRestor
     clusterId: target.clusterId,
     datacenter: target.datacenter,
     preflightId: preflight.id,
-    accepted: warningsOf(preflight),
+    accepted: warningsOf(preflight).map(({ name }) => name),
     strict: true,
+    repair: includesRepairs(preflight),
     ...typedFields(draft),
   };
 }

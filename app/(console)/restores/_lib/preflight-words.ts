@@ -11,9 +11,17 @@ import type {
 
 export type PreflightName = (typeof preflightNames)[number];
 
+/** Whether a check needs the user: a blocker, or a warning that leaves something to decide. */
+export const isStanding = ({ result, isExpected }: PreflightLine): boolean =>
+  result !== "pass" && isExpected !== true;
+
+export const isTargetEmpty = (preflight: Preflight | undefined): boolean =>
+  preflight?.impact?.isTargetEmpty === true;
+
 /** `4 passed, 2 warnings, no blockers` */
 export function preflightSummary(lines: readonly PreflightLine[]): string {
-  const count = (result: PreflightLine["result"]) => lines.filter((line) => line.result === result).length;
+  const count = (result: PreflightLine["result"]) =>
+    lines.filter((line) => line.result === result && !line.isExpected).length;
   const blocks = count("block");
   return [
     `${count("pass")} passed`,
@@ -45,7 +53,7 @@ export function isOutdated(preflight: Pick<Preflight, "validUntil">, now: number
 
 /** The action that helps with a warning or a block. */
 export function lineAct(line: PreflightLine): "check-token" | "run-again" | "drill" | null {
-  if (line.result === "pass") return null;
+  if (!isStanding(line)) return null;
   if (line.name === "token" || line.name === "administrators") return "check-token";
   if (line.result === "block") return "run-again";
   return line.name === "drill" ? "drill" : null;

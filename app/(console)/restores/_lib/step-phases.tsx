@@ -7,6 +7,7 @@ import {
   IconListCheck,
   IconRestore,
   IconShieldCheck,
+  IconTool,
   IconUpload,
   IconUsers,
 } from "@tabler/icons-react";
@@ -25,10 +26,12 @@ const icons: Record<RestoreStep, Icon> = {
   leader: IconCrown,
   compared: IconGitCompare,
   token: IconKey,
+  previous_token: IconKey,
+  nodes: IconTool,
   watch: IconHeartbeat,
 };
 
-/** The next steps in order. Approval and token are shown only when they happen. */
+/** The next steps in order. Approval, token and repairs are shown only when they happen. */
 const expected: readonly [RestoreStep, string][] = [
   ["preflight", "Check archive and target"],
   ["safety", "Take safety snapshot"],

@@ -1,3 +1,4 @@
 import { textParam } from "#app/_client/url-params.ts";
 
-export const newRestoreParams = { snapshot: textParam, preflight: textParam };
+/** `servers=new`: the form asks how to reach the servers before it starts a preflight. */
+export const newRestoreParams = { snapshot: textParam, preflight: textParam, servers: textParam };

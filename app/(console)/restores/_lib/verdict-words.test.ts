@@ -242,8 +242,9 @@ describe("a restore whose data is right", () => {
   const none = { staleNodes: 0, unsyncedNodes: 0, isTokenRejected: false, whyNoPreviousToken: null };
 
   it.each([
-    [{ staleNodes: 11, unsyncedNodes: 1, isTokenRejected: true }, "12 nodes have old addresses"],
-    [{ unsyncedNodes: 1 }, "1 node has an old address"],
+    [{ staleNodes: 11, unsyncedNodes: 1, isTokenRejected: true }, "11 nodes have old addresses"],
+    [{ unsyncedNodes: 1 }, "1 node is waiting for its agent"],
+    [{ staleNodes: 3, sameAddressNodes: 3 }, "3 nodes have old IDs"],
     [{ isTokenRejected: true }, "snapshots fail"],
   ])("isn't green with %j", (open, words) => {
     const shown = verdictWords({ ...restored, openRepairs: { ...none, ...open } }, now);

@@ -7,6 +7,7 @@ import { formatCount } from "#app/_ui/text/format.ts";
 import { utcTime } from "#app/_ui/text/format-time.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { nodeTrouble } from "#core/restore/new-servers/names.ts";
 
 export type VerdictFacts = Pick<
   RestoreDetail,
@@ -53,10 +54,7 @@ export function verdictWords(row: VerdictFacts, now: number, trouble: AlertView 
 
 /** What is still wrong although the data is right, or null. */
 function openText({ openRepairs: open }: VerdictFacts): string | null {
-  if (open === null) return null;
-  const count = open.staleNodes + open.unsyncedNodes;
-  if (count === 0) return "snapshots fail";
-  return count === 1 ? "1 node has an old address" : `${formatCount(count, "node")} have old addresses`;
+  return open && (nodeTrouble(open)?.title ?? "snapshots fail");
 }
 
 const restoreWords = { noun: "restore", doing: "Restoring", done: "restored" };

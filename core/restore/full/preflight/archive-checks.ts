@@ -5,6 +5,7 @@ import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { damagedLine, unreadableLine } from "./archive-lines.ts";
 import type { Found, PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
+import { isEmpty } from "./empty-target.ts";
 import { readImpact } from "./impact.ts";
 import { pass } from "./line.ts";
 import { liveLines } from "./live-lines.ts";
@@ -56,6 +57,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
       if (ready.state === "ready") {
         const impact = await readImpact(comparisons, ready);
         const [live] = comparisons.archives(ready.id);
+        impact.isTargetEmpty = await isEmpty(await contents.indexOf(live));
         const compared = pass("impact", "Compared with the live data");
         const lines = [verified, compared, ...(await checkLive(target, live, current.consulVersion))];
         return { lines, impact, liveIndex: ready.a.raftIndex, comparisonId: ready.id, liveBytes };

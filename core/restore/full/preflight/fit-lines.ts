@@ -8,7 +8,7 @@ import type { CheckResult } from "./line.ts";
 import { loadFaultsIn, loadLine } from "./load-line.ts";
 import { newServersLines } from "./new-servers-lines.ts";
 import { findTokenBySecret, hasToken, type SnapshotFacts } from "./snapshot-facts.ts";
-import { nodesLine, type Origin, sameClusterLine } from "./target-lines.ts";
+import { type Origin, sameClusterLine } from "./target-lines.ts";
 import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
 import { type VaultSearch, vaultLines } from "./vault.ts";
 import { versionLines } from "./version-lines.ts";
@@ -35,12 +35,7 @@ export async function contentLines(
   }
   lines.push(sessionsLine(facts));
   if (!hasLeader) return lines;
-  return [
-    ...lines,
-    await sameClusterLine({ ...fit, ...origin }),
-    await nodesLine(client, datacenter, facts, token),
-    ...(await newServersLines(fit, index, origin.from)),
-  ];
+  return [...lines, await sameClusterLine({ ...fit, ...origin }), ...(await newServersLines(fit, origin))];
 }
 
 /**

@@ -15,6 +15,8 @@ export const checkResult = preflightLine.extend({
   extent: z.number().default(0),
   /** For `node_ids`: the nodes with a new ID, which the catalog no longer has after the restore. */
   replaced: replacedNode.array().optional(),
+  /** For `nodes`: the addresses of clients that can't find the new servers. */
+  stranded: z.array(z.string()).optional(),
   /** For `workloads`. */
   workloads: workloadImpact.optional(),
 });
@@ -34,7 +36,7 @@ export const pass = (name: PreflightName, title: string, detail = ""): CheckResu
   detail,
 });
 
-/** @param words `accept` is the text of the checkbox, in the first person. */
+/** @param words `accept` is what the user confirms, in the first person. */
 export const warning = (
   name: PreflightName,
   title: string,

@@ -6,11 +6,13 @@ import {
   findReplaced,
   otherNameWarning,
   replacedWarning,
+  strandedClients,
   type Where,
 } from "#core/restore/new-servers/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
 import { type CheckResult, warning } from "./line.ts";
-import { records } from "./snapshot-facts.ts";
+import { records, type SnapshotFacts } from "./snapshot-facts.ts";
+import { nodesLine, type Origin } from "./target-lines.ts";
 
 /** The reason of `node_ids` if no address of the cluster belongs to an agent of the datacenter. */
 const withoutMembers = "replaced in the catalog";
@@ -32,27 +34,32 @@ export async function readArchived(index: ContentsIndex, { withLocks = false } =
   return archived.result();
 }
 
-/** What is different about a rebuilt or renamed datacenter. For the same running one, there are no such checks. */
+/** The check `nodes`, and for a rebuilt or renamed datacenter, what else is different about it. */
 export async function newServersLines(
-  where: Where,
-  index: ContentsIndex,
-  from: string | null,
+  where: Where & { index: ContentsIndex; facts: SnapshotFacts },
+  { from, isSameCluster }: Origin,
 ): Promise<CheckResult[]> {
+  const { client, datacenter, token, index, facts } = where;
   const archived = await readArchived(index);
   // If the nodes can't be read, the check `nodes` says so.
   const found = await findReplaced(where, archived).catch(() => null);
   const replaced = found?.replaced ?? [];
   const ids = replacedWarning(replaced);
-  const name = otherNameWarning(archived.bound, { from, to: where.datacenter });
-  const lines: CheckResult[] = [];
+  const name = otherNameWarning(archived.bound, { from, to: datacenter });
+  // The clients of another cluster still have their own servers, and joining them would merge the two.
+  const stranded =
+    found?.members && isSameCluster && from === datacenter
+      ? strandedClients(found.members, archived, facts.agentNodes)
+      : [];
+  const lines: CheckResult[] = [{ ...(await nodesLine(client, datacenter, facts, token)), stranded }];
   if (ids !== null) {
     const line = warning("node_ids", ids.title, {
-      reason: found?.knowsMembers ? "replaced" : withoutMembers,
-      detail: found?.knowsMembers
+      reason: found?.members ? "replaced" : withoutMembers,
+      detail: found?.members
         ? ids.detail
-        : `${ids.detail} Snapkeep can't ask for the members of ${where.datacenter}, so it won't notice nodes that join after this check.`,
-      todo: "This is expected after rebuilding a cluster. After the restore, select Repair nodes on its page. That needs a token from the snapshot with node:write.",
-      accept: "I will repair the nodes after the restore",
+        : `${ids.detail} Snapkeep can't ask for the members of ${datacenter}, so it won't notice nodes that join after this check.`,
+      todo: "This is expected after rebuilding a cluster. A restore that you start in the console repairs the nodes. That needs a token from the snapshot with node:write.",
+      accept: "The nodes need a repair after the restore",
     });
     lines.push({ ...line, replaced });
   }
@@ -60,8 +67,8 @@ export async function newServersLines(
     const line = warning("datacenter_name", name.title, {
       reason: "bound",
       detail: name.detail,
-      todo: `Restore into a datacenter named ${from}, or add ${where.datacenter} to these records afterwards.`,
-      accept: `These permissions may be denied in ${where.datacenter}`,
+      todo: `Restore into a datacenter named ${from}, or add ${datacenter} to these records afterwards.`,
+      accept: `These permissions may be denied in ${datacenter}`,
     });
     lines.push(line);
   }

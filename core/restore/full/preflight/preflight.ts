@@ -4,6 +4,7 @@ import { createArchiveChecks } from "./archive-checks.ts";
 import { ageLine, damagedLine } from "./archive-lines.ts";
 import type { Found, PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
 import { diskSpaceLine } from "./disk-space-line.ts";
+import { markExpected } from "./empty-target.ts";
 import { type CheckResult, inOrder } from "./line.ts";
 import { loadFaultsIn, loadLine } from "./load-line.ts";
 import { primaryLine } from "./primary-line.ts";
@@ -30,7 +31,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     { known, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
   ) {
     const { clusterId, datacenter, snapshotId } = target;
-    const current = await health.check(clusterId, datacenter);
+    const current = await health.check(clusterId, datacenter, token);
     const lines = healthLines(current);
     const primary = current.state === "ok" ? await primaryOf(target) : null;
     if (current.state === "ok") {
@@ -104,7 +105,12 @@ export function createPreflightChecks(deps: PreflightDeps) {
       changes,
       isSameHistory,
     });
-    return { ...found, liveIndex: index, lines: inOrder([...found.lines, ...lines, age]) };
+    const all = markExpected([...found.lines, ...lines, age], {
+      isTargetEmpty: impact?.isTargetEmpty === true,
+      isOwnSnapshot: snapshot.clusterId === target.clusterId && snapshot.datacenter === target.datacenter,
+      hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(() => null))?.tokenAccessorId != null,
+    });
+    return { ...found, liveIndex: index, lines: inOrder(all) };
   }
 
   return {

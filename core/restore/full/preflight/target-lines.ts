@@ -79,10 +79,15 @@ export type Origin = {
 
 /** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
 export async function sameClusterLine(
-  about: Origin & { client: ConsulClient; datacenter: string; facts: SnapshotFacts },
+  about: Origin & {
+    client: ConsulClient;
+    datacenter: string;
+    token: string | undefined;
+    facts: SnapshotFacts;
+  },
 ): Promise<CheckResult> {
   const { client, datacenter, facts, snapshot, from, isSameCluster } = about;
-  const liveId = await readClusterId(client, datacenter).catch(() => null);
+  const liveId = await readClusterId(client, datacenter, about.token).catch(() => null);
   const { clusterId } = facts.inspection;
   const otherId = liveId !== null && clusterId !== null && liveId !== clusterId;
   if (from === datacenter && isSameCluster && !otherId)
@@ -101,7 +106,10 @@ export async function sameClusterLine(
     reason: otherId ? otherTrustDomain : "other",
     detail: `${what}. Its nodes, services, ACLs and certificates replace those of the target.`,
     todo: "Continue only if you want to move the data to this datacenter.",
-    accept: `I want to replace ${datacenter} in ${about.clusterName} with ${from ?? "data"} from ${snapshot.clusterName}`,
+    accept:
+      from === datacenter && snapshot.clusterName === about.clusterName
+        ? `The current servers of ${datacenter} get the data of its earlier servers`
+        : `I want to replace ${datacenter} in ${about.clusterName} with ${from ?? "data"} from ${snapshot.clusterName}`,
   });
 }
 

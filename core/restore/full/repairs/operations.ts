@@ -1,5 +1,4 @@
 import { operation } from "#core/engine/db/index.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
 import {
   nodeRepairPlan,
   planNodeRepairInput,
@@ -10,6 +9,7 @@ import {
 } from "../contract.ts";
 import { secretsFrom } from "../new-row.ts";
 import type { RestoreService } from "../service.ts";
+import { previousTokenText, repairedText } from "./words.ts";
 
 type Target = {
   kind: string;
@@ -50,11 +50,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       auditAction: "restore.repair_nodes",
       target: (_, input) => targetOf(input.id),
       reason: (input) => input.reason,
-      judge: ({ repaired, endedSessions }) => {
-        const names = repaired.length === 0 ? "" : ` (${someOf(repaired, 20)})`;
-        const detail = `Repaired ${countOf(repaired.length, "node")}${names}, ended ${countOf(endedSessions, "session")}`;
-        return { outcome: "ok", detail };
-      },
+      judge: (repaired) => ({ outcome: "ok", detail: repairedText(repaired) }),
       run: async (_, input) =>
         repairs.repairNodes(await row(input.id), secretsFrom(input).token, input.endSessions),
     }),
@@ -74,10 +70,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
         const target = await targetOf(input.id);
         return { ...target, scopes: target.scopes.map((scope) => ({ ...scope, datacenter: null })) };
       },
-      judge: ({ accessorId }) => ({
-        outcome: "ok",
-        detail: `The cluster now uses the token with AccessorID ${accessorId}`,
-      }),
+      judge: ({ accessorId }) => ({ outcome: "ok", detail: previousTokenText(accessorId) }),
       run: async (_, input) => ({ accessorId: await repairs.usePreviousToken(await row(input.id)) }),
     }),
   };

@@ -5,7 +5,8 @@ import {
   openApprovalFixture,
   restoreRow,
 } from "#testing/fixtures/approval-fixture.ts";
-import { previousAccessorOf } from "./previous-token.ts";
+import { userWith } from "#testing/runtime.ts";
+import { previousAccessorOf, whyNotSaveToken } from "./previous-token.ts";
 
 let fixture: ApprovalFixture;
 beforeAll(async () => {
@@ -39,3 +40,25 @@ it.each<[string, Situation, string | null]>([
     expect(await previousAccessorOf(fixture.services, restore)).toBe(found);
   },
 );
+
+it.each([
+  [
+    "an administrator of the cluster",
+    userWith("administrator", { clusterId: "c-1", datacenter: null }),
+    true,
+  ],
+  [
+    "an administrator of one datacenter",
+    userWith("administrator", { clusterId: "c-1", datacenter: "dc1" }),
+    false,
+  ],
+  [
+    "an administrator of another cluster",
+    userWith("administrator", { clusterId: "c-2", datacenter: null }),
+    false,
+  ],
+  ["a restorer", userWith("restorer"), false],
+  ["nobody", null, false],
+])("decides whether a restore by %s saves that token", (_, caller, isSaved) => {
+  expect(whyNotSaveToken(caller, { clusterId: "c-1" }) === null).toBe(isSaved);
+});

@@ -1,5 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import { evaluate } from "#core/platform/access/contract.ts";
 import { type ClusterService, hasNewAddress } from "#core/platform/clusters/index.ts";
 import type { RestoreRecord } from "../store.ts";
 
@@ -28,4 +30,14 @@ export async function readPreviousToken(deps: Deps, row: RestoreRecord): Promise
   const record = await deps.contents.revealRecord(row.snapshotId, "acl-token", accessorId).catch(() => null);
   const secret = record?.fields.SecretID;
   return typeof secret === "string" && secret !== "" ? secret : null;
+}
+
+/** Why this caller's restore can't save that token, or null. The token belongs to the whole cluster. */
+export function whyNotSaveToken(
+  caller: Caller | null,
+  { clusterId }: Pick<RestoreRecord, "clusterId">,
+): string | null {
+  if (caller?.kind === "system") return null;
+  const verdict = evaluate(caller ?? { grants: [] }, "cluster.manage", [{ clusterId, datacenter: null }]);
+  return verdict.allowed ? null : `${verdict.reason}.`;
 }

@@ -9,6 +9,7 @@ import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   findStaleNodes,
+  hasSameAddress,
   planRepair,
   type ReplacedNode,
   repairNodes,
@@ -36,6 +37,8 @@ export type RepairsDeps = {
   contents: ContentsService;
   log: Logger;
 };
+
+export type Repairs = ReturnType<typeof createRepairs>;
 
 export const openRepairsOf = ({
   openRepairsJson,
@@ -91,7 +94,12 @@ export function createRepairs(deps: RepairsDeps) {
       findStaleNodes({ ...saved, token: used }, replaced).catch(() => null);
     const nodes = (await read(working)) ?? (token === working ? null : await read(token));
     if (nodes === null) return { ...last, isTokenRejected };
-    return { staleNodes: nodes.stale.length, unsyncedNodes: nodes.unsynced.length, isTokenRejected };
+    return {
+      staleNodes: nodes.stale.length,
+      sameAddressNodes: nodes.stale.filter(hasSameAddress).length,
+      unsyncedNodes: nodes.unsynced.length,
+      isTokenRejected,
+    };
   }
 
   async function checkNow(id: string, token: string | undefined): Promise<void> {
@@ -124,7 +132,6 @@ export function createRepairs(deps: RepairsDeps) {
   }
 
   async function knownOf(row: RestoreRecord) {
-    await assertRepairable(row);
     // Without the snapshot, nodes can still be repaired. Only its sessions are unknown.
     const archive = await snapshots.stored(row.snapshotId).catch(() => null);
     const archived =
@@ -149,8 +156,41 @@ export function createRepairs(deps: RepairsDeps) {
       : null;
   }
 
+  /** Replaces the cluster's rejected token by the one that took the snapshot. @returns its AccessorID. */
+  async function savePreviousToken(row: RestoreRecord): Promise<string> {
+    const whyNot = await whyNoPreviousToken(row);
+    if (whyNot !== null) throw conflict(whyNot);
+    const { client, datacenter } = await whereOf(row);
+    const rejected = await isRejected({ client, datacenter, token: undefined });
+    if (rejected === null)
+      throw conflict(
+        `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
+      );
+    if (!rejected) throw conflict("Consul doesn't reject the cluster's saved token, so Snapkeep keeps it.");
+    const token = await readPreviousToken(deps, row);
+    const self = token === null ? null : await readTokenSelf(client, token, datacenter);
+    if (token === null || self === null)
+      throw conflict("Could not read the token from the snapshot. Edit the cluster and enter one.");
+    await db.transaction(async (tx) => {
+      if ((await store.busyInCluster(row.clusterId ?? "", row.id)) > 0)
+        throw conflict("Another restore is running in this cluster. Wait until it finishes.");
+      await clusters.replaceToken(row.clusterId ?? "", token, tx);
+    });
+    return self.accessorId;
+  }
+
+  async function writeNodes(
+    row: RestoreRecord,
+    token: string | undefined,
+    options: { endSessions: boolean },
+  ) {
+    return repairNodes(await whereOf(row, token), await knownOf(row), options);
+  }
+
   return {
     check,
+    /** For the restore itself, which has just proven its data and still keeps other restores out. */
+    withinRun: { findOpen, savePreviousToken, writeNodes },
 
     /** Checks the restores that have open repairs in the background, also after their monitoring. */
     start: rounds.start,
@@ -166,6 +206,7 @@ export function createRepairs(deps: RepairsDeps) {
     },
 
     async planNodes(row: RestoreRecord, token: string | undefined): Promise<NodeRepairPlan> {
+      await assertRepairable(row);
       const { stale, unsynced, members, sessions } = await planRepair(
         await whereOf(row, token),
         await knownOf(row),
@@ -187,33 +228,19 @@ export function createRepairs(deps: RepairsDeps) {
       token: string | undefined,
       endSessions: boolean,
     ): Promise<RepairedNodes> {
-      const known = await knownOf(row);
+      await assertRepairable(row);
       try {
-        return await repairNodes(await whereOf(row, token), known, { endSessions });
+        return await writeNodes(row, token, { endSessions });
       } finally {
         if (row.state === "succeeded") await check(row.id, token);
       }
     },
 
-    /** Replaces the cluster's rejected token by the one that took the snapshot. @returns its AccessorID. */
     async usePreviousToken(row: RestoreRecord): Promise<string> {
       await assertRepairable(row);
-      const whyNot = await whyNoPreviousToken(row);
-      if (whyNot !== null) throw conflict(whyNot);
-      const { client, datacenter } = await whereOf(row);
-      const rejected = await isRejected({ client, datacenter, token: undefined });
-      if (rejected === null)
-        throw conflict(
-          `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
-        );
-      if (!rejected) throw conflict("Consul doesn't reject the cluster's saved token, so Snapkeep keeps it.");
-      const token = await readPreviousToken(deps, row);
-      const self = token === null ? null : await readTokenSelf(client, token, datacenter);
-      if (token === null || self === null)
-        throw conflict("Could not read the token from the snapshot. Edit the cluster and enter one.");
-      await db.transaction((tx) => clusters.replaceToken(row.clusterId ?? "", token, tx));
+      const accessorId = await savePreviousToken(row);
       await check(row.id);
-      return self.accessorId;
+      return accessorId;
     },
   };
 }

@@ -15,9 +15,9 @@ import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
 import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
-import { keepCompared } from "./keep-compared.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
+import { repairAndKeep } from "./repair.ts";
 import { findReplacedWorkloads } from "./replaced-workloads.ts";
 import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
 import { tellToken } from "./token-step.ts";
@@ -39,7 +39,8 @@ export function createConclusion(deps: RunDeps) {
     const fresh = createFresh(deps, row);
     const { outcome, tokenAfter } = await compare(restoring, fresh).finally(fresh.discard);
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
-    if (outcome.state === "succeeded") await restoring.job.write(() => deps.checkRepairs(row.id, tokenAfter));
+    if (outcome.state === "succeeded")
+      await restoring.job.write(() => deps.repairs.check(row.id, tokenAfter));
     if (outcome.state === "unknown")
       await steps.skipped("watch", `The state of ${row.datacenter} is unknown. Compare it first.`);
     await endRestore(deps, restoring, outcome);
@@ -95,7 +96,7 @@ export function createConclusion(deps: RunDeps) {
       log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
     );
     const compared = fresh.last();
-    if (outcome.state === "succeeded" && compared !== null) await keepCompared(deps, restoring, compared);
+    if (outcome.state === "succeeded" && compared !== null) await repairAndKeep(deps, restoring, compared);
     return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
   }
 

@@ -9,6 +9,7 @@ import type { ClusterService, HealthMonitor } from "#core/platform/clusters/inde
 import type { Job } from "#core/platform/jobs/index.ts";
 import type { RestorePhase } from "../contract.ts";
 import type { Preflights } from "../preflights.ts";
+import type { Repairs } from "../repairs/service.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import type { Steps } from "./steps.ts";
 
@@ -34,12 +35,17 @@ export type RunDeps = {
    * Saves the auth methods that a safety snapshot may lack, and returns their names. If that fails, nothing is sent.
    */
   keepAuthMethods: (row: RestoreRecord, token: string | undefined) => Promise<string[]>;
-  /** Saves what is still wrong in the datacenter after this restore. */
-  checkRepairs: (restoreId: string, token: string | undefined) => Promise<void>;
+  repairs: Repairs;
 };
 
 /** The typed tokens of this operation. They only exist in memory, so those of an earlier process are lost. */
-export type Secrets = { token: string | undefined; tokenAfter: string | undefined; areLost?: boolean };
+export type Secrets = {
+  token: string | undefined;
+  tokenAfter: string | undefined;
+  areLost?: boolean;
+  /** The request that has asked for the repairs. They run with the permissions of its caller, not of an approver. */
+  repairFor?: AuditSubject | undefined;
+};
 
 /** The current state of a restore in its process, newer than the row. */
 export type RestoreProgress = {

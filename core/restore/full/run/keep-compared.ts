@@ -23,6 +23,13 @@ export async function keepCompared(deps: RunDeps, restoring: Restoring, compared
   });
 }
 
+/** Takes a new snapshot with the saved token. @returns whether it is stored. */
+export async function keepRepaired(deps: RunDeps, restoring: Restoring): Promise<boolean> {
+  const { id, failureText } = await take(deps, restoring, {});
+  if (failureText === null) await restoring.steps.log(`The repaired data is kept as snapshot ${id}`);
+  return failureText === null;
+}
+
 async function keep(deps: RunDeps, restoring: Restoring, { snapshot, token }: Compared): Promise<void> {
   const { row, secrets, steps } = restoring;
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };

@@ -24,7 +24,7 @@ export function createMonitoring(deps: RunDeps, keepSample: Look) {
       look: async () => {
         if (await isOtherConsul(clusters, row)) watching.abort(conflict(`${otherConsulText}.`));
         const seen = await keepSample(row, secrets.tokenAfter, count);
-        if (seen.problem === null) await deps.checkRepairs(row.id, secrets.tokenAfter);
+        if (seen.problem === null) await deps.repairs.check(row.id, secrets.tokenAfter);
         return seen;
       },
       onFailure: (error) => log.warn({ err: error, restoreId: row.id }, "monitoring check failed"),

@@ -1,0 +1,122 @@
+"use client";
+
+import { Button, InputBase, PasswordInput } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { type FormEvent, useState } from "react";
+import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { useCan } from "#app/_client/viewer.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import layout from "#app/_ui/restores/restore-page.module.css";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { formatSentence } from "#app/_ui/text/format.ts";
+import { draftOf, toInput } from "#app/(console)/clusters/index.ts";
+import { tidyAddress } from "#core/kernel/typed-text.ts";
+import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import classes from "./restores.module.css";
+import { useMoveCluster } from "./use-move-cluster.ts";
+
+type Props = {
+  health: DatacenterHealth;
+  takesFocus: boolean;
+  token: string;
+  onToken: (token: string) => void;
+  onConnected: () => void;
+};
+
+/** Asks how to reach rebuilt servers. At the same addresses, their token is only used for this restore. */
+export function NewServers(props: Props) {
+  const { data, error } = useQuery(clustersQuery);
+  const cluster = data?.clusters.find(({ id }) => id === props.health.clusterId);
+  if (cluster === undefined) return error && <ErrorNote title="Could not load the cluster." error={error} />;
+  return (
+    <Panel aria-label="New servers">
+      <PanelHeader title="New servers" sub="if they were rebuilt" />
+      <Fields {...props} cluster={cluster} />
+    </Panel>
+  );
+}
+
+/** Why this user can't enter other addresses, or null. */
+function useWhyFixed({ id, source, fixed }: ClusterView): string | null {
+  const can = useCan("cluster.manage", { clusterId: id, datacenter: null });
+  if (source === "environment") return "To change them, restart Snapkeep with another CONSUL_HTTP_ADDR.";
+  return fixed ?? (can.allowed ? null : "Only an administrator of the cluster can change them.");
+}
+
+function Fields({
+  cluster,
+  health,
+  takesFocus,
+  token,
+  onToken,
+  onConnected,
+}: Props & { cluster: ClusterView }) {
+  const [addresses, setAddresses] = useState("");
+  const [httpAuth, setHttpAuth] = useState("");
+  const whyFixed = useWhyFixed(cluster);
+  const move = useMoveCluster(health.datacenter, onConnected);
+  const input = toInput({ ...draftOf(cluster), addresses: addresses.replace(/\s+/g, "\n") });
+  const hasMoved = input.addresses.some((address) => !cluster.addresses.includes(tidyAddress(address)));
+  const startsAtAddresses = health.state !== "ok" && whyFixed === null;
+  function connect(event: FormEvent) {
+    event.preventDefault();
+    move.reset();
+    if (hasMoved) move.mutate({ ...input, id: cluster.id, token, httpAuth });
+    else onConnected();
+  }
+  return (
+    <form className={layout.confirm} onSubmit={connect}>
+      <InputBase
+        component="textarea"
+        multiline
+        className={classes.why}
+        rows={Math.min(3, cluster.addresses.length)}
+        label="New addresses, if any"
+        description={whyFixed ?? `One per line. They replace all addresses of cluster ${cluster.name}.`}
+        placeholder={cluster.addresses.join("\n")}
+        disabled={whyFixed !== null}
+        spellCheck={false}
+        autoFocus={takesFocus && startsAtAddresses}
+        value={addresses}
+        onChange={(event) => setAddresses(event.currentTarget.value)}
+      />
+      <PasswordInput
+        label="Bootstrap token"
+        description="The SecretID that consul acl bootstrap prints. Without ACLs, leave it empty."
+        autoComplete="off"
+        autoFocus={takesFocus && !startsAtAddresses}
+        visibilityToggleButtonProps={{ "aria-label": "Show the token", tabIndex: 0 }}
+        value={token}
+        onChange={(event) => onToken(event.currentTarget.value)}
+      />
+      {hasMoved && cluster.hasHttpAuth && (
+        <PasswordInput
+          label="HTTP basic auth"
+          description="Enter user:password again. The saved one is only sent to the old addresses."
+          autoComplete="off"
+          visibilityToggleButtonProps={{ "aria-label": "Show the password", tabIndex: 0 }}
+          value={httpAuth}
+          onChange={(event) => setHttpAuth(event.currentTarget.value)}
+        />
+      )}
+      {move.isError && <ErrorNote title="Could not save the addresses." error={move.error} />}
+      {move.data && (
+        <Note tone="warn" role="alert" title={formatSentence(move.data.title)}>
+          {formatSentence(move.data.detail)} The cluster hasn't changed.
+        </Note>
+      )}
+      <div className="row between">
+        <Button type="submit" loading={move.isPending}>
+          {hasMoved ? "Save and check servers" : "Check servers"}
+        </Button>
+        {whyFixed === null && (
+          <Button variant="ghost" size="xs" component={Link} href={`/clusters?edit=${cluster.id}`}>
+            Change certificates…
+          </Button>
+        )}
+      </div>
+    </form>
+  );
+}

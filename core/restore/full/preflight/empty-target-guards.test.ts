@@ -1,0 +1,28 @@
+import { expect, it } from "vitest";
+import type { PreflightName } from "../contract.ts";
+import { markExpected, type TargetAndSnapshot } from "./empty-target.ts";
+import { block, type CheckResult, warning } from "./line.ts";
+
+const words = { detail: "", todo: "", accept: "" };
+const warned = (name: PreflightName, reason = "gone") => warning(name, "", { ...words, reason });
+const rebuilt = { isTargetEmpty: true, isOwnSnapshot: true, hasOwnToken: true };
+
+it.each<[string, CheckResult, Partial<TargetAndSnapshot>, boolean]>([
+  ["lost writes of an empty target", warned("age"), {}, false],
+  ["lost writes of any other", warned("age"), { isTargetEmpty: false }, true],
+  ["the new ID of its own cluster", warned("same_cluster"), {}, false],
+  ["a snapshot of another datacenter", warned("same_cluster"), { isOwnSnapshot: false }, true],
+  ["the end of the bootstrap token", warned("token"), {}, false],
+  ["the end of the only known token", warned("token"), { hasOwnToken: false }, true],
+  ["the tokens of another datacenter", warned("token"), { isOwnSnapshot: false }, true],
+  ["unknown permissions", warned("token", "unknown"), {}, true],
+  ["nodes that haven't joined", warned("nodes"), {}, false],
+  ["unknown members", warned("nodes", "unknown"), {}, true],
+  ["Vault", warned("vault"), {}, true],
+  ["another version", warned("version"), {}, true],
+  ["a blocker", block("age", "", words), {}, true],
+])("decides whether to ask about %s", (_, line, about, isAsked) => {
+  expect(markExpected([line], { ...rebuilt, ...about })).toEqual([
+    isAsked ? line : { ...line, isExpected: true },
+  ]);
+});

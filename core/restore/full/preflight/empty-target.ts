@@ -1,0 +1,76 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { RecordKind } from "#core/engine/archive/contract.ts";
+import type { CheckResult } from "./line.ts";
+import { findAgentNodes, isMap, records, text } from "./snapshot-facts.ts";
+
+/** Record types that hold nothing of a user. Any type that this file doesn't name counts as data. */
+const bookkeeping: readonly RecordKind[] = [
+  "coordinate",
+  "tombstone",
+  "autopilot",
+  "ca-root",
+  "ca-provider-state",
+  "ca-config",
+  "index",
+  "federation-state",
+  "system-metadata",
+  "free-virtual-ip",
+  "chunking-state",
+  "feature-gate",
+];
+const builtInId = /^0{8}-0{4}-0{4}-0{4}-0{11}\d$/;
+
+/** Whether a datacenter only has what Consul writes when servers start, agents join and ACLs are bootstrapped. */
+export async function isEmpty(live: ContentsIndex): Promise<boolean> {
+  if ((await live.kv.stats("")).keys > 0) return false;
+  for (const { kind, count } of live.kinds())
+    if (count > 0 && !(await isWrittenByConsul(live, kind, count))) return false;
+  return true;
+}
+
+async function isWrittenByConsul(live: ContentsIndex, kind: RecordKind, count: number): Promise<boolean> {
+  switch (kind) {
+    case "acl-token":
+      // These are the anonymous token and the bootstrap token.
+      return count <= 2;
+    case "node":
+    case "check":
+      return count <= (await findAgentNodes(live)).length;
+    case "acl-policy":
+      for await (const { fields } of records(live, kind)) if (!builtInId.test(text(fields.ID))) return false;
+      return true;
+    case "service":
+      for await (const { fields } of records(live, kind))
+        if (!isMap(fields.Service) || fields.Service.Service !== "consul") return false;
+      return true;
+    default:
+      return bookkeeping.includes(kind);
+  }
+}
+
+export type TargetAndSnapshot = {
+  isTargetEmpty: boolean;
+  /** The snapshot is from the cluster and datacenter that it is restored into. */
+  isOwnSnapshot: boolean;
+  /** Snapkeep knows which token took the snapshot, so it has one afterwards. */
+  hasOwnToken: boolean;
+};
+
+/** Marks the warnings that leave nothing to decide. They stay warnings, because scripts and the next steps rely on them. */
+export function markExpected(lines: readonly CheckResult[], about: TargetAndSnapshot): CheckResult[] {
+  return lines.map((line) =>
+    about.isTargetEmpty && line.result === "warning" && isExpected(line, about)
+      ? { ...line, isExpected: true }
+      : line,
+  );
+}
+
+function isExpected(
+  { name, reason }: CheckResult,
+  { isOwnSnapshot, hasOwnToken }: TargetAndSnapshot,
+): boolean {
+  if (name === "same_cluster") return isOwnSnapshot;
+  if (name === "token") return reason === "gone" && isOwnSnapshot && hasOwnToken;
+  if (name === "nodes") return reason === "gone";
+  return name === "age" || name === "sessions" || name === "node_ids";
+}

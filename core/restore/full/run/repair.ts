@@ -1,0 +1,67 @@
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { newCorrelationId } from "#core/kernel/ids.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import { labelOf } from "../label.ts";
+import { whyNotSaveToken } from "../repairs/previous-token.ts";
+import { previousTokenText, repairedText } from "../repairs/words.ts";
+import type { Restoring, RunDeps } from "./deps.ts";
+import { keepCompared, keepRepaired } from "./keep-compared.ts";
+import type { Compared } from "./sides.ts";
+
+const auditActions = { previous_token: "restore.previous_token", nodes: "restore.repair_nodes" } as const;
+
+/**
+ * Ends a proven restore: does the repairs that were asked for, and keeps a snapshot. A repair that fails stays open on the
+ * page of the restore, and doesn't change the outcome.
+ */
+export async function repairAndKeep(deps: RunDeps, restoring: Restoring, compared: Compared): Promise<void> {
+  const isKept = await repair(deps, restoring, compared.token).catch((error: unknown) => {
+    deps.log.warn({ err: error, restoreId: restoring.row.id }, "repairs after a restore failed");
+    return false;
+  });
+  if (!isKept) await keepCompared(deps, restoring, compared);
+}
+
+/**
+ * @param token has worked for the comparison.
+ * @returns whether it has kept a snapshot of its own, because the compared one has the old nodes.
+ */
+async function repair(deps: RunDeps, restoring: Restoring, token: string | undefined): Promise<boolean> {
+  const { row, secrets } = restoring;
+  const request = secrets.repairFor;
+  if (request === undefined) return false;
+  const repairs = deps.repairs.withinRun;
+  const attempt = createAttempt(deps, restoring, request);
+  const { isTokenRejected, staleNodes } = await repairs.findOpen(row, token);
+  const saveToken = async () => {
+    const whyNot = whyNotSaveToken(request.caller, row);
+    if (whyNot !== null) throw new AppError({ code: "forbidden", userMessage: whyNot });
+    return previousTokenText(await repairs.savePreviousToken(row));
+  };
+  const writeNodes = async () => repairedText(await repairs.writeNodes(row, token, { endSessions: false }));
+  const hasToken = !isTokenRejected || (await attempt("previous_token", saveToken));
+  const hasNewNodes = staleNodes > 0 && (await attempt("nodes", writeNodes));
+  await deps.health.check(row.clusterId ?? "", row.datacenter);
+  return hasToken && hasNewNodes && keepRepaired(deps, restoring);
+}
+
+/** Runs a repair as a step, with the audit entries that its button would write. The result is whether it has worked. */
+function createAttempt({ audit }: RunDeps, { row, steps, job }: Restoring, request: AuditSubject) {
+  const scopes = [{ clusterId: row.clusterId, datacenter: row.datacenter }];
+  const target = { id: row.id, label: labelOf(row), snapshotId: row.snapshotId, scopes };
+  return async (step: keyof typeof auditActions, work: () => Promise<string>): Promise<boolean> => {
+    job.signal.throwIfAborted();
+    const subject = { ...request, action: auditActions[step], target, correlationId: newCorrelationId() };
+    await audit.write(subject, "intent", null);
+    const ended = await steps.beginOrGoOn(step);
+    const result = await work().catch(toAppError);
+    if (typeof result === "string") {
+      await ended("done", result);
+      await audit.write(subject, "ok", result);
+      return true;
+    }
+    await ended("failed", result.userMessage);
+    await audit.write(subject, result.code === "forbidden" ? "denied" : "failed", result.userMessage);
+    return false;
+  };
+}

@@ -1,0 +1,26 @@
+import { expect, it } from "vitest";
+import { createArchived } from "./archived.ts";
+import type { LiveNode } from "./consul-nodes.ts";
+import { strandedClients } from "./stranded.ts";
+
+const addresses = {
+  server: "10.0.0.1",
+  Web: "10.0.0.7",
+  db: "10.0.0.8",
+  odd: "not an address",
+  external: "192.0.2.7",
+};
+const archived = createArchived();
+for (const [Node, Address] of Object.entries(addresses))
+  archived.take("node", { identity: Node, fields: { Node, Address, ID: `old ${Node}` } });
+archived.take("service", { identity: "consul", fields: { Node: "server", Service: { Service: "consul" } } });
+const server = { name: "server-b", id: "new", address: "10.0.1.1" };
+
+it.each<[string, LiveNode[], string[]]>([
+  ["the servers have new addresses", [server], ["10.0.0.7", "10.0.0.8"]],
+  ["a client was rebuilt, too", [server, { name: "web", id: "new web", address: "10.0.1.7" }], ["10.0.0.8"]],
+  ["a server has an old address", [{ ...server, address: addresses.server }], []],
+  ["an old client has joined", [server, { name: "db", id: "old db", address: addresses.db }], []],
+])("finds the clients to join if %s", (_, members, found) => {
+  expect(strandedClients(members, archived.result(), ["server", "Web", "db", "odd"])).toEqual(found);
+});

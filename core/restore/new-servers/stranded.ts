@@ -1,0 +1,30 @@
+import { isIP } from "node:net";
+import type { Archived } from "./archived.ts";
+import type { LiveNode } from "./consul-nodes.ts";
+
+/** Clients still gossip with each other, so one that responds brings the others along. */
+const addressesMax = 20;
+
+/**
+ * The addresses of clients that can't find the new servers if they are still running. An agent only uses `retry_join` at
+ * its start, and afterwards keeps trying the addresses of the members that it knew.
+ * @param agentNodes the names of the snapshot's nodes that had an agent.
+ */
+export function strandedClients(
+  members: readonly LiveNode[],
+  { nodes, servers }: Pick<Archived, "nodes" | "servers">,
+  agentNodes: readonly string[],
+): string[] {
+  const serverAddresses = new Set([...servers].map(({ address }) => address));
+  const isKnown = ({ name, id, address }: LiveNode) =>
+    serverAddresses.has(address) || nodes.get(name.toLowerCase())?.id === id;
+  if (members.some(isKnown)) return [];
+  const names = new Set(members.map(({ name }) => name.toLowerCase()));
+  const addresses = agentNodes
+    .map((name) => name.toLowerCase())
+    .flatMap((name) => (names.has(name) ? [] : (nodes.get(name) ?? [])))
+    // The addresses end up in a shell command, and the catalog accepts any text.
+    .filter((node) => !servers.has(node) && isIP(node.address) !== 0)
+    .map(({ address }) => address);
+  return [...new Set(addresses)].slice(0, addressesMax);
+}
