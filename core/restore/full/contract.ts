@@ -265,6 +265,8 @@ export const openRepairs = z.object({
   unsyncedNodes: z.number(),
   /** How many of the stale nodes have the right address, and only an old ID. */
   sameAddressNodes: z.number().optional(),
+  /** How many of the unsynced nodes haven't joined yet. */
+  absentNodes: z.number().optional(),
   /** Consul rejects the cluster's saved token, so snapshots fail. */
   isTokenRejected: z.boolean(),
 });

@@ -9,10 +9,20 @@ export const unsyncedText =
 export const oldIdsText =
   "The addresses are right, but until the repair, Consul rejects updates of services and health checks there.";
 
-type NodeCounts = { staleNodes: number; sameAddressNodes?: number | undefined; unsyncedNodes: number };
+type NodeCounts = {
+  staleNodes: number;
+  sameAddressNodes?: number | undefined;
+  unsyncedNodes: number;
+  absentNodes?: number | undefined;
+};
 
-/** The worst that is wrong with the nodes after a restore, or null. `isCritical`: lookups may return dead hosts. */
-export function nodeTrouble({ staleNodes, sameAddressNodes = 0, unsyncedNodes }: NodeCounts) {
+/** The worst that is wrong with the nodes after a restore, or null. `isCritical`: lookups return dead hosts. */
+export function nodeTrouble({
+  staleNodes,
+  sameAddressNodes = 0,
+  unsyncedNodes,
+  absentNodes = 0,
+}: NodeCounts) {
   if (staleNodes > sameAddressNodes)
     return {
       title: countOf(staleNodes - sameAddressNodes, "node has an old address", "nodes have old addresses"),
@@ -23,12 +33,12 @@ export function nodeTrouble({ staleNodes, sameAddressNodes = 0, unsyncedNodes }:
     return {
       title: countOf(staleNodes, "node has an old ID", "nodes have old IDs"),
       detail: oldIdsText,
-      isCritical: unsyncedNodes > 0,
+      isCritical: unsyncedNodes > absentNodes,
     };
   if (unsyncedNodes === 0) return null;
   return {
     title: countOf(unsyncedNodes, "node is waiting for its agent", "nodes are waiting for their agents"),
     detail: unsyncedText,
-    isCritical: true,
+    isCritical: unsyncedNodes > absentNodes,
   };
 }

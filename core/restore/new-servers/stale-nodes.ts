@@ -19,6 +19,8 @@ export type StaleNodes = {
    * old address.
    */
   unsynced: string[];
+  /** Those of them that haven't joined. A client that kept running needs up to half a minute for that. */
+  absent: string[];
   /** null: no agent of this datacenter could be asked, so the nodes are those from before the restore. */
   members: Member[] | null;
 };
@@ -40,13 +42,14 @@ export async function findStaleNodes(
   // The leader can't mark such a member as failed, because its name is reserved. So the old host stays healthy.
   const failed = (members ?? []).flatMap((member) => (member.isAlive ? [] : [{ ...member, isAlive: true }]));
   const unsynced = staleAmong(catalog, failed, []).map(({ live }) => live.name);
-  if (members !== null && replaced.length > 0) unsynced.push(...(await findAbsent(where, catalog, members)));
+  const absent = members !== null && replaced.length > 0 ? await findAbsent(where, catalog, members) : [];
+  unsynced.push(...absent);
   const names = new Set([...stale.map(({ live }) => live.name), ...unsynced]);
   for (const { name, oldAddress, address, hasServiceAddress } of replaced) {
     if (!hasServiceAddress || oldAddress === address || names.has(name)) continue;
     if ((await readServiceAddresses(where, name)).includes(oldAddress)) unsynced.push(name);
   }
-  return { stale, unsynced, members };
+  return { stale, unsynced, absent, members };
 }
 
 /**

@@ -82,7 +82,7 @@ export function joinSteps(lines: readonly { stranded?: string[] | undefined }[])
   return [
     {
       title: "If client agents are still running, join them to the new servers",
-      text: "They only look for the servers at the old addresses. If the old servers are gone for good, run this on a new one, with a management token from the snapshot. One client that responds brings the others along.",
+      text: "They only look for the servers at the old addresses. If the old servers are gone for good, run this on a new one, with a management token from the snapshot. One client that responds brings the others along. Applications can need another minute or two.",
       command: `consul join ${addresses.join(" ")}`,
       manual: "/manual/restores#next-steps",
     },

@@ -89,8 +89,8 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         />
         {preflight !== undefined && includesRepairs(preflight) && (
           <p className="fs12 t3">
-            After the restore, Snapkeep uses its previous ACL token again, repairs the nodes and keeps a
-            snapshot. It ends no sessions.
+            Where needed and permitted, Snapkeep then uses its previous ACL token again, repairs the nodes and
+            keeps a snapshot. It ends no sessions.
           </p>
         )}
         <p className="fs12 t3">

@@ -98,6 +98,7 @@ export function createRepairs(deps: RepairsDeps) {
       staleNodes: nodes.stale.length,
       sameAddressNodes: nodes.stale.filter(hasSameAddress).length,
       unsyncedNodes: nodes.unsynced.length,
+      absentNodes: nodes.absent.length,
       isTokenRejected,
     };
   }
