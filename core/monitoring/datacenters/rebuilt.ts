@@ -21,9 +21,10 @@ export const connectAndRestore = (snapshotId: string): DatacenterAction => ({
   href: `/restores/new?${new URLSearchParams({ snapshot: snapshotId, servers: "new" })}`,
 });
 
-/** The latest good snapshot, unless a schedule took it after most records were gone. */
-export function snapshotForNewServers({ live, lastGood }: Situation): SnapshotMoment | null {
-  return live.removal?.lastFull ?? (lastGood && { snapshotId: lastGood.id, takenAt: lastGood.takenAt });
+/** The latest snapshot or copy, unless a schedule took it after most records were gone. */
+export function snapshotForNewServers({ live, lastGood, laterCopy }: Situation): SnapshotMoment | null {
+  const latest = laterCopy ?? lastGood;
+  return live.removal?.lastFull ?? (latest && { snapshotId: latest.id, takenAt: latest.takenAt });
 }
 
 export function rebuildOf(all: Situation): Rebuild | null {

@@ -240,3 +240,8 @@ it.each<[string, Situation, boolean]>([
   expect(actions[0]?.label === "Restore onto new servers…").toBe(isOffered);
   if (isOffered) expect([tone, JSON.stringify(actions[0])]).toEqual(["bad", expect.stringContaining("s-1")]);
 });
+
+it("offers new servers a copy that is later than the latest good snapshot", () => {
+  const { actions } = verdictOf({ ...rejected, laterCopy: { id: "s-2", takenAt: at("03:00") } });
+  expect(actions[0]).toMatchObject({ href: "/restores/new?snapshot=s-2&servers=new" });
+});
