@@ -1,4 +1,5 @@
-import type { Readable } from "node:stream";
+import { pipeline, type Readable } from "node:stream";
+import { createGunzip } from "node:zlib";
 import { AppError } from "#core/kernel/errors.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import type { QueryOptions } from "./client-types.ts";
@@ -14,6 +15,16 @@ const errorBytesMax = 64 * 1024;
  */
 export const bodyBufferBytes = 1024 * 1024;
 
+/** The headers of a request for a list that Snapkeep reads again and again. */
+export const acceptGzip = { "accept-encoding": "gzip" };
+
+/** The uncompressed body. Consul doesn't compress short responses, and a gateway can uncompress others. */
+export function bodyOf(answer: Answer): Readable {
+  if (headerOf(pairsOf(answer), "content-encoding")?.toLowerCase() !== "gzip") return answer.body;
+  // The reader gets the errors of both streams.
+  return pipeline(answer.body, createGunzip({ chunkSize: 64 * 1024 }), () => undefined);
+}
+
 /** Reads what Consul says when it refuses a request, without the secrets that the text may repeat. */
 export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>, "clean">) {
   function toRefusal(answer: Answer, text: string, token: string | undefined): ConsulAnswer {
@@ -21,7 +32,7 @@ export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>
     return { status: answer.statusCode, text: sender.clean(text, token), server };
   }
   const refusalIn = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> =>
-    toRefusal(answer, await readText(answer.body, errorBytesMax), token);
+    toRefusal(answer, await readText(bodyOf(answer), errorBytesMax), token);
 
   return { toRefusal, refusalIn };
 }

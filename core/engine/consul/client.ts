@@ -3,7 +3,14 @@ import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
 import { createAddressOrder, isSilence, noAddress, readFromFirst } from "./address-order.ts";
-import { bodyBufferBytes, createRefusalReader, readJson, readText } from "./answer-bodies.ts";
+import {
+  acceptGzip,
+  bodyBufferBytes,
+  bodyOf,
+  createRefusalReader,
+  readJson,
+  readText,
+} from "./answer-bodies.ts";
 import type { ChangeRequest, FreshAnswer, ItemsOptions, QueryOptions } from "./client-types.ts";
 import type { ConsulConnection } from "./connection.ts";
 import { fromAnswer } from "./errors.ts";
@@ -82,6 +89,7 @@ export function createConsulClient(
     const timeoutMs = options.timeoutMs ?? queryTimeoutMs;
     const answer = await sender.get(address, path, {
       token: options.token,
+      headers: options.keepOfItem === undefined ? {} : acceptGzip,
       headersTimeout: timeoutMs,
       bodyTimeout: timeoutMs,
       signal: AbortSignal.timeout(options.keepOfItem === undefined ? timeoutMs : listTimeoutMs),
@@ -89,7 +97,7 @@ export function createConsulClient(
     const { statusCode: status } = answer;
     if (status !== 200 && !options.acceptStatuses?.includes(status))
       throw fromAnswer(await refusalIn(answer, options.token));
-    const { json, text } = await readJson(answer.body, jsonBytesMax, options.keepOfItem);
+    const { json, text } = await readJson(bodyOf(answer), jsonBytesMax, options.keepOfItem);
     if (json !== undefined) {
       const headers = pairsOf(answer);
       const date = headerOf(headers, "date");
@@ -105,10 +113,15 @@ export function createConsulClient(
   }
 
   /** Resolves with the unread body of a response with 200 or 404. */
-  const openList = (path: string, wanted: Omit<ItemsOptions, "itemBytesMax">): Promise<Answer> =>
+  const openList = (
+    path: string,
+    wanted: Omit<ItemsOptions, "itemBytesMax">,
+    headers: Record<string, string> = {},
+  ): Promise<Answer> =>
     readFrom(rounds.inOrder(), async (address) => {
       const got = await sender.get(address, path, {
         token: wanted.token,
+        headers,
         headersTimeout: wanted.firstByteTimeoutMs,
         bodyTimeout: wanted.idleTimeoutMs,
         highWaterMark: bodyBufferBytes,

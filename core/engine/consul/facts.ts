@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { AppError } from "#core/kernel/errors.ts";
+import { unlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
+import { readRights } from "./rights.ts";
 
 /**
  * Requests for Consul's data about itself. Each function gets the client and the datacenter, and validates the response
@@ -122,14 +124,33 @@ const healthSchema = z.object({
 });
 export type AutopilotHealth = z.output<typeof healthSchema>;
 
-/** `/v1/operator/autopilot/health`; needs operator:read. Consul answers 429 when a server is unhealthy. */
+const autopilotDenials = new WeakMap<ConsulClient, unknown>();
+
+/**
+ * `/v1/operator/autopilot/health`; needs operator:read. Consul answers 429 when a server is unhealthy. It logs every
+ * denied request as an error, so after the first one, this asks for the permission before it tries again.
+ */
 export async function readAutopilot(
   client: ConsulClient,
   datacenter: string,
   token?: string,
 ): Promise<AutopilotHealth> {
   const path = `/v1/operator/autopilot/health?${dcQuery(datacenter)}`;
-  return parseAs(healthSchema, await client.getJson(path, { token, acceptStatuses: [429] }), path);
+  if (autopilotDenials.has(client)) {
+    const right = { Resource: "operator", Access: "read" } as const;
+    const allowed = await readRights(client, { datacenter, token }, [right]).catch(() => null);
+    if (allowed?.[0] === false) {
+      // Callers rely on a request that fails without a live leader.
+      await client.getJson(`/v1/catalog/service/consul?${dcQuery(datacenter)}&leader=`, { token });
+      throw autopilotDenials.get(client);
+    }
+  }
+  try {
+    return parseAs(healthSchema, await client.getJson(path, { token, acceptStatuses: [429] }), path);
+  } catch (error) {
+    if (token === undefined && consulSays("denied", error)) autopilotDenials.set(client, error);
+    throw error;
+  }
 }
 
 const tokenSelfSchema = z.object({
@@ -148,8 +169,8 @@ export async function readTokenSelf(
   datacenter?: string,
   staleAt?: string,
 ) {
-  try {
-    const path = `/v1/acl/token/self${datacenter === undefined ? "" : `?${dcQuery(datacenter)}`}`;
+  const path = `/v1/acl/token/self${datacenter === undefined ? "" : `?${dcQuery(datacenter)}`}`;
+  async function read() {
     const json = await (staleAt === undefined
       ? client.getJson(path, { token })
       : client.getJson(`${path}&stale`, { token, address: staleAt }));
@@ -160,10 +181,8 @@ export async function readTokenSelf(
       createdAt: self.CreateTime ?? null,
       expiresAt: self.ExpirationTime ?? null,
     };
-  } catch (error) {
-    if (consulSays("aclsDisabled", error)) return null;
-    throw error;
   }
+  return unlessAclsDisabled(client, read, staleAt);
 }
 
 /**

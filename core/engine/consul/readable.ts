@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
+import { unlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
-import { consulSays } from "./consul-texts.ts";
 import { parseAs } from "./facts.ts";
 import { readRights } from "./rights.ts";
 
@@ -26,10 +26,7 @@ export async function readFullyReadable(
     const path = `/v1/acl/${what}?dc=${encodeURIComponent(datacenter)}&stale=`;
     return parseAs(ruled, await client.getJson(path), path);
   };
-  const token = await read("token/self").catch((error: unknown) => {
-    if (consulSays("aclsDisabled", error)) return null;
-    throw error;
-  });
+  const token = await unlessAclsDisabled(client, () => read("token/self"));
   if (token === null) return new Set(resources);
   const Segment = randomUUID();
   const asked = resources.map((Resource) => ({ Resource, Segment, Access: "read" as const }));

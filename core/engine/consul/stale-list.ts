@@ -1,4 +1,5 @@
 import { AppError } from "#core/kernel/errors.ts";
+import { acceptGzip, bodyOf } from "./answer-bodies.ts";
 import type { ConsulClient } from "./client.ts";
 import { freshnessOf, headerOf, pairsOf } from "./headers.ts";
 
@@ -35,7 +36,7 @@ export async function openStaleList(
   const { datacenter, leastIndex, signal } = wanted;
   for (let isFromLeader = leastIndex === Number.POSITIVE_INFINITY; ; isFromLeader = true) {
     const query = `dc=${encodeURIComponent(datacenter)}&${isFromLeader ? "leader" : "stale"}=`;
-    const answer = await client.openList(`${path}${query}`, { ...timeouts, signal });
+    const answer = await client.openList(`${path}${query}`, { ...timeouts, signal }, acceptGzip);
     const headers = pairsOf(answer);
     const { index, knownLeader, lastContactMs } = freshnessOf(headers);
     const isCurrent =
@@ -50,6 +51,6 @@ export async function openStaleList(
       });
     if (!isUsed) continue;
     const isFiltered = headerOf(headers, "x-consul-results-filtered-by-acls") === "true";
-    return { index, isFiltered, isFromLeader, body: answer.statusCode === 404 ? null : answer.body };
+    return { index, isFiltered, isFromLeader, body: answer.statusCode === 404 ? null : bodyOf(answer) };
   }
 }

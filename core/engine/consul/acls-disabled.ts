@@ -1,0 +1,35 @@
+import { z } from "zod";
+import type { ConsulClient } from "./client.ts";
+import { consulSays } from "./consul-texts.ts";
+
+const agentWithoutAcls = z.object({ Stats: z.object({ consul: z.object({ acl: z.literal("disabled") }) }) });
+/** An agent describes itself without asking a leader. */
+const timeoutMs = 2_000;
+/** Their agents aren't asked again, because the token may lack agent:read, and Consul would log that. */
+const clientsWithAcls = new WeakSet<ConsulClient>();
+
+/**
+ * Reads from an ACL endpoint, or returns null if ACLs are disabled. Consul would then log the request as an error, so
+ * this asks the agent first. It never remembers that ACLs are disabled: lists would pass as complete after they were
+ * enabled.
+ * @param address the agent that `read` asks, if it is a certain one.
+ */
+export async function unlessAclsDisabled<T>(
+  client: ConsulClient,
+  read: () => Promise<T>,
+  address?: string,
+): Promise<T | null> {
+  if (!clientsWithAcls.has(client)) {
+    const options = address === undefined ? { timeoutMs } : { timeoutMs, address };
+    const agent = await client.getJson("/v1/agent/self", options).catch(() => null);
+    if (agentWithoutAcls.safeParse(agent).success) return null;
+    clientsWithAcls.add(client);
+  }
+  try {
+    return await read();
+  } catch (error) {
+    if (!consulSays("aclsDisabled", error)) throw error;
+    clientsWithAcls.delete(client);
+    return null;
+  }
+}
