@@ -72,9 +72,9 @@ it.each([
 });
 
 it("an ambiguous zone is refused, but a stored schedule keeps it and runs", () => {
-  for (const name of ["BST", "ist", "EST"])
+  for (const name of ["BST", "ist", "CST"])
     expect(() => assertUnambiguousZone(name, "UTC")).toThrow("can mean several time zones");
-  for (const name of ["UTC", "CET", "Europe/London"]) assertUnambiguousZone(name, undefined);
+  for (const name of ["UTC", "CET", "EST", "MST", "Europe/London"]) assertUnambiguousZone(name, undefined);
   assertUnambiguousZone("BST", "BST");
   expect(nextAfter({ cron: "@daily", timeZone: "BST" }, at("2026-11-23T04:00Z"))).toEqual(
     at("2026-11-23T18:00Z"),

@@ -92,8 +92,8 @@ export function assertTimeZone(name: string): void {
   throw new AppError({ code: "invalid_input", field: "timeZone", userMessage });
 }
 
-/** Each stands for several zones, or for half of the year. Intl reads BST as Dhaka, and EST as Panama. */
-const ambiguousZones = /^(?:ACT|ART|AST|BST|CST|ECT|EST|IST|MST|NST|PST|SST)$/i;
+/** Each stands for several zones: Intl reads BST as Dhaka. EST and MST are names of the time zone database. */
+const ambiguousZones = /^(?:ACT|ART|AST|BST|CST|ECT|IST|NST|PST|SST)$/i;
 
 /**
  * @param stored the zone before the change, which stays valid.
