@@ -101,7 +101,7 @@ export const keptOddPaths = (source: Source = process.env): string[] =>
 
 /**
  * Secrets that can come from a file: NAME_FILE is its path, and NAME wins. Consul's token isn't in this list,
- * because its file is read again when the token is renewed.
+ * because its file wins, as in Consul's command line.
  */
 const fileSecrets = [
   "SNAPKEEP_DATABASE_URL",
@@ -122,7 +122,8 @@ const instanceKey = text.refine((value) => value === undefined || value.length >
 function withFileSecrets(source: Source): Source {
   const found = fileSecrets.flatMap((name) => {
     const file = source[`${name}_FILE`]?.trim();
-    if (file === undefined || source[name] !== undefined) return [];
+    if (file === undefined) return [];
+    if (source[name] !== undefined) return [[`${name}_FILE`, undefined]];
     const secret = readSecretFile(`${name}_FILE`, file);
     // The instance key can be any bytes. Without one of them, it wouldn't open what it has encrypted.
     return [[name, instanceKeys.includes(name) ? readFileSync(file, "utf8") : secret]];
@@ -240,6 +241,8 @@ const schema = z.object({
     message: "must be one line like Bearer TOKEN",
   }),
   SNAPKEEP_AUDIT_AUTHORIZATION_FILE: text,
+  /** The only trusted CAs for the webhook. */
+  SNAPKEEP_AUDIT_CA_FILE: text,
   SNAPKEEP_AUDIT_ANCHOR_FILE: text,
   SNAPKEEP_AUDIT_ANCHOR_URL: text,
   SNAPKEEP_AUDIT_ANCHOR_URL_FILE: text,
@@ -279,6 +282,26 @@ const schema = z.object({
 });
 
 export type Env = z.output<typeof schema> & { isRehearsal: boolean };
+
+/** The instance key only changes by a rotation. */
+type RenewableSecret = Exclude<(typeof fileSecrets)[number], "SNAPKEEP_SECRET" | "SNAPKEEP_NEW_SECRET">;
+
+/**
+ * @returns a function that gives the current secret. It reads the secret's file each time, and keeps the last value
+ * while the file is missing, empty or invalid.
+ */
+export function followSecret(env: Env, name: RenewableSecret): () => string | undefined {
+  const file = env[`${name}_FILE`];
+  let secret = env[name];
+  return () => {
+    try {
+      if (file !== undefined) secret = schema.shape[name].parse(readSecretFile(name, file));
+    } catch {
+      // The file is probably being written. If not, the other side soon rejects the old secret.
+    }
+    return secret;
+  };
+}
 
 /** Variables with our prefix that aren't settings. Without a warning, a typing mistake would go unnoticed. */
 export function unknownVariables(source: Source = process.env): string[] {

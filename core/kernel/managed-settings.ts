@@ -1,10 +1,14 @@
 import { conflict } from "./errors.ts";
+import type { FollowedFiles } from "./follow-files.ts";
 
+/** The credentials of a cluster, destination or channel that come from files, by field. */
+export type FileCredentials = FollowedFiles<Readonly<Record<string, string>>>;
 export type Managed = ReturnType<typeof createManagedSettings>;
 
 /** Blocks changes to objects of the settings file: the next start would revert them. */
 export function createManagedSettings() {
   let held: ReadonlySet<string> = new Set();
+  let followed: ReadonlyMap<string, FileCredentials> = new Map();
   let words = "";
   let doubt: string | null = null;
   const why = (id: string): string | null => (held.has(id) ? words : null);
@@ -15,6 +19,17 @@ export function createManagedSettings() {
       held = new Set(ids);
       words = `This is managed in ${file}. Change it there and restart Snapkeep.`;
     },
+    /** @param credentials by the ID of their object. */
+    follow(credentials: ReadonlyMap<string, FileCredentials>): void {
+      followed = credentials;
+    },
+    /** The stored settings of an object, with the credentials that its files have now. */
+    withRenewed: <Stored extends object>(id: string, stored: Stored): Stored => ({
+      ...stored,
+      ...followed.get(id)?.read(),
+    }),
+    /** Why the object's renewed files aren't used, or null. */
+    filesProblem: (id: string): string | null => followed.get(id)?.problem() ?? null,
     doubt: (): string | null => doubt,
     /** Returns the reason why the object can't be changed, or null. */
     why,

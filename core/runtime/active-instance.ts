@@ -1,7 +1,13 @@
 import { isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
 import path from "node:path";
-import { checkPostgresql, holdLease, type Lease, type Seen } from "#core/engine/db/index.ts";
+import {
+  checkPostgresql,
+  holdLease,
+  type Lease,
+  parameterWarnings,
+  type Seen,
+} from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -46,6 +52,7 @@ export function becomeActive({
     log.error({ reason }, "this instance is no longer the active one and ends; once restarted, it stands by");
     process.exit(1);
   };
+  for (const warning of parameterWarnings(url)) log.warn(warning);
   const useless = new AbortController();
   const check = createCheck({ env, url, migrationsFolder }, (error) => useless.abort(error));
   const tidy = atMostEvery(tidyEveryMs, () =>

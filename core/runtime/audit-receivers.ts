@@ -1,22 +1,36 @@
-import type { Env } from "#core/kernel/env.ts";
+import { type Env, followSecret } from "#core/kernel/env.ts";
+import { conflict } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { sendHttp } from "#core/monitoring/channels/index.ts";
 import type { Receiver } from "#core/platform/audit/index.ts";
 
 /** The receivers of audit entries that the settings name. */
 export function auditReceivers(env: Env, targets: TargetPolicy): Receiver[] {
-  const { SNAPKEEP_AUDIT_URL: url, SNAPKEEP_AUDIT_AUTHORIZATION: authorization } = env;
   const receivers: Receiver[] = [];
   if (env.SNAPKEEP_AUDIT_STDOUT === true) receivers.push({ name: "standard output", send: print });
-  if (url === undefined) return receivers;
-  const headers = {
-    "content-type": "application/x-ndjson",
-    ...(authorization === undefined ? {} : { authorization }),
-  };
-  const secrets = [authorization, authorization?.split(" ").at(-1)];
+  if (env.SNAPKEEP_AUDIT_URL !== undefined) receivers.push(webhook(env, env.SNAPKEEP_AUDIT_URL, targets));
+  return receivers;
+}
+
+function webhook(env: Env, firstUrl: string, targets: TargetPolicy): Receiver {
+  const readUrl = followSecret(env, "SNAPKEEP_AUDIT_URL");
+  const readAuthorization = followSecret(env, "SNAPKEEP_AUDIT_AUTHORIZATION");
   // The rest of the URL can be a secret, and replacing that must not send the whole log again.
-  const name = new URL(url).host;
-  return [...receivers, { name, send: (body) => sendHttp(url, { headers, body, secrets }, targets) }];
+  const name = new URL(firstUrl).host;
+  async function send(body: string): Promise<void> {
+    const url = readUrl() ?? firstUrl;
+    // Another receiver has to get the log from its beginning.
+    if (new URL(url).host !== name)
+      throw conflict("SNAPKEEP_AUDIT_URL_FILE now names another host. Restart Snapkeep.");
+    const authorization = readAuthorization();
+    const headers = {
+      "content-type": "application/x-ndjson",
+      ...(authorization === undefined ? {} : { authorization }),
+    };
+    const secrets = [authorization, authorization?.split(" ").at(-1)];
+    await sendHttp(url, { headers, body, secrets, caFile: env.SNAPKEEP_AUDIT_CA_FILE }, targets);
+  }
+  return { name, send };
 }
 
 const print = (lines: string): Promise<void> =>

@@ -1,4 +1,4 @@
-import { examinePostgresql } from "#core/engine/db/index.ts";
+import { examinePostgresql, parameterWarnings } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Finding } from "./finding.ts";
@@ -19,6 +19,7 @@ const ignoredSchemaWords =
 export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Finding, boolean> {
   const name = "database";
   try {
+    for (const text of parameterWarnings(url)) yield { name, result: "warning", text };
     const { address, schema, protection, state, ignoresSchema } = await examinePostgresql(
       postgresqlSource(env, url),
     );

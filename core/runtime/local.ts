@@ -42,6 +42,7 @@ import type { Operations } from "./operations.ts";
 import { untrustedProxy } from "./proxy-watch.ts";
 import { createRecords } from "./records.ts";
 import { createBackupServices } from "./services.ts";
+import { followAppliedFile } from "./settings-file/apply.ts";
 import { createTakeOver } from "./settings-file/take-over.ts";
 
 export type LocalRuntime = Awaited<ReturnType<typeof openLocal>>;
@@ -76,6 +77,7 @@ export async function openLocal({
   const { clock } = await createSeenTime({ db, clock: wallClock, log });
   const records = createRecords({ env, db, box, clock, log, dataFolder, version });
   await records.audit.prepare();
+  await followAppliedFile({ ...records, db, box });
   const { archivesFolder } = records;
   const deletion = createDeletion({ db, archives: createLocalStore(archivesFolder), clock });
   const services = createBackupServices({

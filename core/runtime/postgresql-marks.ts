@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Source } from "#core/engine/db/index.ts";
-import type { Env } from "#core/kernel/env.ts";
+import { type Env, followSecret } from "#core/kernel/env.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 
 // What a data folder knows about its PostgreSQL database, for the cases in which the database can't be believed.
@@ -52,5 +52,12 @@ export function postgresqlSource(env: Env, url: string): Source {
   }
   // Earlier versions verified every certificate.
   const verified = { has: (server: string) => isListed(server) || wasUsedUnmarked(env), add };
-  return { url, verified, keepsTables: env.SNAPKEEP_NEW_DATABASE !== true && wasUsedByEarlierVersion(env) };
+  const renewedUrl =
+    url === env.SNAPKEEP_DATABASE_URL ? followSecret(env, "SNAPKEEP_DATABASE_URL") : undefined;
+  return {
+    url,
+    renewedUrl,
+    verified,
+    keepsTables: env.SNAPKEEP_NEW_DATABASE !== true && wasUsedByEarlierVersion(env),
+  };
 }

@@ -5,6 +5,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { followSecret } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
@@ -38,6 +39,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
   const baseUrl = env.SNAPKEEP_BASE_URL ?? ownAddress(env);
   const chainKeys = chainKeysOf(box);
+  const anchorUrl = followSecret(env, "SNAPKEEP_AUDIT_ANCHOR_URL");
   const audit = createAuditService({
     db,
     clock,
@@ -49,7 +51,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
       file: env.SNAPKEEP_AUDIT_ANCHOR_FILE ?? null,
       url: env.SNAPKEEP_AUDIT_ANCHOR_URL ?? null,
       everyMs: env.SNAPKEEP_AUDIT_ANCHOR_MINUTES * 60_000,
-      post: (url, anchor) => postJson(url, anchor, targets),
+      post: (url, anchor) => postJson(anchorUrl() ?? url, anchor, targets),
     },
     receivers: auditReceivers(env, targets),
   });
@@ -70,6 +72,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     box,
     baseUrl,
     oidc: readOidcSettings(env),
+    readClientSecret: followSecret(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
     localSignIn: env.SNAPKEEP_LOCAL_SIGN_IN,
     findCluster: async (nameOrId) => clusterNamed(await clusters.list(), nameOrId),
     noteGroupRoles: ({ provider, userId, name, from, before, after }, tx) => {

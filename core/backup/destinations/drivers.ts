@@ -8,6 +8,7 @@ import {
   openDriver,
 } from "#core/engine/storage/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
@@ -21,11 +22,13 @@ export function createDrivers({
   box,
   targets,
   deletion,
+  managed,
   isRehearsal,
 }: {
   box: SecretBox;
   targets: TargetPolicy;
   deletion: Pick<Deletion, "guardDriver">;
+  managed: Pick<Managed, "withRenewed">;
   isRehearsal: boolean;
 }) {
   const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
@@ -69,7 +72,8 @@ export function createDrivers({
     encrypt: (id: string, config: DriverConfig): string => box.encrypt(JSON.stringify(config), contextOf(id)),
     /** @param signal aborts all its operations. */
     async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
-      const whole = await openDriver(configOf(destination), { targets, signal });
+      const config = managed.withRenewed(destination.id, configOf(destination));
+      const whole = await openDriver(config, { targets, signal });
       const driver = isRehearsal ? createReadOnlyDriver(whole, () => notInRehearsal("destinations")) : whole;
       const keys = keysOf(destination);
       const held = keys === null ? null : await driverKeysOf(keys);

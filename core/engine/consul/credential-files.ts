@@ -57,21 +57,28 @@ export function caOfFolder(variable: string, folder: string): string {
   throw unusable(`${variable}: the folder doesn't contain a PEM certificate.`);
 }
 
+type TlsTexts = { ca: string; clientCert: string; clientKey: string };
+const variables: TlsTexts = {
+  ca: "CONSUL_CACERT or CONSUL_CAPATH",
+  clientCert: "CONSUL_CLIENT_CERT",
+  clientKey: "CONSUL_CLIENT_KEY",
+};
+
 /**
  * Checks that certificates and key are complete and match. Between two writes of a renewal, they may not.
- * @throws AppError with the name of the variable.
+ * @throws AppError with the name of the setting.
  */
-export function assertWhole(pem: { ca: string; clientCert: string; clientKey: string }): void {
-  assertCertificates("CONSUL_CACERT or CONSUL_CAPATH", pem.ca);
-  assertCertificates("CONSUL_CLIENT_CERT", pem.clientCert);
+export function assertWhole(pem: TlsTexts, names = variables): void {
+  assertCertificates(names.ca, pem.ca);
+  assertCertificates(names.clientCert, pem.clientCert);
   if (pem.clientKey === "") return;
   try {
     const key = createPrivateKey(pem.clientKey);
     if (pem.clientCert === "" || new X509Certificate(pem.clientCert).checkPrivateKey(key)) return;
   } catch (cause) {
-    throw unusable("CONSUL_CLIENT_KEY: the file doesn't contain a complete PEM key.", cause);
+    throw unusable(`${names.clientKey}: the file doesn't contain a complete PEM key.`, cause);
   }
-  throw unusable("CONSUL_CLIENT_KEY doesn't match the certificate in CONSUL_CLIENT_CERT.");
+  throw unusable(`${names.clientKey} doesn't match the certificate in ${names.clientCert}.`);
 }
 
 function assertCertificates(variable: string, text: string): void {

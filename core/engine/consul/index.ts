@@ -15,7 +15,7 @@ export type { SnapshotAnswer } from "./client-types.ts";
 export { assertTarget, type ConsulConnection } from "./connection.ts";
 export { tokenHelp } from "./consul-refusals.ts";
 export { consulSays, unknownFieldsIn, withoutForwarding } from "./consul-texts.ts";
-export { caOfFile, caOfFolder, readPem } from "./credential-files.ts";
+export { assertWhole, caOfFile, caOfFolder, readPem } from "./credential-files.ts";
 export { fromAnswer, fromFault } from "./errors.ts";
 export {
   parseAs,

@@ -1,22 +1,11 @@
-import { statSync } from "node:fs";
-import { isDeepStrictEqual } from "node:util";
-import type { Env } from "#core/kernel/env.ts";
-import { toAppError } from "#core/kernel/errors.ts";
+import { type Env, followSecret } from "#core/kernel/env.ts";
+import { type FollowedFiles, followFiles } from "#core/kernel/follow-files.ts";
 import { readSecretFile } from "#core/kernel/secret-file.ts";
 import type { ConsulConnection } from "./connection.ts";
 import { assertWhole, filesBelow, isPemText } from "./credential-files.ts";
 import { connectionFromEnv } from "./environment.ts";
 
-/** The connection of CONSUL_*. Vault's agent, cert-manager and others renew its files while Snapkeep runs. */
-export type RenewedConnection = {
-  /** Returns the current connection, and the same object as long as nothing changes. */
-  read: () => ConsulConnection;
-  /** Why a renewed file isn't used and the previous one still is, or null. */
-  problem: () => string | null;
-};
-
-/** A new file may be incomplete for a moment, and the previous credentials still work for a while. */
-const settledMs = 1_000;
+export type RenewedConnection = FollowedFiles<ConsulConnection>;
 
 /**
  * Reads the connection of CONSUL_*. Each later read checks whether its files changed.
@@ -24,42 +13,19 @@ const settledMs = 1_000;
  * @throws AppError `invalid_input` if the first read fails.
  */
 export function renewedConnectionFromEnv(env: Env): RenewedConnection | null {
-  let taken = stampOf(env);
   const first = connectionFromEnv(env);
   if (first === null) return null;
-  let connection = first;
-  let lookedMs = Date.now();
-  let problem: string | null = null;
-
-  function look(): void {
-    const stamp = stampOf(env);
-    if (stamp.text === taken.text) {
-      problem = null;
-      return;
-    }
-    if (Math.abs(Date.now() - stamp.newestMs) < settledMs) return;
-    try {
-      const next = connectionFromEnv(env) ?? connection;
-      assertRenewed(env, next, connection);
-      // If only the modification time changed, existing connections stay open.
-      if (!isDeepStrictEqual(next, connection)) connection = next;
-      taken = stamp;
-      problem = null;
-    } catch (error) {
-      problem = `${toAppError(error).userMessage} Snapkeep keeps using the previous credentials.`;
-    }
-  }
-
-  return {
-    read: () => {
-      if (Math.abs(Date.now() - lookedMs) >= settledMs) {
-        lookedMs = Date.now();
-        look();
-      }
-      return connection;
+  const httpAuth = followSecret(env, "CONSUL_HTTP_AUTH");
+  const read = () => connectionFromEnv({ ...env, CONSUL_HTTP_AUTH: httpAuth() }) ?? first;
+  return followFiles({
+    files: () => filesOf(env),
+    first: read,
+    next(before) {
+      const next = read();
+      assertRenewed(env, next, before);
+      return next;
     },
-    problem: () => problem,
-  };
+  });
 }
 
 /** Removes all values from files: they can differ at the next start, although the connection is the same. */
@@ -67,6 +33,7 @@ export function withoutFiles(connection: ConsulConnection, env: Env): ConsulConn
   return {
     ...connection,
     ...(env.CONSUL_HTTP_TOKEN_FILE === undefined ? {} : { token: null }),
+    ...(env.CONSUL_HTTP_AUTH_FILE === undefined ? {} : { httpAuth: null }),
     ...(env.CONSUL_CACERT === undefined && env.CONSUL_CAPATH === undefined ? {} : { caPem: "" }),
     ...(env.CONSUL_CLIENT_CERT === undefined ? {} : { clientCertPem: "" }),
     ...(env.CONSUL_CLIENT_KEY === undefined ? {} : { clientKeyPem: "" }),
@@ -81,18 +48,15 @@ function assertRenewed(env: Env, next: ConsulConnection, before: ConsulConnectio
   assertWhole({ ca: next.caPem, clientCert: next.clientCertPem, clientKey: next.clientKeyPem });
 }
 
-/** Detects changes of the files without reading them, also if a symbolic link now points to another file. */
-function stampOf(env: Env): { text: string; newestMs: number } {
-  const files = [env.CONSUL_HTTP_TOKEN_FILE, env.CONSUL_CACERT, env.CONSUL_CLIENT_CERT, env.CONSUL_CLIENT_KEY]
-    .filter((file) => file !== undefined)
-    .filter((file) => !isPemText(file));
-  let newestMs = 0;
-  const parts = [...files, ...caFiles(env)].map((file) => {
-    const found = statSync(file, { throwIfNoEntry: false });
-    newestMs = Math.max(newestMs, found?.mtimeMs ?? 0);
-    return found === undefined ? "none" : `${file} ${found.ino} ${found.size} ${found.mtimeMs}`;
-  });
-  return { text: parts.join("\n"), newestMs };
+function filesOf(env: Env): string[] {
+  const named = [
+    env.CONSUL_HTTP_TOKEN_FILE,
+    env.CONSUL_HTTP_AUTH_FILE,
+    env.CONSUL_CACERT,
+    env.CONSUL_CLIENT_CERT,
+    env.CONSUL_CLIENT_KEY,
+  ];
+  return [...named.filter((file) => file !== undefined).filter((file) => !isPemText(file)), ...caFiles(env)];
 }
 
 function caFiles(env: Env): string[] {

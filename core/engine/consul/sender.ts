@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { type Dispatcher, request } from "undici";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { addressSecrets, withoutSecrets } from "#core/kernel/foreign-text.ts";
@@ -35,7 +36,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
 
   function renew(): void {
     const next = read();
-    if (next === connection) return;
+    if (isDeepStrictEqual(next, connection)) return;
     // Running requests keep their sockets until they end.
     transport.close().catch(() => undefined);
     connection = next;

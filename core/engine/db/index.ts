@@ -27,6 +27,7 @@ export { holdLease, type Seen } from "./postgresql/lease.ts";
 export type { Lease } from "./postgresql/lease-keeping.ts";
 export { copyToPostgresql } from "./postgresql/move.ts";
 export { checkPostgresql, openPostgresql } from "./postgresql/open.ts";
+export { parameterWarnings } from "./postgresql/parameters.ts";
 export { postgresqlWords } from "./postgresql/words.ts";
 export { withSavepoint } from "./savepoint.ts";
 export { createSeenTime } from "./seen-time.ts";

@@ -6,6 +6,7 @@ import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
@@ -39,6 +40,7 @@ export function knownChannelConfig(
 export function createDeliveries(deps: {
   store: AlertStore;
   box: SecretBox;
+  managed: Pick<Managed, "withRenewed">;
   targets: TargetPolicy;
   isRehearsal: boolean;
   clock: Clock;
@@ -50,7 +52,7 @@ export function createDeliveries(deps: {
   const now = () => new Date(clock.nowMs());
 
   const configOf = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
-    storedConfig.read(box.decrypt(sealedConfig, configContext(id)));
+    deps.managed.withRenewed(id, storedConfig.read(box.decrypt(sealedConfig, configContext(id))));
 
   async function sendOne(delivery: DeliveryRecord): Promise<void> {
     if (deps.isRehearsal) return finish(delivery, "failed", { text: notInRehearsal("messages").userMessage });

@@ -3,6 +3,7 @@ import { createCopyStore, createDrivers } from "#core/backup/destinations/index.
 import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { driverConfig } from "#core/engine/storage/contract.ts";
 import { hourMs } from "#core/kernel/durations.ts";
+import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ApprovalFixture, at, dc1, openApprovalFixture } from "#testing/fixtures/approval-fixture.ts";
@@ -12,6 +13,7 @@ import { createProtectionStore } from "./store.ts";
 
 const box = createSecretBox("a key for tests, and for nothing else");
 const drivers = createDrivers({
+  managed: createManagedSettings(),
   box,
   targets: createTargetPolicy(false),
   deletion: { guardDriver: (one) => one },

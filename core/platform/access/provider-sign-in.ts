@@ -56,6 +56,7 @@ export function createProviderSignIn(deps: {
   store: AccessStore;
   clock: Clock;
   settings: OidcSettings;
+  readClientSecret: () => string | null;
   createAuth: (provider: GenericOAuthConfig) => Auth;
   policy: Policy;
   baseUrl: string;
@@ -64,18 +65,19 @@ export function createProviderSignIn(deps: {
   noteGroupRoles: (change: GroupRoles, tx: Tx) => Promise<unknown>;
 }) {
   const { store, settings } = deps;
-  let auth: Auth | null = null;
+  let created: { auth: Auth; clientSecret: string | null } | null = null;
 
   /**
    * Created at the first sign-in, because it needs a request to the provider, and local sign-ins must not wait for
-   * that.
+   * that. It is created again for a renewed secret.
    * @throws ProviderError if the provider doesn't respond.
    */
   async function getAuth(): Promise<Auth> {
-    if (auth !== null) return auth;
-    const provider = toProviderConfig(settings, await discover(settings.issuer), judge);
-    auth ??= deps.createAuth(provider);
-    return auth;
+    const clientSecret = deps.readClientSecret();
+    if (created?.clientSecret === clientSecret) return created.auth;
+    const provider = toProviderConfig({ ...settings, clientSecret }, await discover(settings.issuer), judge);
+    created = { auth: deps.createAuth(provider), clientSecret };
+    return created.auth;
   }
 
   /** Stores the groups' roles in the attempt. The user gets them when the session starts. */

@@ -34,6 +34,8 @@ export type AccessDeps = {
   baseUrl: string;
   /** null: only local accounts. */
   oidc?: OidcSettings | null;
+  /** The current secret of `oidc`, if it can be renewed. */
+  readClientSecret?: () => string | undefined;
   localSignIn?: LocalSignIn;
   /** For tests with many sign-ins. Default: OWASP's. */
   scryptCost?: ScryptCost;
@@ -106,6 +108,7 @@ export function createAccessService(deps: AccessDeps) {
             db,
             store,
             settings: oidc,
+            readClientSecret: () => deps.readClientSecret?.() ?? oidc.clientSecret,
             createAuth: (config) => createAuth({ ...library, provider: config }),
             policy,
             baseUrl,

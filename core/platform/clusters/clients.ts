@@ -1,4 +1,5 @@
 import { type ConsulClient, createConsulClient } from "#core/engine/consul/index.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { Credentials } from "./credentials.ts";
@@ -13,12 +14,19 @@ export function createClients(deps: {
   connectionOf: Credentials["connectionOf"];
   row: (id: string) => Promise<ClusterRow>;
   targets: TargetPolicy;
+  managed: Pick<Managed, "withRenewed">;
   /** With several instances: resolves while this one is certainly the active one. */
   whenActive?: (() => Promise<void>) | undefined;
   isRehearsal?: boolean;
 }) {
   const { environment, connectionOf, row, targets } = deps;
   const clients = new Map<string, { updatedAtMs: number; client: ConsulClient }>();
+
+  /** A running restore keeps its client, so the client itself has to notice renewed files. */
+  function following(found: ClusterRow) {
+    const first = connectionOf(found);
+    return () => deps.managed.withRenewed(found.id, first);
+  }
 
   async function forget(id: string): Promise<void> {
     const known = clients.get(id);
@@ -34,7 +42,7 @@ export function createClients(deps: {
       const known = clients.get(id);
       if (known !== undefined && known.updatedAtMs === found.updatedAt.getTime()) return known.client;
       await forget(id);
-      const plain = createConsulClient(environment.renewed(found)?.read ?? connectionOf(found), targets);
+      const plain = createConsulClient(environment.renewed(found)?.read ?? following(found), targets);
       const held = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
       const client = deps.isRehearsal ? withoutChanges(plain, () => notInRehearsal("consul")) : held;
       clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });

@@ -111,7 +111,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     recalled ??= recall();
     await recalled;
     const [all, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
-    tellOfFiles(all.find((cluster) => cluster.source === "environment")?.filesProblem ?? null);
+    tellOfFiles(all.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
     await checkAll(all, needed);
     if (signal.aborted) return;
     // A removed datacenter that Consul lists again is monitored again.

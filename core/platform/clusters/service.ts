@@ -36,7 +36,8 @@ export function createClusterService(deps: {
 }) {
   const { store, box, clock, targets, managed, proxies } = deps;
   const credentials = createCredentials(box, proxies);
-  const { connectionOf, encrypt, secretsOf } = credentials;
+  const { encrypt, secretsOf } = credentials;
+  const connectionOf = (found: ClusterRow) => managed.withRenewed(found.id, credentials.connectionOf(found));
   const environment = createEnvironmentCluster({ store, clock, ...credentials });
   const clients = createClients({ ...deps, environment, connectionOf, row });
   // Running operations were planned for this connection. They must not continue in another cluster.
@@ -48,10 +49,18 @@ export function createClusterService(deps: {
     return found;
   }
 
+  function viewWithFiles(found: ClusterRow): ClusterView {
+    const stored = { caPem: found.caPem, clientCertPem: found.clientCertPem, token: found.sealedToken };
+    const { caPem, clientCertPem, token } = managed.withRenewed(found.id, stored);
+    const current = { ...toView({ ...found, caPem, clientCertPem }), hasToken: token !== null };
+    const filesProblem = managed.filesProblem(found.id);
+    return filesProblem === null ? current : { ...current, filesProblem };
+  }
+
   function view(found: ClusterRow): ClusterView {
     const renewed = environment.renewed(found);
     const fixed = managed.why(found.id);
-    if (renewed === null) return { ...toView(found), fixed };
+    if (renewed === null) return { ...viewWithFiles(found), fixed };
     const { caPem, clientCertPem } = renewed.read();
     return { ...toView({ ...found, caPem, clientCertPem }), filesProblem: renewed.problem(), fixed };
   }

@@ -2,14 +2,17 @@ import { createHash } from "node:crypto";
 import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
 import { type Entry, subjectOf } from "./doubts.ts";
-import { invalidSettings, readSettings, type Settings } from "./form.ts";
+import { withoutEmptyFiles } from "./empty-files.ts";
+import { fileFieldsOf, invalidSettings, readSettings, type Settings } from "./form.ts";
 import { readLastApplied, writeLastApplied } from "./last-applied.ts";
+import { followCredentials } from "./renewed-credentials.ts";
 
 const storedMarks = storedJson("which entries of the settings file were applied", z.array(z.string()));
 
@@ -36,6 +39,7 @@ export async function applySettingsFile(
     db: Database;
     managed: Managed;
     box: Keyring;
+    log: Logger;
     /** Runs all of the changes or none. */
     together: (work: (execute: Execute) => Promise<void>) => Promise<void>;
   },
@@ -48,7 +52,10 @@ export async function applySettingsFile(
     await writeLastApplied(db.prisma, null);
     return;
   }
-  const { settings, written, text, doubts } = readSettings(file);
+  const read = readSettings(file);
+  const { settings, written, text, doubts } = read;
+  const emptyFields = read.fileFields.filter(({ isEmpty }) => isEmpty);
+  for (const { setting } of emptyFields) deps.log.warn({ setting }, "credential file is empty");
   const { sign, renewed } = createMarks(box);
   const markOf = (kind: string, entry: object) => sign(`${kind} ${JSON.stringify(entry)}`);
   const marks = Object.entries(settings).flatMap(([kind, entries]) =>
@@ -63,10 +70,16 @@ export async function applySettingsFile(
   // Of two entries, the one that is left may never have been applied. Earlier versions didn't record their doubts.
   const hadDoubts = applied?.hasDoubts ?? [...stored].some((mark) => !marks.includes(mark));
   const known = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
+  // If only a file has become empty, saving the entry would do nothing but erase a secret.
+  const isEmptied = (kind: keyof Settings, at: number) =>
+    applied !== null && hasRun && fileFieldsOf(emptyFields, kind, at).length > 0;
   const isNew = (kind: keyof Settings) => (entry: Entry, at: number, all: readonly Entry[]) =>
-    !known.has(markOf(kind, entry)) && all.findLastIndex((one) => subjectOf(one) === subjectOf(entry)) === at;
+    !known.has(markOf(kind, entry)) &&
+    !isEmptied(kind, at) &&
+    all.findLastIndex((one) => subjectOf(one) === subjectOf(entry)) === at;
+  const saved = await clusters.list();
   const changed: Settings = {
-    clusters: settings.clusters.filter(isNew("clusters")),
+    clusters: settings.clusters.filter(isNew("clusters")).map((one) => withoutEmptyFiles(one, read, saved)),
     schedules: settings.schedules.filter(isNew("schedules")),
     retention: settings.retention.filter(isNew("retention")),
     destinations: settings.destinations.filter(isNew("destinations")),
@@ -76,9 +89,31 @@ export async function applySettingsFile(
     await applySettings(changed, { clusters, execute });
     const ids = await idsOf(settings, { clusters, execute });
     managed.hold(file, ids, doubts);
+    managed.follow(followCredentials(read, await entryIds(settings, { clusters, execute })));
     await writeLastApplied(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
     await writeSetting(db.prisma, noted, JSON.stringify(marks));
   });
+}
+
+/**
+ * Gives a command the clusters' renewed credentials, because the database has those of the server's start. An edited
+ * file isn't used: its tokens may be meant for other addresses than the saved ones.
+ */
+export async function followAppliedFile(
+  deps: Pick<ApplyDeps, "clusters"> & { db: Database; managed: Managed; box: Keyring },
+): Promise<void> {
+  const applied = await readLastApplied(deps.db.prisma);
+  if (applied === null) return;
+  const ids = { clusters: await clusterIds(deps.clusters) };
+  try {
+    const read = readSettings(applied.file);
+    const isApplied = deps.box.boxes.some(
+      (box) => box.sign("settings-file", read.written) === applied.textMark,
+    );
+    if (isApplied) deps.managed.follow(followCredentials(read, ids));
+  } catch {
+    // Perhaps only the server can read the files. The saved credentials are the next best.
+  }
 }
 
 /** Entries contain secrets, which could be guessed from a plain hash, or from a mark with a replaced key. */
@@ -140,8 +175,21 @@ export async function applySettings(settings: Settings, { clusters, execute }: A
   }
 }
 
+const clusterIds = async (clusters: ApplyDeps["clusters"]) =>
+  new Map((await clusters.list()).map(({ id, name }) => [name, id]));
+
+async function entryIds(settings: Settings, { clusters, execute }: ApplyDeps) {
+  const of = (kind: "channels" | "destinations") =>
+    settings[kind].length === 0 ? new Map<string, string>() : idsByName(kind, execute);
+  return {
+    clusters: await clusterIds(clusters),
+    destinations: await of("destinations"),
+    channels: await of("channels"),
+  };
+}
+
 async function namesToIds(clusters: Pick<ClusterService, "list">): Promise<(name: string) => string> {
-  const ids = new Map((await clusters.list()).map(({ id, name }) => [name, id]));
+  const ids = await clusterIds(clusters);
   return (name) => {
     const id = ids.get(name);
     if (id !== undefined) return id;
@@ -162,8 +210,7 @@ async function idsOf(settings: Settings, { clusters, execute }: ApplyDeps): Prom
   const idOf = await namesToIds(clusters);
   const { schedules } = (await execute("schedules.list", {})) as { schedules: Scoped[] };
   const { retentions } = (await execute("retention.list", {})) as { retentions: Scoped[] };
-  const channels = settings.channels.length === 0 ? null : await idsByName("channels", execute);
-  const destinations = settings.destinations.length === 0 ? null : await idsByName("destinations", execute);
+  const { channels, destinations } = await entryIds(settings, { clusters, execute });
   const among = (all: Scoped[], wanted: { cluster: string; datacenter: string | null }[]): string[] =>
     wanted.flatMap(({ cluster, datacenter }) =>
       all
@@ -174,7 +221,7 @@ async function idsOf(settings: Settings, { clusters, execute }: ApplyDeps): Prom
     ...settings.clusters.map(({ name }) => idOf(name)),
     ...among(schedules, settings.schedules),
     ...among(retentions, settings.retention),
-    ...settings.destinations.flatMap(({ name }) => destinations?.get(name) ?? []),
-    ...settings.channels.flatMap(({ name }) => channels?.get(name) ?? []),
+    ...settings.destinations.flatMap(({ name }) => destinations.get(name) ?? []),
+    ...settings.channels.flatMap(({ name }) => channels.get(name) ?? []),
   ];
 }

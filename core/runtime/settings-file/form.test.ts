@@ -25,7 +25,6 @@ it("a secret is read from its file, and a CA file stays the path that it is", ()
 
 function doubtsOf(text: string): string[] {
   const file = path.join(folder, "settings.json");
-  writeFileSync(path.join(folder, "empty"), "\n");
   writeFileSync(path.join(folder, "json"), '{"SecretID":"hunter2"}');
   writeFileSync(file, text.replaceAll("FOLDER", folder));
   return readSettings(file).doubts;
@@ -51,7 +50,6 @@ it.each([
     '{ destinations: [{ name: "a",\nrules: { last: 1, montly: 12 } }] }',
     "destinations.0.rules.montly in line 2 is an unknown field",
   ],
-  [`{ clusters: [{ ${prod}, tokenFile: "FOLDER/empty" }] }`, "the file of clusters.0.tokenFile is empty"],
   [
     `{ clusters: [{ ${prod}, tokenFile: "FOLDER/json" }] }`,
     "the file of clusters.0.tokenFile must contain only a token",

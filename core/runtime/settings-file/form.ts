@@ -42,13 +42,20 @@ const settings = z.strictObject({
 });
 export type Settings = z.output<typeof settings>;
 
-type SettingsFile = {
+/** A field whose value comes from a file. `setting` is its position, such as `clusters.0.tokenFile`. */
+export type FileField = { setting: string; field: string; file: string; isEmpty: boolean };
+
+export const fileFieldsOf = (all: readonly FileField[], kind: keyof Settings, index: number): FileField[] =>
+  all.filter(({ setting }) => setting.startsWith(`${kind}.${index}.`));
+
+export type SettingsFile = {
   settings: Settings;
   /** As it is written, and as JSON with its secrets. */
   written: string;
   text: string;
   /** What would be lost or ignored, as parts of sentences. Earlier versions accepted it. */
   doubts: string[];
+  fileFields: FileField[];
 };
 
 export const invalidSettings = (file: string, why: string): AppError =>
@@ -63,12 +70,13 @@ export function readSettings(file: string): SettingsFile {
   try {
     const { value, text: written, lines, repeats } = readJson(file);
     const doubts = [...repeats];
-    const given = withFiles(value, doubts);
+    const fileFields: FileField[] = [];
+    const given = withFiles(value, { doubts, fileFields });
     const read = readInput(settings, given);
     if (read.fault !== null)
       throw new Error(`${read.fault.path.join(".") || "the file"}: ${read.fault.words}`);
     doubts.push(...repeatedEntries(read.data, lines), ...droppedFields(given, read.data, lines));
-    return { settings: read.data, written, text: JSON.stringify(given), doubts };
+    return { settings: read.data, written, text: JSON.stringify(given), doubts, fileFields };
   } catch (error) {
     throw invalidSettings(file, error instanceof Error ? error.message : String(error));
   }
@@ -78,18 +86,23 @@ export function readSettings(file: string): SettingsFile {
 const paths: readonly string[] = ["caFile"];
 
 /** @param at the position of the value, for errors */
-function withFiles(value: unknown, doubts: string[], at: readonly string[] = []): unknown {
+function withFiles(
+  value: unknown,
+  notes: Pick<SettingsFile, "doubts" | "fileFields">,
+  at: readonly string[] = [],
+): unknown {
+  const { doubts, fileFields } = notes;
   if (Array.isArray(value))
-    return value.map((inner, index) => withFiles(inner, doubts, [...at, String(index)]));
+    return value.map((inner, index) => withFiles(inner, notes, [...at, String(index)]));
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).map(([name, inner]) => {
       const here = [...at, name];
       const isFile = name.endsWith("File") && !paths.includes(name);
-      if (!isFile || typeof inner !== "string") return [name, withFiles(inner, doubts, here)];
+      if (!isFile || typeof inner !== "string") return [name, withFiles(inner, notes, here)];
       const [setting, field] = [here.join("."), name.slice(0, -"File".length)];
       const secret = readSecretFile(setting, inner, { mayBeEmpty: true });
-      if (secret === "") doubts.push(`the file of ${setting} is empty`);
+      fileFields.push({ setting, field, file: inner, isEmpty: secret === "" });
       if (field === "token" && !isToken(secret))
         doubts.push(`the file of ${setting} must contain only a token`);
       if (field in value) doubts.push(`${setting} and ${field} set the same value`);

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { parseAddress, shownAddress } from "./address.ts";
+import { parseAddress, shownAddress, withRenewedLogin } from "./address.ts";
+import { parameterWarnings } from "./parameters.ts";
 
 it.each([
   ["postgres://u:p@db/sk", "db:5432/sk"],
@@ -50,4 +51,24 @@ it.each([
   ["verify-full", "verify-full"],
 ])("PGSSLMODE=%s doesn't weaken a URL that names a CA", (PGSSLMODE, sslmode) =>
   expect(parseAddress("postgresql://db/sk?sslrootcert=ca", { PGSSLMODE }).parameters.sslmode).toBe(sslmode),
+);
+
+it.each([
+  ["sslMode=verify-full", ['"sslMode" in the URL of the database. Did you mean sslmode?']],
+  ["ssl_root_cert=ca", ["Did you mean sslrootcert?"]],
+  ["connection_limit=5", ['"connection_limit"']],
+  ["sslmode=require&schema=a&application_name=b", []],
+])("names what has no effect in ?%s", (query, warnings) =>
+  expect(parameterWarnings(`postgresql://db/sk?${query}`)).toEqual(
+    warnings.map((text) => expect.stringContaining(text)),
+  ),
+);
+
+it.each([
+  ["postgresql://b:new@db/sk", "new"],
+  ["postgresql://b:new@other/sk", "old"],
+  ["postgresql://b:new@db/other", "old"],
+  ["postgresql://b:ne", "old"],
+])("after the renewal to %s, the password is the %s one", (url, password) =>
+  expect(withRenewedLogin(parseAddress("postgresql://a:old@db/sk"), url).password).toBe(password),
 );

@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
 import { AppError } from "#core/kernel/errors.ts";
 
 /** A host that starts with a slash is the folder of a socket. */
@@ -42,13 +44,15 @@ export function parseAddress(url: string, env: Record<string, string | undefined
   const parameters = Object.fromEntries([...new URLSearchParams(query)].filter(([, value]) => value !== ""));
   const at = authority.lastIndexOf("@");
   const [user = "", ...password] = authority.slice(0, Math.max(at, 0)).split(":");
+  const sslmode = parameters.sslmode ?? defaultMode(parameters, env.PGSSLMODE || undefined);
   return {
     servers: serversOf(authority.slice(at + 1), parameters, env),
     user: parameters.user ?? (decoded(user) || undefined),
     password: parameters.password ?? (decoded(password.join(":")) || undefined),
     database: decoded(path) || parameters.dbname,
     parameters: {
-      sslmode: defaultMode(parameters, env.PGSSLMODE || undefined),
+      sslmode,
+      ...defaultCa(sslmode ?? parameters.ssl, env.PGSSLROOTCERT),
       ...parameters,
     },
   };
@@ -58,6 +62,15 @@ export function parseAddress(url: string, env: Record<string, string | undefined
 function defaultMode({ ssl, sslrootcert, sslcert }: Address["parameters"], mode: string | undefined) {
   const namesFile = sslrootcert !== undefined || sslcert !== undefined;
   return ssl !== undefined || (namesFile && !mode?.startsWith("verify-")) ? undefined : mode;
+}
+
+/**
+ * `PGSSLROOTCERT` may be set for other programs, so it never turns TLS on, and a missing file is no error.
+ * @param mode the value of `sslmode` or `ssl`
+ */
+function defaultCa(mode = "", sslrootcert = ""): Address["parameters"] {
+  const requiresTls = /^(?:require|verify.*|true|1)$/.test(mode);
+  return requiresTls && (sslrootcert === "system" || existsSync(sslrootcert)) ? { sslrootcert } : {};
 }
 
 /** These characters end the host, so the user would be taken for a host, and the password shown in errors. */
@@ -85,6 +98,20 @@ function serversOf(text: string, parameters: Address["parameters"], env: Address
       throw invalid("a port must be a number from 1 to 65535");
     return { host: host || "localhost", port };
   });
+}
+
+/** Takes the user and the password from a renewed URL of the same database. A running Snapkeep never changes that. */
+export function withRenewedLogin(address: Address, url: string): Address {
+  try {
+    const { servers, database, user, password } = parseAddress(url);
+    // Without a name, PostgreSQL uses the database that is named like the user.
+    const isSame =
+      isDeepStrictEqual(servers, address.servers) &&
+      (database ?? user) === (address.database ?? address.user);
+    return isSame ? { ...address, user, password } : address;
+  } catch {
+    return address;
+  }
 }
 
 export const isSocket = ({ host }: Server): boolean => host.startsWith("/");

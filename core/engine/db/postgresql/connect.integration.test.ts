@@ -8,7 +8,7 @@ import { createAuthority } from "#testing/servers/certificates.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { postgresqlMigrations } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { withConnection } from "./connect.ts";
+import { createConnect, withConnection } from "./connect.ts";
 import { examinePostgresql } from "./examine.ts";
 import { holdLease } from "./lease.ts";
 import { openPostgresql } from "./open.ts";
@@ -33,6 +33,14 @@ describe("PostgreSQL as administrators hand it out", () => {
     await sql(statements);
     return { name, sql };
   }
+
+  it("a new connection uses a renewed password", async () => {
+    let url = urlOf("postgres").replace("a%2Fb", "revoked");
+    const connect = createConnect({ url, renewedUrl: () => url });
+    await expect(connect()).rejects.toThrow("password");
+    url = urlOf("postgres");
+    (await connect()).close();
+  });
 
   /** Starts as the server does, writes a time and a text, and reads them back. */
   async function use(url: string): Promise<void> {
@@ -202,6 +210,18 @@ describe("PostgreSQL as administrators hand it out", () => {
         expect(await connect(url, known())).toMatch(later);
       },
     );
+
+    it.each([
+      ["ca", "sslmode=verify-full", /^verified$/],
+      ["other", "sslmode=require", /CA|signature/],
+      ["other", "sslmode=verify-full&sslrootcert=FILE/ca", /^verified$/],
+      ["other", "", /^encrypted$/],
+      ["nothing", "sslmode=require", /^encrypted$/],
+    ])("PGSSLROOTCERT=%s with ?%s", async (name, query, result) => {
+      vi.stubEnv("PGSSLROOTCERT", file(name));
+      const url = urlOf(`postgres?${query.replace("FILE", file(""))}`);
+      expect(await connect(url).finally(vi.unstubAllEnvs)).toMatch(result);
+    });
 
     it("sslrootcert=system trusts the CAs of the host", async () => {
       vi.stubEnv("SSL_CERT_FILE", file("ca"));

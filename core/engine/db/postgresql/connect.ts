@@ -1,5 +1,5 @@
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
-import { isSocket, parseAddress, type Server, shownServer } from "./address.ts";
+import { isSocket, parseAddress, type Server, shownServer, withRenewedLogin } from "./address.ts";
 import { type Connection, openConnection } from "./connection.ts";
 import { codeOf, connectionFault, foundFault, noTls, readFault, readOnlyCode } from "./faults.ts";
 import { tlsAttempts } from "./tls-attempts.ts";
@@ -7,6 +7,8 @@ import { tlsAttempts } from "./tls-attempts.ts";
 /** A database, and the servers whose certificates have passed the full check before, as `host:port`. */
 export type Source = {
   url: string;
+  /** The URL as its file has it now. New connections use its user and password. */
+  renewedUrl?: (() => string | undefined) | undefined;
   verified?: { has(server: string): boolean; add(server: string): unknown } | undefined;
   /** Earlier versions ignored the schema of the URL, so their tables are in `public` and have to be found there. */
   keepsTables?: boolean | undefined;
@@ -29,10 +31,10 @@ const isAboutTls = (error: unknown): boolean =>
  * @throws AppError `invalid_input` for an invalid URL
  */
 export function createConnect(
-  { url, verified, keepsTables = false }: Source,
+  { url, renewedUrl, verified, keepsTables = false }: Source,
   limitMs = statementMs,
 ): () => Promise<Connection> {
-  const address = parseAddress(url);
+  let address = parseAddress(url);
   const { parameters } = address;
   let { servers } = address;
   // Commands that only read can use a single read-only server.
@@ -59,6 +61,7 @@ export function createConnect(
   }
 
   return async () => {
+    address = withRenewedLogin(address, renewedUrl?.() ?? url);
     const errors: unknown[] = [];
     for (const server of servers) {
       try {

@@ -2,6 +2,7 @@ import { checkServerIdentity, TLSSocket } from "node:tls";
 import type { ClientConfig, QueryConfig, QueryResult, QueryResultRow } from "pg";
 import type { Address, Server } from "./address.ts";
 import { loadDriver } from "./load-driver.ts";
+import { driverParameters } from "./parameters.ts";
 import { prepareSession } from "./session.ts";
 import type { TlsAttempt } from "./tls-attempts.ts";
 
@@ -24,15 +25,6 @@ export type Connection = {
 const defaultConnectS = 5;
 /** A silent server never confirms the end of a connection. */
 const closeMs = 1_000;
-/** Parameters of the URL that the driver knows under the same name. */
-const ofDriver = [
-  "application_name",
-  "fallback_application_name",
-  "options",
-  "sslnegotiation",
-  "lock_timeout",
-  "idle_in_transaction_session_timeout",
-];
 
 /** @param options.limitMs for each statement. The server's own limit can't end one on a connection that went silent. */
 export async function openConnection(
@@ -44,7 +36,7 @@ export async function openConnection(
     1_000 * (Number(parameters.connect_timeout) > 0 ? Number(parameters.connect_timeout) : defaultConnectS);
   const client = new Client({
     fallback_application_name: "snapkeep",
-    ...Object.fromEntries(Object.entries(parameters).filter(([name]) => ofDriver.includes(name))),
+    ...Object.fromEntries(Object.entries(parameters).filter(([name]) => driverParameters.includes(name))),
     ...server,
     ...{ user, password, database, ssl },
     enableChannelBinding: parameters.channel_binding === "require",

@@ -18,7 +18,7 @@ afterAll(() => Promise.all([plain?.stop(), withAcls?.stop()]));
 
 async function connect(consul: SingleServer, token: string | null) {
   const proxy = await startFaultProxy({ target: consul.server.httpAddress });
-  const snapkeep = await startRuntime({ consulAddress: proxy.url, token });
+  const snapkeep = await startRuntime({ consulAddress: proxy.address, token });
   onTestFinished(async () => {
     await snapkeep.remove();
     await proxy.stop();

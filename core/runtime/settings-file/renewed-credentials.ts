@@ -1,0 +1,100 @@
+import type { z } from "zod";
+import { assertWhole } from "#core/engine/consul/index.ts";
+import { type DriverConfig, driverConfig, locationWords } from "#core/engine/storage/contract.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { followFiles } from "#core/kernel/follow-files.ts";
+import { faultText, readInput } from "#core/kernel/input-words.ts";
+import type { FileCredentials } from "#core/kernel/managed-settings.ts";
+import { readSecretFile } from "#core/kernel/secret-file.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { channelConfig } from "#core/monitoring/channels/contract.ts";
+import { clusterInput } from "#core/platform/clusters/contract.ts";
+import { type FileField, fileFieldsOf, type SettingsFile } from "./form.ts";
+
+/** Other fields can come from files, too. They only change at a start, which records that in the audit log. */
+const credentialFields = {
+  clusters: ["token", "httpAuth", "caPem", "clientCertPem", "clientKeyPem"],
+  destinations: ["accessKeyId", "secretAccessKey", "sessionToken", "key"],
+  channels: ["url", "username", "password", "routingKey", "secret", "token"],
+};
+type EntryKind = keyof typeof credentialFields;
+type FieldTexts = Readonly<Record<string, string>>;
+
+/**
+ * Follows the files with credentials that the settings file names. The settings file itself isn't read again.
+ * @param ids the IDs of the entries by their names
+ */
+export function followCredentials(
+  { settings, fileFields }: SettingsFile,
+  ids: Partial<Record<EntryKind, ReadonlyMap<string, string>>>,
+): Map<string, FileCredentials> {
+  const followed = new Map<string, FileCredentials>();
+  function add(kind: EntryKind, index: number, name: string, check: (texts: FieldTexts) => object): void {
+    const id = ids[kind]?.get(name);
+    const fields = fileFieldsOf(fileFields, kind, index).filter(({ field }) =>
+      credentialFields[kind].includes(field),
+    );
+    if (id !== undefined) followed.set(id, followFields(fields, check));
+  }
+  for (const [index, cluster] of settings.clusters.entries())
+    add("clusters", index, cluster.name, (texts) => checkedCluster({ ...cluster, ...texts }));
+  for (const [index, { name, config }] of settings.destinations.entries())
+    if (config !== undefined) add("destinations", index, name, (texts) => checkedDestination(config, texts));
+  for (const [index, { name, config }] of settings.channels.entries())
+    add("channels", index, name, (texts) => parsed(channelConfig, { ...config, ...texts }));
+  return followed;
+}
+
+/** @param check returns the whole entry with these texts, as it would be saved. */
+function followFields(fields: readonly FileField[], check: (texts: FieldTexts) => object): FileCredentials {
+  function next(before: FieldTexts): FieldTexts {
+    const texts: Record<string, string> = {};
+    for (const { setting, field, file } of fields) {
+      // A file that had a secret and is empty now is being written.
+      const text = readSecretFile(setting, file, {
+        isToken: field === "token",
+        mayBeEmpty: !(field in before),
+      });
+      if (text !== "") texts[field] = text;
+    }
+    return Object.fromEntries(Object.entries(check(texts)).filter(([field]) => field in texts));
+  }
+  function first(): FieldTexts {
+    try {
+      return next({});
+    } catch {
+      // What the start has accepted and saved stays in use.
+      return {};
+    }
+  }
+  return followFiles({ files: () => fields.map(({ file }) => file), first, next });
+}
+
+function checkedCluster(entry: object): object {
+  const cluster = parsed(clusterInput, entry);
+  assertWhole(
+    {
+      ca: cluster.caPem ?? "",
+      clientCert: cluster.clientCertPem ?? "",
+      clientKey: cluster.clientKeyPem ?? "",
+    },
+    { ca: "caPemFile", clientCert: "clientCertPemFile", clientKey: "clientKeyPemFile" },
+  );
+  return cluster;
+}
+
+/** A connection string of Azure also names the account, and the copies that Snapkeep knows aren't in another one. */
+function checkedDestination(saved: DriverConfig, texts: FieldTexts): object {
+  const renewed = parsed(driverConfig, { ...saved, ...texts });
+  if (locationWords(renewed) !== locationWords(saved))
+    throw invalid("The renewed key is for another location");
+  return renewed;
+}
+
+function parsed<Schema extends z.ZodType>(schema: Schema, entry: object): z.output<Schema> {
+  const read = readInput(schema, entry);
+  if (read.fault !== null) throw invalid(faultText(read.fault));
+  return read.data;
+}
+
+const invalid = (why: string) => new AppError({ code: "invalid_input", userMessage: sentence(why) });
