@@ -33,6 +33,8 @@ export type Caller =
       signedInWith: string;
       /** If unset, the session meets the sign-in policy for every operation. */
       lacks?: SessionLack;
+      /** Only with `lacks`: the user signs in at the identity provider. */
+      isFromProvider?: boolean;
     } & Rights)
   | ({
       kind: "token";

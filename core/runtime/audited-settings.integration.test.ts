@@ -131,7 +131,7 @@ const settings: (readonly [OperationName, kind: string, Chosen])[] = [
     (kind) => ["copies.saveDestination", kind, added("copies.saveDestination")] as const,
   ),
   ...channelKinds.map((kind) => ["alerts.saveChannel", kind, added("alerts.saveChannel")] as const),
-  ["people.setSignInPolicy", "", () => ({})],
+  ["people.setSignInPolicy", "", () => ({ force: false })],
 ];
 
 it.each(settings)("the entry of %s %s has each changed field, and no secret", async (name, kind, choose) => {

@@ -1,3 +1,4 @@
+import { conflict, isAppError } from "#core/kernel/errors.ts";
 import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/platform/access/names.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { user } from "../commands/records.ts";
@@ -12,17 +13,31 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = formatOf(values, user.actions.policy.flags);
   return withRecords(async (local) => {
     const before = await local.execute("people.signInPolicy", {});
+    const stated = values["provider-enforces"];
     const policy = {
       twoFactor: oneOf("two-factor", values["two-factor"], twoFactorScopes, before.twoFactor),
+      providerEnforcesTwoFactor:
+        oneOf("provider-enforces", stated, ["yes", "no"], before.providerEnforcesTwoFactor ? "yes" : "no") ===
+        "yes",
       recentMinutes: parseMinutes("recent", values.recent, before.recentMinutes),
       idleMinutes: parseMinutes("idle", values.idle, before.idleMinutes),
     };
-    if ((values["two-factor"] ?? values.recent ?? values.idle) !== undefined)
-      await local.execute("people.setSignInPolicy", policy);
-    const text = `Two-factor authentication: ${policy.twoFactor}\nRecent sign-in: ${minutesText(policy.recentMinutes)}\nIdle timeout: ${minutesText(policy.idleMinutes)}`;
+    if ((values["two-factor"] ?? stated ?? values.recent ?? values.idle) !== undefined)
+      await local
+        .execute("people.setSignInPolicy", { ...policy, force: values.force === true })
+        .catch(withFlags);
+    const statement = policy.providerEnforcesTwoFactor
+      ? "\nThe identity provider enforces two-factor authentication."
+      : "";
+    const text = `Two-factor authentication: ${policy.twoFactor}\nRecent sign-in: ${minutesText(policy.recentMinutes)}\nIdle timeout: ${minutesText(policy.idleMinutes)}${statement}`;
     await io.out.write(`${format === "json" ? JSON.stringify(policy) : text}\n`);
     return exitCodes.fine;
   });
+}
+
+function withFlags(error: unknown): never {
+  if (!isAppError(error) || error.field !== "force") throw error;
+  throw conflict(`${error.userMessage} Add --provider-enforces yes for that, or --force to save it anyway.`);
 }
 
 function parseMinutes(flag: string, value: string | undefined, otherwise: number | null): number | null {

@@ -6,7 +6,7 @@ import type { ConfirmationView, Proof } from "./contract.ts";
 import type { Passkeys } from "./passkeys.ts";
 import type { Passwords } from "./passwords.ts";
 import { needsTwoFactor, type Policy } from "./policy.ts";
-import { type SecondFactor, wrongCode } from "./second-factor.ts";
+import { type SecondFactor, wrongCodeWords, wrongRecoveryCodeWords } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
 import type { Throttle } from "./throttle.ts";
 import { waysOf } from "./users.ts";
@@ -89,7 +89,7 @@ export function createConfirmation(deps: {
 
 const wrongWords: Record<Proof["with"], string> = {
   password: "The password is wrong.",
-  code: wrongCode().userMessage,
-  "recovery code": wrongCode().userMessage,
+  code: wrongCodeWords,
+  "recovery code": wrongRecoveryCodeWords,
   passkey: "This passkey was not accepted. Use a passkey of this account.",
 };

@@ -16,7 +16,12 @@ export const policyMinutesMin = 5;
 export const policyMinutesMax = 720;
 
 /** The sign-in policy that the setup offers. */
-export const recommendedPolicy = { twoFactor: "secrets", recentMinutes: 15, idleMinutes: 60 } as const;
+export const recommendedPolicy = {
+  twoFactor: "secrets",
+  providerEnforcesTwoFactor: false,
+  recentMinutes: 15,
+  idleMinutes: 60,
+} as const;
 
 /** Marks the requests that an open page makes to stay up to date. They don't keep a session from being idle. */
 export const backgroundHeader = "x-snapkeep-background";
@@ -24,3 +29,7 @@ export const backgroundHeader = "x-snapkeep-background";
 /** The link that fills in the setup token. Browsers send the part after # to no server, so no log can contain it. */
 export const setupLink = (baseUrl: string, token: string): string =>
   `${baseUrl}/setup#${new URLSearchParams({ token })}`;
+
+/** Follows "Two-factor authentication is required." Many providers don't report it even if the user has used it. */
+export const unreportedWords = (provider: string): string =>
+  `${provider} didn't report it for this session. Sign in there with two-factor authentication. If you did, ask an administrator to state in the sign-in policy that ${provider} enforces it.`;

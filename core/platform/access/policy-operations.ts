@@ -1,9 +1,7 @@
 import { operation } from "#core/engine/db/index.ts";
-import { conflict } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import { isLocal } from "./administrators.ts";
-import { signInPolicy } from "./contract.ts";
-import { needsTwoFactor } from "./policy.ts";
+import { assertCallerStaysIn, assertOthersStayIn } from "./policy-lockout.ts";
+import { setSignInPolicyInput, signInPolicy } from "./policy-shapes.ts";
 import type { AccessService } from "./service.ts";
 
 const target = () => ({ kind: "policy", id: null, label: "sign-in policy", scopes: [everywhere] });
@@ -20,26 +18,22 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
       run: () => policy.read(),
     }),
     "people.setSignInPolicy": operation({
-      input: signInPolicy,
+      input: setSignInPolicyInput,
       output: signInPolicy,
       permission: "access.manage",
       signIn: "recent",
       audit: "change",
       auditAction: "sign_in_policy.set",
-      auditFields: ["twoFactor", "recentMinutes", "idleMinutes"],
+      auditFields: ["twoFactor", "providerEnforcesTwoFactor", "recentMinutes", "idleMinutes"],
       target,
-      run: async ({ caller, tx, changed }, input) => {
-        // Local users can always enroll. If the provider never reports two-factor authentication, its users can't.
-        if (caller.kind === "person" && needsTwoFactor(input, caller.grants)) {
-          const session = await own.store.findSession(caller.sessionId, tx);
-          const user = await own.store.findUser(caller.userId, tx);
-          if (session?.twoFactor !== true && user !== null && !isLocal(user))
-            throw conflict(
-              `${offer.provider} didn't report two-factor authentication for your sign-in, so this would lock you out. Sign in with it first. If you did, set SNAPKEEP_OIDC_TWO_FACTOR_ACR.`,
-            );
-        }
-        changed(await policy.save(input, tx), input);
-        return input;
+      run: async ({ caller, tx, changed }, { force, ...after }) => {
+        // A command's shell may lack the provider's settings.
+        const provider = offer.provider ?? "The identity provider";
+        const change = { store: own.store, tx, provider, before: await policy.read(tx), after };
+        if (caller.kind === "person") await assertCallerStaysIn(change, caller);
+        if (!force) await assertOthersStayIn(change);
+        changed(await policy.save(after, tx), after);
+        return after;
       },
     }),
   };

@@ -6,10 +6,17 @@ const minutes = z.number().int().min(policyMinutesMin).max(policyMinutesMax).nul
 
 export const signInPolicy = z.object({
   twoFactor: z.enum(twoFactorScopes),
+  /** An administrator's statement that the identity provider requires two factors, whatever its ID tokens say. */
+  providerEnforcesTwoFactor: z.boolean().default(false),
   /** How long a sign-in counts as recent. null: no operation asks again. */
   recentMinutes: minutes,
   /** A session ends after this time without activity. null: only after twelve hours. */
   idleMinutes: minutes,
+});
+
+export const setSignInPolicyInput = signInPolicy.extend({
+  /** Saves the policy although it locks out other users. */
+  force: z.boolean().default(false),
 });
 
 /** What this session still needs, and how its user can prove their identity. */

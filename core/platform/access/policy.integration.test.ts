@@ -20,7 +20,12 @@ import {
 import { callbackPath, type Proof, type Role, type SignInPolicy } from "./contract.ts";
 
 const baseUrl = "http://localhost:8680";
-const off: SignInPolicy = { twoFactor: "off", recentMinutes: null, idleMinutes: null };
+const off: SignInPolicy = {
+  twoFactor: "off",
+  providerEnforcesTwoFactor: false,
+  recentMinutes: null,
+  idleMinutes: null,
+};
 let snapkeep: TestRuntime;
 let okta: OidcProvider;
 
@@ -46,7 +51,7 @@ afterAll(async () => {
   await okta?.remove();
 });
 
-const setPolicy = (policy: Partial<SignInPolicy>) =>
+const setPolicy = (policy: Partial<InputOf<"people.setSignInPolicy">>) =>
   snapkeep.execute("people.setSignInPolicy", { ...off, ...policy }, systemCaller);
 const whoIs = (cookies: Headers): Promise<UserCaller | null> =>
   snapkeep.runtime.sessions.authenticate(cookies);
@@ -196,14 +201,16 @@ it("a session expires without activity, and stays expired when the policy is tur
 });
 
 describe("users of the identity provider", () => {
-  type Way = { again?: boolean; browser?: ReturnType<typeof createOidcBrowser>; without?: string };
+  type Way = { again?: boolean; browser?: ReturnType<typeof createOidcBrowser>; without?: string[] };
+  /** Without these parameters, the provider sends no `auth_time`. */
+  const demands = ["max_age", "prompt"];
 
   async function signIn(login: NonNullable<OidcUser["login"]>, way: Way = {}): Promise<Headers> {
     Object.assign(okta.people.grace ?? {}, { login });
     const { sessions } = snapkeep.runtime;
     const begun = await sessions.beginProvider("/", new Headers(), way.again);
     const url = new URL(begun.url);
-    url.searchParams.delete(way.without ?? "");
+    for (const name of way.without ?? []) url.searchParams.delete(name);
     const back = await (way.browser ?? createOidcBrowser()).signIn(url.href, "grace", baseUrl);
     return browserAfter(
       await sessions.finishProvider(back.search.slice(1), browserAfter(begun), testRequest()),
@@ -226,16 +233,37 @@ describe("users of the identity provider", () => {
     expect(await require(await signIn({ amr: ["mfa"] }))).toBe("ok");
   });
 
+  it("are named before a policy locks them out, and can work once the provider is said to enforce it", async () => {
+    const cookies = await signIn({});
+    const policy = { twoFactor: "secrets" } as const;
+    expect(await verdict(setPolicy(policy))).toMatch(/^conflict: This would lock out grace/i);
+    expect(await read(cookies)).toBe("ok");
+    await setPolicy({ ...policy, force: true });
+    expect(await read(cookies)).toMatch(/Okta didn't report it.*that Okta enforces it/);
+    expect(await verdict(setPolicy({ ...policy, idleMinutes: 60 }))).toBe("ok");
+    await setPolicy({ ...policy, providerEnforcesTwoFactor: true });
+    expect(await read(cookies)).toBe("ok");
+    expect(await verdict(setPolicy(policy))).toMatch(/^conflict/);
+  });
+
+  it("confirm by signing in again at a provider that has never sent a time", async () => {
+    await setPolicy({ recentMinutes: 15 });
+    expect(await sensitive(await signIn({}))).toMatch(/^confirmation_required/);
+    const asked = okta.seen.findLast((url) => url.searchParams.has("code_challenge"));
+    expect(asked?.searchParams.has("max_age")).toBe(false);
+    expect(await sensitive(await signIn({}, { again: true, without: demands }))).toBe("ok");
+  });
+
   it("have a recent sign-in only if they authenticated there recently", async () => {
     await setPolicy({ recentMinutes: 15 });
     const browser = createOidcBrowser();
-    expect(await sensitive(await signIn({}, { browser }))).toBe("ok");
+    expect(await sensitive(await signIn({}, { browser, again: true }))).toBe("ok");
     pass(10);
     const silent = await signIn({}, { browser });
     pass(10);
     expect(await sensitive(silent)).toMatch(/^confirmation_required/);
     expect(await confirm(silent, { with: "password", text: password })).toMatch(/^conflict/);
-    expect(await sensitive(await signIn({}, { browser, without: "max_age" }))).toMatch(
+    expect(await sensitive(await signIn({}, { browser, again: true, without: demands }))).toMatch(
       /^confirmation_required/,
     );
     expect(await sensitive(await signIn({}, { browser, again: true }))).toBe("ok");

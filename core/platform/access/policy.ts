@@ -10,7 +10,12 @@ const storedPolicy = storedJson("the sign-in policy", signInPolicy);
 
 export const sessionMs = 12 * 3_600_000;
 const policyKey = "sign-in.policy";
-const noPolicy: SignInPolicy = { twoFactor: "off", recentMinutes: null, idleMinutes: null };
+const noPolicy: SignInPolicy = {
+  twoFactor: "off",
+  providerEnforcesTwoFactor: false,
+  recentMinutes: null,
+  idleMinutes: null,
+};
 const secretPermissions: Permission[] = [
   "snapshot.download",
   "snapshot.save",
@@ -66,6 +71,7 @@ type Standing = {
   grants: readonly Grant[];
   /** A local user with neither an authenticator app nor a passkey. */
   isUnenrolled: boolean;
+  isFromProvider: boolean;
   usedTwoFactor: boolean;
   sinceProofMs: number;
 };
@@ -74,7 +80,8 @@ type Standing = {
 export function lackOf(policy: SignInPolicy, standing: Standing): SessionLack | null {
   if (needsTwoFactor(policy, standing.grants)) {
     if (standing.isUnenrolled) return "enrollment";
-    if (!standing.usedTwoFactor) return "two-factor";
+    const isVouchedFor = standing.isFromProvider && policy.providerEnforcesTwoFactor;
+    if (!standing.usedTwoFactor && !isVouchedFor) return "two-factor";
   }
   if (policy.recentMinutes === null) return null;
   // If the clock was set back, a proof in the future must not stay recent until then.

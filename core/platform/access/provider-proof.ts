@@ -35,24 +35,23 @@ export function demandsOf(
   const asksLevel = policy.twoFactor !== "off" && settings.twoFactorAcr.length > 0;
   return {
     ...(asksLevel ? { acr_values: settings.twoFactorAcr.join(" ") } : {}),
-    ...(policy.recentMinutes === null ? {} : { max_age: String(policy.recentMinutes * 60) }),
     ...(again ? { prompt: "login", max_age: "0" } : {}),
   };
 }
 
 /**
  * When the user authenticated at the provider. Some providers never send `auth_time`, and their users must still be
- * able to restore, so the sign-in itself counts there. If a provider has sent it before, a token without it comes from
- * a request without `max_age`, and proves nothing.
+ * able to restore, so a sign-in counts there if Snapkeep asked to authenticate again. If a provider has sent it before,
+ * a token without it comes from a request without `max_age`, and proves nothing.
  */
 export async function provedAtOf(
   claims: Claims,
-  issuer: string,
+  { issuer, again }: { issuer: string; again: boolean },
   store: AccessStore,
   nowMs: number,
 ): Promise<Date> {
   const sendsTime = (await store.readSetting(sendsTimeKey)) === issuer;
-  if (typeof claims.auth_time !== "number") return new Date(sendsTime ? 0 : nowMs);
+  if (typeof claims.auth_time !== "number") return new Date(again && !sendsTime ? nowMs : 0);
   if (!sendsTime) await store.writeSetting(sendsTimeKey, issuer);
   return new Date(Math.max(0, Math.min(nowMs, claims.auth_time * 1_000)));
 }

@@ -1,3 +1,4 @@
+import { getOAuthState } from "better-auth/api";
 import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -22,7 +23,7 @@ import {
 } from "./provider-claims.ts";
 import { demandsOf, provedAtOf, reportsTwoFactor } from "./provider-proof.ts";
 import { forLibrary, toCookieHeader } from "./request-headers.ts";
-import type { AccessStore, UserRow } from "./store.ts";
+import { type AccessStore, type UserRow, userKeys } from "./store.ts";
 import { shownName, toRecord, type UserRecord } from "./users.ts";
 
 /** A sign-in with the provider in progress. `granted`: the roles of the user's groups, until the account is known. */
@@ -98,8 +99,9 @@ export function createProviderSignIn(deps: {
     const isCut = hasTooManyGroups(claims, settings.groupsClaim);
     if (attempt.granted !== null) {
       if (isCut) attempt.granted.from += `, since ${settings.name} didn't send the groups: too many`;
+      const request = { issuer: settings.issuer, again: (await getOAuthState())?.again === true };
       attempt.proof = {
-        provedAt: await provedAtOf(claims, settings.issuer, store, deps.clock.nowMs()),
+        provedAt: await provedAtOf(claims, request, store, deps.clock.nowMs()),
         twoFactor: reportsTwoFactor(claims, settings),
       };
       return true;
@@ -143,6 +145,7 @@ export function createProviderSignIn(deps: {
     const { grants, from } = this.granted;
     await deps.db.transaction(async (tx) => {
       await setRoles(user, grants, from, tx);
+      await store.writeSetting(userKeys.reportedTwoFactor(userId), String(this.proof.twoFactor), tx);
       await store.changeUser(userId, { lastSignInAt: new Date(deps.clock.nowMs()) }, tx);
     });
     return null;
@@ -169,6 +172,7 @@ export function createProviderSignIn(deps: {
             callbackURL: nextPath(next),
             disableRedirect: true,
             additionalParams,
+            additionalData: { again },
           },
           headers: forLibrary(headers, "unknown", null),
           returnHeaders: true,

@@ -12,7 +12,8 @@ import {
 import { waitFor } from "#testing/wait-for.ts";
 import type { SignInAnswer } from "./sign-in.ts";
 
-const wrong = "unauthenticated: This code is wrong or has already been used. Each code works once.";
+const wrongRecovery = "unauthenticated: This code is wrong or has already been used. Each code works once.";
+const wrong = `${wrongRecovery} If new codes fail, too, check the clocks of your device and the Snapkeep host.`;
 const tooLong = "unauthenticated: This sign-in has expired. Enter your password again.";
 const periodMs = 30_000;
 
@@ -139,7 +140,7 @@ describe("a recovery code", () => {
     const [first = "", second = ""] = recoveryCodes;
     const typed = ` ${first.toUpperCase().replace("-", " ")} `;
     expect(sessionOf(await withRecovery(await firstStep(), typed)).caller.name).toBe("ada");
-    expect(await verdict(withRecovery(await firstStep(), first))).toBe(wrong);
+    expect(await verdict(withRecovery(await firstStep(), first))).toBe(wrongRecovery);
     expect(await fixture.access.own.secondFactor.recoveryCodesLeft(userId)).toBe(9);
     expect((await withRecovery(await firstStep(), second)).next).toBe("done");
   });
@@ -155,7 +156,7 @@ describe("a recovery code", () => {
   it("is worthless after new ones were made", async () => {
     const { secondFactor } = fixture.access.own;
     const fresh = await fixture.db.transaction((tx) => secondFactor.newRecoveryCodes(userId, tx));
-    expect(await verdict(withRecovery(await firstStep(), recoveryCodes[0] ?? ""))).toBe(wrong);
+    expect(await verdict(withRecovery(await firstStep(), recoveryCodes[0] ?? ""))).toBe(wrongRecovery);
     expect((await withRecovery(await firstStep(), fresh[0] ?? "")).next).toBe("done");
   });
 });

@@ -129,11 +129,14 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
   };
 }
 
-export function wrongCode(): AppError {
+export const wrongRecoveryCodeWords = "This code is wrong or has already been used. Each code works once.";
+export const wrongCodeWords = `${wrongRecoveryCodeWords} If new codes fail, too, check the clocks of your device and the Snapkeep host.`;
+
+function wrongCode(): AppError {
   return new AppError({
     code: "invalid_input",
     field: "code",
-    userMessage: "This code is wrong or has already been used. Each code works once.",
+    userMessage: wrongCodeWords,
   });
 }
 

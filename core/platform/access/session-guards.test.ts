@@ -9,10 +9,16 @@ const inOneDatacenter = (role: string) => [{ role, clusterId: "c-1", datacenter:
 const fine = {
   grants: inOneDatacenter("restorer"),
   isUnenrolled: false,
+  isFromProvider: false,
   usedTwoFactor: true,
   sinceProofMs: 0,
 };
-const off: SignInPolicy = { twoFactor: "off", recentMinutes: null, idleMinutes: null };
+const off: SignInPolicy = {
+  twoFactor: "off",
+  providerEnforcesTwoFactor: false,
+  recentMinutes: null,
+  idleMinutes: null,
+};
 
 it("the roles that reach secrets need two-factor authentication, also for one datacenter", () => {
   const needing = roles.filter((role) => needsTwoFactor(recommendedPolicy, inOneDatacenter(role)));
@@ -59,4 +65,15 @@ it.each([
   [{ amr: null, acr: ["gold"] }, false],
 ])("the claims %j report two-factor authentication: %s", (claims, isReported) => {
   expect(reportsTwoFactor(claims, { twoFactorAcr: ["gold"] })).toBe(isReported);
+});
+
+it.each([
+  ["a user of the provider", true, { isFromProvider: true }, null],
+  ["a user of the provider", false, { isFromProvider: true }, "two-factor"],
+  ["a user of the provider after an hour", true, { isFromProvider: true, sinceProofMs: 3_600_000 }, "recent"],
+  ["a local user", true, {}, "two-factor"],
+  ["a local user without an app", true, { isUnenrolled: true }, "enrollment"],
+])("%s without a reported second factor, if the provider enforces one: %s", (_, isStated, change, lack) => {
+  const policy = { ...recommendedPolicy, providerEnforcesTwoFactor: isStated };
+  expect(lackOf(policy, { ...fine, usedTwoFactor: false, ...change })).toBe(lack);
 });

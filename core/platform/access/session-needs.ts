@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Caller, Operation } from "#core/kernel/operation.ts";
+import { unreportedWords } from "./names.ts";
 
 type Need = Operation<z.ZodType, z.ZodType, unknown>["signIn"];
 
@@ -15,7 +16,9 @@ export function refusalOfSession(caller: Caller, need?: Need): AppError | null {
       return need === "enrolling" ? null : notSignedIn("Set it up to continue.");
     // Such a session can't enroll, or the password would be enough to add an app and get past the passkey.
     case "two-factor":
-      return notSignedIn("Sign in with it to continue.");
+      return notSignedIn(
+        caller.isFromProvider ? unreportedWords(caller.signedInWith) : "Sign in with it to continue.",
+      );
     case "recent":
       return need === undefined ? null : confirmationRequired();
     default:

@@ -54,6 +54,7 @@ export function createSessions(deps: {
       const lacks = lackOf(await policy.read(), {
         grants,
         isUnenrolled: isLocal(user) && !hasTwoFactor(user),
+        isFromProvider: !isLocal(user),
         usedTwoFactor: session.twoFactor === true,
         sinceProofMs: clock.nowMs() - ((session.confirmedAt ?? session.provedAt)?.getTime() ?? 0),
       });
@@ -65,7 +66,7 @@ export function createSessions(deps: {
         grants,
         sessionId: session.id,
         signedInWith: session.signedInWith ?? "password",
-        ...(lacks === null ? {} : { lacks }),
+        ...(lacks === null ? {} : { lacks, isFromProvider: !isLocal(user) }),
       };
     },
 

@@ -9,7 +9,12 @@ import { addressesOf, noteAddress } from "./known-addresses.ts";
 import type { Passkeys } from "./passkeys.ts";
 import type { Passwords } from "./passwords.ts";
 import { forLibrary, toCookieHeader } from "./request-headers.ts";
-import { hashOfRecoveryCode, type SecondFactor, wrongCode } from "./second-factor.ts";
+import {
+  hashOfRecoveryCode,
+  type SecondFactor,
+  wrongCodeWords,
+  wrongRecoveryCodeWords,
+} from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
 import { networkOf, type Throttle } from "./throttle.ts";
 
@@ -154,7 +159,7 @@ export function createLocalSignIn(deps: {
       const step = recoveryCode === undefined ? await secondFactor.stepOf(row.secret, code) : null;
       const fresh = step !== null ? code : "";
       if (step !== null && !(await db.transaction((tx) => secondFactor.takeStep(userId, step, tx))))
-        throw wrongSecondFactor();
+        throw wrongSecondFactor(input);
       const work = () =>
         recoveryCode === undefined
           ? auth.api.verifyTOTP({ body: { code: fresh }, headers: only, returnHeaders: true })
@@ -164,7 +169,7 @@ export function createLocalSignIn(deps: {
               returnHeaders: true,
             });
       const { headers: answer } = await withAttempt(attempt, work).catch((error: unknown) => {
-        throw attempt.refusal ?? (isRefusal(error) ? refusedCode(error) : error);
+        throw attempt.refusal ?? (isRefusal(error) ? refusedCode(error, input) : error);
       });
       forgive();
       return complete(answer.getSetCookie(), address, input.newPassword);
@@ -196,20 +201,24 @@ function isRefusal(error: unknown): boolean {
 }
 
 /** Five wrong codes end the sign-in, ten in a row lock it for a while. */
-function refusedCode(error: unknown): AppError {
+function refusedCode(error: unknown, input: CodeAttempt): AppError {
   const { code } = (error as { body?: { code?: unknown } }).body ?? {};
   if (code === "ACCOUNT_TEMPORARILY_LOCKED") {
     const userMessage = "Too many wrong codes. Try again in 15 min.";
     return new AppError({ code: "rate_limited", userMessage, retryable: true });
   }
   const over = code === "TOO_MANY_ATTEMPTS_REQUEST_NEW_CODE" || code === "INVALID_TWO_FACTOR_COOKIE";
-  return over ? tooLate() : wrongSecondFactor();
+  return over ? tooLate() : wrongSecondFactor(input);
 }
 
 const wrongPassword = () =>
   new AppError({ code: "unauthenticated", userMessage: "Wrong username or password." });
-const wrongSecondFactor = () =>
-  new AppError({ code: "unauthenticated", field: "code", userMessage: wrongCode().userMessage });
+const wrongSecondFactor = ({ recoveryCode }: CodeAttempt) =>
+  new AppError({
+    code: "unauthenticated",
+    field: "code",
+    userMessage: recoveryCode === undefined ? wrongCodeWords : wrongRecoveryCodeWords,
+  });
 const tooLate = () =>
   new AppError({
     code: "unauthenticated",

@@ -42,6 +42,8 @@ export const userKeys = {
   oneTime: (userId: string) => `password.change:${userId}`,
   /** the time step of the last code that was used */
   totpStep: (userId: string) => `totp.step:${userId}`,
+  /** Whether the identity provider reported two-factor authentication for the user's last sign-in. */
+  reportedTwoFactor: (userId: string) => `sign-in.twoFactor:${userId}`,
   /** The addresses of the user's recent sign-ins. */
   addresses: (userId: string) => `sign-in.addresses:${userId}`,
 };

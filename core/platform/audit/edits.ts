@@ -22,6 +22,7 @@ const labels = new Map([
   ["lockMode", "Object Lock mode"],
   ["only", "alerts"],
   ["outliveDays", "days that copies outlive snapshots"],
+  ["providerEnforcesTwoFactor", "the provider enforces two-factor authentication"],
   ["tlsServerName", "TLS server name"],
   ["tlsVerify", "verify TLS"],
 ]);

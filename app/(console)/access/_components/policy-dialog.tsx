@@ -1,9 +1,9 @@
 "use client";
-import { Select } from "@mantine/core";
+import { Checkbox, Select, Switch } from "@mantine/core";
 import { useState } from "react";
+import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";
 import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
@@ -12,8 +12,16 @@ import { setSignInPolicy } from "../actions.ts";
 type Props = { saved: SignInPolicy; provider: string | null; opened: boolean; onClose: () => void };
 
 export function PolicyDialog({ saved, provider, ...common }: Props) {
-  const [policy, setPolicy] = useState(saved);
+  const [policy, setDraft] = useState(saved);
+  const [force, setForce] = useState(false);
   const save = useAction(setSignInPolicy, common.onClose);
+  const locksOut = save.error instanceof ApiError && save.error.field === "force";
+  /** Another policy may lock out other users than those that were named. */
+  function setPolicy(next: SignInPolicy): void {
+    setDraft(next);
+    setForce(false);
+    save.reset();
+  }
   return (
     <ActionDialog
       {...common}
@@ -22,7 +30,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
       verb="Save"
       failed="Could not save the sign-in policy."
       hint="API tokens and the command line aren't affected."
-      onAct={() => save.mutate(policy)}
+      onAct={() => save.mutate({ ...policy, force })}
     >
       <Select
         label="Two-factor authentication"
@@ -36,10 +44,15 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
           })
         }
       />
-      {provider !== null && policy.twoFactor !== "off" && saved.twoFactor === "off" && (
-        <Note tone="warn" title={`${provider} must report two-factor authentication.`}>
-          Otherwise its users can't continue after signing in. Try it with one of them right after saving.
-        </Note>
+      {provider !== null && policy.twoFactor !== "off" && (
+        <Switch
+          label={`${provider} enforces two-factor authentication`}
+          description="Turn this on only if it does so for everyone: Snapkeep can't check it. Otherwise, the provider must report it for each sign-in, which Google, Entra and Keycloak don't by default. Local accounts always need their own."
+          checked={policy.providerEnforcesTwoFactor}
+          onChange={(event) =>
+            setPolicy({ ...policy, providerEnforcesTwoFactor: event.currentTarget.checked })
+          }
+        />
       )}
       <MinutesField
         label="Ask again before sensitive actions"
@@ -55,6 +68,13 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
         value={policy.idleMinutes}
         onChange={(idleMinutes) => setPolicy({ ...policy, idleMinutes })}
       />
+      {(locksOut || force) && (
+        <Checkbox
+          label="Save it although it locks out users"
+          checked={force}
+          onChange={(event) => setForce(event.currentTarget.checked)}
+        />
+      )}
     </ActionDialog>
   );
 }

@@ -46,9 +46,12 @@ export function PolicyPanel({ provider }: { provider: string | null }) {
   );
 }
 
-function factsOf({ twoFactor, recentMinutes, idleMinutes }: SignInPolicy) {
+function factsOf({ twoFactor, providerEnforcesTwoFactor, recentMinutes, idleMinutes }: SignInPolicy) {
   return [
     { label: "Two-factor authentication", value: scopeWords[twoFactor] },
+    ...(providerEnforcesTwoFactor
+      ? [{ label: "Identity provider", value: "Enforces two factors, according to an administrator" }]
+      : []),
     {
       label: "Sensitive actions",
       value: recentMinutes === null ? "Never ask again" : `Ask again after ${minutesWords(recentMinutes)}`,

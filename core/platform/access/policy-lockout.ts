@@ -1,0 +1,69 @@
+import type { Tx } from "#core/engine/db/index.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
+import type { Grant } from "#core/kernel/permission.ts";
+import { someOf } from "#core/kernel/words.ts";
+import { isLocal } from "./administrators.ts";
+import type { SignInPolicy } from "./contract.ts";
+import { parseGrants } from "./grants.ts";
+import { needsTwoFactor } from "./policy.ts";
+import { type AccessStore, userKeys } from "./store.ts";
+import { shownName } from "./users.ts";
+
+// Local users can always enroll. If the provider never reports two-factor authentication, its users can do nothing.
+
+type PolicyChange = {
+  store: AccessStore;
+  tx: Tx;
+  provider: string;
+  before: SignInPolicy;
+  after: SignInPolicy;
+};
+
+const needsReport = (policy: SignInPolicy, grants: readonly Grant[]): boolean =>
+  !policy.providerEnforcesTwoFactor && needsTwoFactor(policy, grants);
+
+/** @throws AppError `conflict` */
+export async function assertCallerStaysIn(
+  { store, tx, provider, after }: PolicyChange,
+  caller: UserCaller,
+): Promise<void> {
+  if (!needsReport(after, caller.grants)) return;
+  const session = await store.findSession(caller.sessionId, tx);
+  const user = await store.findUser(caller.userId, tx);
+  if (session?.twoFactor === true || user === null || isLocal(user)) return;
+  throw conflict(
+    `${provider} didn't report two-factor authentication for your sign-in, so this would lock you out. Sign in with it first. If you did, state in the policy that the provider enforces it.`,
+  );
+}
+
+/** @throws AppError `conflict` with the field `force`, and the users who can work now but couldn't afterwards. */
+export async function assertOthersStayIn({
+  store,
+  tx,
+  provider,
+  before,
+  after,
+}: PolicyChange): Promise<void> {
+  const names: string[] = [];
+  for (const user of await store.listUsers(tx)) {
+    const grants = parseGrants(user.grantsJson);
+    if (isLocal(user) || user.disabledAt !== null || grants.length === 0) continue;
+    if (!needsReport(after, grants) || needsReport(before, grants)) continue;
+    if (!(await wasReported(store, user.id, tx))) names.push(shownName(user));
+  }
+  if (names.length === 0) return;
+  throw new AppError({
+    code: "conflict",
+    field: "force",
+    userMessage: `This would lock out ${someOf(names, 20)}. ${provider} isn't known to have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`,
+  });
+}
+
+/** Earlier versions only recorded it in the session. */
+async function wasReported(store: AccessStore, userId: string, tx: Tx): Promise<boolean> {
+  const recorded = await store.readSetting(userKeys.reportedTwoFactor(userId), tx);
+  if (recorded !== null) return recorded === "true";
+  const [latest] = await store.listSessions(userId, new Date(0), tx);
+  return latest?.twoFactor === true;
+}
