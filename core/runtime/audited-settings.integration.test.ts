@@ -135,7 +135,9 @@ const settings: (readonly [OperationName, kind: string, Chosen])[] = [
 ];
 
 it.each(settings)("the entry of %s %s has each changed field, and no secret", async (name, kind, choose) => {
-  const all = fieldsOf(z.toJSONSchema(operations[name].input, { io: "input" }) as Schema, kind);
+  const schema = z.toJSONSchema(operations[name].input, { io: "input" }) as Schema;
+  // `signIn` can't change without the key, so it has its own test.
+  const all = fieldsOf(schema, kind).filter(([at]) => at.at(-1) !== "signIn");
   const chosen = await choose(inputOf(all));
   // `placeChanges` is another way to enter `config`.
   const fields = all.filter(
@@ -188,4 +190,19 @@ it("an entry says where a destination is, and that Object Lock was turned off", 
   expect(entry?.sentence.map(({ text }) => text).join("")).toBe(
     `test removed the destination offsite (s3://vault/snapkeep/ at 127.0.0.1:${one.port})`,
   );
+});
+
+it("an entry says that a container now uses the host's identity", async () => {
+  // Snapkeep requests no token for this address.
+  const config = {
+    kind: "azure",
+    account: `${one.url}/own`,
+    container: "own",
+    signIn: "key",
+    key: "sig=hush",
+  };
+  const common = { name: "container", enabled: false };
+  const { id } = await save("copies.saveDestination", { ...common, config });
+  await save("copies.saveDestination", { ...common, id, placeChanges: { signIn: "identity" } });
+  expect((await latestEdits()).map(editText)).toContain("sign in: key → identity");
 });

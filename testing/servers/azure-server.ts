@@ -1,5 +1,9 @@
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { connect } from "node:net";
+import path from "node:path";
 import {
   ContainerClient,
   ContainerSASPermissions,
@@ -11,6 +15,7 @@ import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";
 import { pathOfProgram } from "../programs/find-program.mjs";
 import { waitFor } from "../wait-for.ts";
+import type { Issued } from "./certificates.ts";
 
 export type AzureServer = {
   /** Includes the account in the path. */
@@ -26,14 +31,22 @@ export type AzureServer = {
 
 const account = "snapkeeptest";
 
-/** An Azurite, which verifies signatures like Azure. It has no blob versions and no locks. */
-export async function startAzureServer(): Promise<AzureServer> {
+/**
+ * An Azurite, which verifies signatures like Azure. It has no blob versions and no locks.
+ * @param tls makes it use HTTPS and accept tokens. It checks their audience and lifetime, but no signature or role.
+ */
+export async function startAzureServer(tls?: Issued): Promise<AzureServer> {
   const program = await pathOfProgram("azurite");
   const folder = makeTempFolder("snapkeep-azure-");
   const block = await reservePorts(1);
-  const origin = `http://127.0.0.1:${block.ports[0]}`;
+  const origin = `${tls === undefined ? "http" : "https"}://127.0.0.1:${block.ports[0]}`;
   const accountKey = noteSecret(randomBytes(64).toString("base64"));
   const listen = ["--blobHost", "127.0.0.1", "--blobPort", String(block.ports[0])];
+  if (tls !== undefined) {
+    writeFileSync(path.join(folder, "cert.pem"), tls.certPem);
+    writeFileSync(path.join(folder, "key.pem"), tls.keyPem);
+    listen.push("--oauth", "basic", "--cert", "cert.pem", "--key", "key.pem");
+  }
   // Without this flag, it rejects the protocol version of our library, which is newer.
   const child = spawn(
     process.execPath,
@@ -46,7 +59,9 @@ export async function startAzureServer(): Promise<AzureServer> {
   );
   registerChild(child);
   await waitFor("Azurite to answer", async () => {
-    await fetch(origin);
+    const socket = connect(Number(block.ports[0]), "127.0.0.1");
+    await once(socket, "connect");
+    socket.destroy();
     return true;
   });
   const endpoint = `${origin}/${account}`;

@@ -37,8 +37,9 @@ export function configSecrets(config: DriverConfig): Record<string, unknown> {
  */
 export function changedConfig(saved: DriverConfig, changes: ConfigFields): DriverConfig {
   const secret = secretFields[saved.kind];
-  // Without its own access key, a bucket uses that of the environment.
+  // A destination that now uses the host's credentials keeps no secret.
   const dropped = {
+    ...(changes.signIn === "identity" ? { key: "" } : {}),
     ...(changes.accessKeyId === "" ? { secretAccessKey: "" } : {}),
     ...(changes.accessKeyId === undefined && !changes.secretAccessKey ? {} : { sessionToken: "" }),
   };

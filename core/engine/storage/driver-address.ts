@@ -31,14 +31,17 @@ export function configOfAddress(address: string, given: Environment): DriverConf
     });
   }
   const [account, container, ...names] = parts;
+  const key =
+    environment.AZURE_STORAGE_CONNECTION_STRING ??
+    environment.AZURE_STORAGE_KEY ??
+    environment.AZURE_STORAGE_SAS_TOKEN;
+  const usesIdentity =
+    key === undefined && environment.AZURE_STORAGE_AUTH_MODE?.trim().toLowerCase() === "login";
   return checked(address, {
     kind: "azure",
     account,
     container,
-    key:
-      environment.AZURE_STORAGE_CONNECTION_STRING ??
-      environment.AZURE_STORAGE_KEY ??
-      environment.AZURE_STORAGE_SAS_TOKEN,
+    ...(usesIdentity ? { signIn: "identity" } : { key }),
     ...prefixOf(names),
   });
 }

@@ -72,6 +72,8 @@ export const driverConfig = z.discriminatedUnion("kind", [
       account: z.string().trim().max(2_000).default(""),
       container: z.string().trim().max(2_000).default(""),
       prefix: z.string().trim().max(500).default("snapkeep/"),
+      /** `identity`: the Entra identity of the Snapkeep host instead of a key. A missing key never implies it. */
+      signIn: z.enum(["key", "identity"]).optional(),
       /** An account key, a SAS or a connection string. */
       key: z.string().trim().max(2_000).default(""),
       caFile: caFileSetting,

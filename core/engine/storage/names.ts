@@ -10,3 +10,6 @@ export const azureRights = [
   { letter: "d", word: "delete" },
   { letter: "l", word: "list" },
 ] as const;
+
+/** The role that gives an identity the same permissions. */
+export const azureRole = "Storage Blob Data Contributor";

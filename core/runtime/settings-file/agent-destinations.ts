@@ -28,7 +28,8 @@ const knownKeys: Record<string, Record<string, string>> = {
 
 const byEnvironment =
   "Set it in Snapkeep's environment, as for AWS's own tools, and leave the destination's access key empty.";
-const noPrincipal = "Snapkeep signs in to Azure with an account key or a SAS token.";
+const noPrincipal =
+  "Set AZURE_TENANT_ID, AZURE_CLIENT_ID and AZURE_CLIENT_SECRET in Snapkeep's environment, and let the destination use the host's identity.";
 /** Settings of the agent's locations that Snapkeep handles differently or doesn't support. */
 const otherKeys: Record<string, { isNeeded: boolean; text: string }> = {
   access_key_id: { isNeeded: true, text: byEnvironment },
@@ -107,6 +108,8 @@ export function destinationOfAgent(kind: string, found: Record<string, string>):
       const { environment = "", account = "", ...others } = given;
       if (found.service_principal_id && others.key === undefined)
         return `${noPrincipal} Add the container on the Destinations page.`;
+      if (others.key === undefined && account !== "")
+        return "It has no account key. Add the container on the Destinations page, with a key or the host's identity.";
       const cloud = azureClouds[environment.toUpperCase()];
       const address = cloud === undefined ? account : `https://${account}.blob.${cloud}`;
       // The agent has no prefix there, and existing archives should be found.

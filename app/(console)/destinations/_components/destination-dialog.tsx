@@ -13,7 +13,7 @@ import type { DestinationKind } from "#core/engine/storage/names.ts";
 import { saveDestination } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import { AddressingField } from "./addressing-field.tsx";
-import { AzureRights } from "./azure-rights.tsx";
+import { AzureSignIn } from "./azure-sign-in.tsx";
 import type { Enable } from "./encrypt-dialog.tsx";
 import { type Keeping, KeepingFields } from "./keeping-fields.tsx";
 import { KeyPolicy } from "./key-policy.tsx";
@@ -133,7 +133,7 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
         <LockFields typed={typed} onChange={setTyped} until={<LockDate rules={keeping.rules} dc={dc} />} />
       )}
       {kind === "s3" && typed.bucket && <KeyPolicy typed={typed} />}
-      {kind === "azure" && <AzureRights typed={typed} />}
+      {kind === "azure" && <AzureSignIn typed={typed} onChange={setTyped} />}
       <DatacenterSelect
         label="Datacenter"
         value={dc}

@@ -48,7 +48,9 @@ type Props = {
 
 /** Where a destination is, and how Snapkeep gets access to it. */
 export function LocationFields({ kind, typed, onChange, isSaved, isRare }: Props) {
-  const shown = fields[kind].filter(({ rare = false }) => rare === isRare);
+  const shown = fields[kind]
+    .filter(({ rare = false }) => rare === isRare)
+    .filter(({ name }) => name !== "key" || typed.signIn !== "identity");
   if (shown.length === 0) return null;
   return (
     <div className={shown.length === 1 ? "stack" : css.two}>

@@ -23,7 +23,9 @@ const isContainer = /^(?:[a-z0-9](?:-?[a-z0-9]){2,62}|\$root)$/;
  * Reads an account from its name, its address, a SAS with its address, or a connection string, in any of the fields,
  * because the Azure portal shows all of them side by side.
  */
-export function readAccess(typed: TypedAccess): AzureAccess | AccessProblem {
+export function readAccess(
+  typed: TypedAccess & { signIn?: "key" | "identity" | undefined },
+): AzureAccess | AccessProblem {
   const fields = ["key", "account", "container"] as const;
   let found = none;
   for (const field of fields) {
@@ -36,7 +38,7 @@ export function readAccess(typed: TypedAccess): AzureAccess | AccessProblem {
     }
     found = merge(found, told);
   }
-  return complete(found);
+  return complete(found, typed.signIn === "identity");
 }
 
 const merge = (one: AzureAccess, other: AzureAccess): AzureAccess => ({
@@ -47,13 +49,16 @@ const merge = (one: AzureAccess, other: AzureAccess): AzureAccess => ({
   sas: one.sas || other.sas,
 });
 
-function complete(found: AzureAccess): AzureAccess | AccessProblem {
+function complete(found: AzureAccess, usesIdentity: boolean): AzureAccess | AccessProblem {
   const { account, container, accountKey, sas } = found;
   if (account === "" && found.endpoint === "")
     return { field: "account", problem: "Enter the name of the storage account" };
   if (container === "") return { field: "container", problem: "Enter a container" };
-  if (accountKey === "" && sas === "")
-    return { field: "key", problem: "Enter an account key, a SAS token or a connection string" };
+  const access = { ...found, endpoint: found.endpoint || `https://${account}.blob.core.windows.net` };
+  const hasKey = accountKey !== "" || sas !== "";
+  if (usesIdentity)
+    return hasKey ? { field: "key", problem: "Use either a key or the host's identity" } : access;
+  if (!hasKey) return { field: "key", problem: "Enter an account key, a SAS token or a connection string" };
   if (account === "" && sas === "")
     return {
       field: "key",
@@ -61,7 +66,7 @@ function complete(found: AzureAccess): AzureAccess | AccessProblem {
     };
   if (accountKey === "" && new URLSearchParams(sas).get("sr") === "b")
     return { field: "key", problem: "This SAS is for a single blob. Create one for the container" };
-  return { ...found, endpoint: found.endpoint || `https://${account}.blob.core.windows.net` };
+  return access;
 }
 
 function readField(field: keyof TypedAccess, text: string): AzureAccess | AccessProblem {

@@ -10,13 +10,16 @@ import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { AzureAccess } from "./access.ts";
+import { createHostIdentity } from "./identity.ts";
+
+type ConnectOptions = { targets: TargetPolicy; signal: AbortSignal; caFile: string; usesIdentity: boolean };
 
 const patienceMs = 60_000;
 
 /** @param signal aborts every request, including those that the library makes itself. */
 export function connect(
   { endpoint, container, account, accountKey, sas }: AzureAccess,
-  { targets, signal, caFile }: { targets: TargetPolicy; signal: AbortSignal; caFile: string },
+  { targets, signal, caFile, usesIdentity }: ConnectOptions,
 ): { client: ContainerClient; close: () => void } {
   const literal = literalAddress(new URL(endpoint).hostname);
   const refusal = literal === null ? null : targets.refusal(literal);
@@ -28,7 +31,7 @@ export function connect(
     // The real service never redirects, so a redirect comes from another server.
     redirectOptions: { maxRetries: 0 },
   };
-  const pipeline = newPipeline(credential, options);
+  const pipeline = newPipeline(usesIdentity ? createHostIdentity(endpoint, signal) : credential, options);
   const agent = createAgent(endpoint.startsWith("https:"), targets, readCaFile(caFile));
   pipeline.factories.push({
     create: (next) => ({

@@ -1,6 +1,7 @@
-import type { AppError } from "#core/kernel/errors.ts";
+import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { foreignFailure } from "#core/kernel/foreign-text.ts";
 import { connectionWords } from "../connection-words.ts";
+import { azureRole } from "../names.ts";
 import type { AzureAccess } from "./access.ts";
 
 /** The used parts of an error of Azure's library. */
@@ -46,6 +47,13 @@ const advice: Record<string, string> = {
   ETIMEDOUT: "No response.",
 };
 
+const identityAdvice: Record<string, string> = {
+  AuthorizationPermissionMismatch: `The host's identity needs the role ${azureRole} for the container.`,
+  AuthenticationFailed: "The account rejects the token of the host's identity.",
+  AuthorizationFailure: "The account's firewall may block Snapkeep.",
+  InvalidAuthenticationInfo: "The account rejects the host's identity. It may belong to another tenant.",
+};
+
 /** The service allows a quarter of an hour. */
 const skewMsMax = 15 * 60_000;
 
@@ -61,11 +69,17 @@ function whyNotLetIn(error: unknown, sas: string): string | null {
 
 /** @param access everything that the service was given. */
 export function explained(error: unknown, verb: string, { accountKey, sas }: AzureAccess): AppError {
+  const usesIdentity = accountKey === "" && sas === "";
+  if (usesIdentity && isAppError(error)) return error;
   const code = codeOf(error);
   const [message = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
   // The server may not be Azure, and may respond with a page.
   const words = message.startsWith("<") ? [code] : [code, message];
-  const known = whyNotLetIn(error, sas) ?? advice[code] ?? connectionWords(error);
+  const known =
+    whyNotLetIn(error, sas) ??
+    (usesIdentity ? identityAdvice[code] : undefined) ??
+    advice[code] ??
+    connectionWords(error);
   return foreignFailure(
     {
       code: code.startsWith("BlobImmutable") ? "conflict" : "storage_failed",

@@ -24,7 +24,12 @@ export function createAzureDriver(
   if ("problem" in access) throw new AppError({ code: "invalid_input", userMessage: `${access.problem}.` });
   const { container, sas } = access;
   const { prefix, caFile } = config;
-  const { client, close } = connect(access, { targets, signal, caFile });
+  const { client, close } = connect(access, {
+    targets,
+    signal,
+    caFile,
+    usesIdentity: config.signIn === "identity",
+  });
   const blobOf = (name: string) => client.getBlockBlobClient(`${prefix}${name}`);
 
   return {
