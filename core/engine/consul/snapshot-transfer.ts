@@ -19,7 +19,7 @@ export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, tok
   const { address } = answer;
   const startedMs = performance.now() - answer.firstByteMs;
   // Requested while the agent still responds.
-  const limits = readTransferLimits(client, { address, token });
+  const limits = readTransferLimits(client, { address, token, isRoutine: true });
   let tookMs = 0;
 
   /** @returns null if the agent's limit isn't the reason. */

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
+import { consulSays } from "./consul-texts.ts";
 
 /**
  * An agent's time limits for one exchange, measured from the request's headers; null: no limit. Since 1.22.5, Consul
@@ -18,16 +19,25 @@ const selfSchema = z.object({
   DebugConfig: z.object({ HTTPReadTimeout: z.string().nullish(), HTTPWriteTimeout: z.string().nullish() }),
 });
 
+/** Consul logs each denied request as an error. */
+const deniedClients = new WeakSet<object>();
+
 /**
  * Reads the limits of the agent at this address from `/v1/agent/self`. Each agent has its own.
+ * @param options.isRoutine doesn't ask again if the client's own token was denied.
  * @returns null if they are unknown: the token lacks agent:read, or there is no quick response.
  */
 export async function readTransferLimits(
   client: Pick<ConsulClient, "getJson">,
-  options: { address: string; token?: string | undefined },
+  { isRoutine, ...options }: { address: string; token?: string | undefined; isRoutine?: boolean },
 ): Promise<TransferLimits | null> {
+  const remembers = isRoutine === true && !options.token;
+  if (remembers && deniedClients.has(client)) return null;
   const asked = client.getJson("/v1/agent/self", { ...options, timeoutMs: askTimeoutMs });
-  const self = selfSchema.safeParse(await asked.catch(() => null));
+  const json = await asked.catch((error: unknown) => {
+    if (remembers && consulSays("denied", error)) deniedClients.add(client);
+  });
+  const self = selfSchema.safeParse(json);
   if (!self.success) return null;
   const { Config, DebugConfig } = self.data;
   const limitOf = (text: string | null | undefined) =>
