@@ -245,6 +245,8 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
    * is refused.
    */
   whileWaiting?(requestId: string, input: z.output<Input>): Promise<z.input<Output>> | z.input<Output>;
+  /** Replaces fields of the input that a request for approval must not store, not even encrypted. */
+  hiddenInRequest?: Readonly<Record<string, string>>;
   run(context: Context, input: z.output<Input>): Promise<z.input<Output>>;
 };
 

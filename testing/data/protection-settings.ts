@@ -30,6 +30,8 @@ export const retention = rowOf<RetentionSettings>({ ...stored, id: "g", ...noRul
 export const destination = rowOf<DestinationSettings>({
   ...{ ...stored, id: "e", name: "far", clusterId: null, location: "s3://far" },
   ...{ getsDatabase: true, lock: null, rules: null, outliveDays: 30, giveUpDays: null },
+  checkDays: 30,
+  recoveryKit: null,
 });
 export const critical = ["no-snapshot", "overdue", "no-leader", "unreachable", "removal"].map(
   (condition) => `${condition} critical`,
@@ -43,6 +45,7 @@ export const channel = rowOf<ChannelSettings>({
 export const settingsWith = rowOf<Settings>({
   clusters: [cluster()],
   schedules: [],
+  drillSchedules: [],
   retentions: [],
   destinations: [],
   channels: [],

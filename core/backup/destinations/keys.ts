@@ -40,12 +40,19 @@ export async function beginKeys(
   return { keys: { used: [], areLost: false, ...before, begun }, recoveryIdentity };
 }
 
-/** @throws AppError unless the identity is that of the kit. */
-export async function confirmKeys(before: DestinationKeys | null, typed: string): Promise<DestinationKeys> {
+/**
+ * @param typed null: the user entered the key when they requested approval.
+ * @throws AppError unless the identity is that of the kit.
+ */
+export async function confirmKeys(
+  before: DestinationKeys | null,
+  typed: string | null,
+): Promise<DestinationKeys> {
   const begun = before?.begun ?? null;
   if (before === null || begun === null)
     throw new AppError({ code: "conflict", userMessage: "Create a recovery kit first." });
-  const recipient = await identityToRecipient(typed.trim().toUpperCase()).catch(() => "");
+  const recipient =
+    typed === null ? begun.recovery : await identityToRecipient(typed.trim().toUpperCase()).catch(() => "");
   if (recipient !== begun.recovery)
     throw new AppError({
       code: "invalid_input",

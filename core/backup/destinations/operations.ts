@@ -187,12 +187,16 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       api: ["POST /destinations/{id}/encrypt", "Turn on encryption, confirmed with the recovery key"],
       ...managing,
       input: confirmKitInput,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      hiddenInRequest: { recoveryKey: "confirmed" },
       audit: "change",
       signIn: "recent",
       auditAction: "destination.encrypt",
       target: (_, { id }) => targetOf(id),
       run: async (context, { id, recoveryKey }) => {
-        await copies.confirmKeys(id, recoveryKey, context.tx);
+        const isApproved = context.request.cause?.kind === "approval";
+        await copies.confirmKeys(id, isApproved ? null : recoveryKey, context.tx);
         return { id };
       },
     }),

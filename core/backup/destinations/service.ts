@@ -120,7 +120,7 @@ export function createDestinationService(deps: {
       return recoveryIdentity;
     },
     /** Enables encryption for new copies and replaces the existing ones. */
-    async confirmKeys(id: string, typed: string, tx: Tx): Promise<void> {
+    async confirmKeys(id: string, typed: string | null, tx: Tx): Promise<void> {
       const record = await find(id);
       const before = drivers.keysOf(record);
       const keys = await confirmKeys(before, typed);

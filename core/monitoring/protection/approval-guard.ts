@@ -11,11 +11,14 @@ import { earlierStates, stateOf } from "./request-state.ts";
 import { type Weakening, weakenings } from "./weakenings.ts";
 
 type AnyOperation = Operation<z.ZodType, z.ZodType, ActContext>;
-type Declared = Pick<AnyOperation, "audit" | "name" | "permission">;
+type Declared = Pick<AnyOperation, "audit" | "name" | "permission"> & { whileWaiting?: unknown };
 
-/** Settings need a permission to manage them. Other operations, above all restores, never wait for the comparison. */
-const canChangeSettings = ({ audit, permission }: Declared): boolean =>
-  audit === "change" && permission?.endsWith(".manage") === true;
+/**
+ * An operation on settings needs a permission to manage them, or declares that it can wait. Others, above all restores,
+ * never wait for the comparison.
+ */
+const canChangeSettings = ({ audit, permission, whileWaiting }: Declared): boolean =>
+  audit === "change" && (permission?.endsWith(".manage") === true || whileWaiting !== undefined);
 
 /**
  * Makes a change, compares the protection before and after it, and rolls it back if it must wait for approval. So no
@@ -65,7 +68,8 @@ export function createApprovalGuard(deps: {
       context.subject.changes = null;
       if (operation.whileWaiting === undefined)
         throw conflict(`This would ${asked.text}, which needs approval. Change that setting first.`);
-      const id = await approvals.request(context, { ...asked, input, state });
+      const stored = { ...input, ...operation.hiddenInRequest };
+      const id = await approvals.request(context, { ...asked, input: stored, state });
       return operation.whileWaiting(id, input);
     });
   }

@@ -21,20 +21,22 @@ const bob = user("bob");
 const secret = noteSecret("a-secret-in-a-request");
 const { url } = nowhere;
 let snapkeep: TestRuntime;
-const ids = { cluster: "", schedule: "", retention: "", destination: "", channel: "" };
+const ids = { cluster: "", schedule: "", drills: "", retention: "", destination: "", channel: "" };
 
 const run = (name: OperationName, input: object, caller?: Parameters<TestRuntime["execute"]>[2]) =>
   snapkeep.execute(name, input as never, caller) as Promise<{ id: string; waiting?: boolean }>;
 const waiting = async () => (await snapkeep.execute("approvals.list", {})).waiting;
 const stored = () =>
   Promise.all(
-    ["Cluster", "Schedule", "Retention", "Destination", "Channel"].map(async (table) =>
+    ["Cluster", "Schedule", "DrillSchedule", "Retention", "Destination", "Channel"].map(async (table) =>
       askRecords(snapkeep.dataFolder, `SELECT "id", "updatedAt" FROM "${table}" ORDER BY "id"`),
     ),
   );
 const prod = () => ({ id: ids.cluster, name: "prod", addresses: [url] });
 const vault = () => ({ id: ids.destination, name: "vault", clusterId: ids.cluster });
 const ops = () => ({ id: ids.channel, name: "ops" });
+const drills = () => ({ clusterId: ids.cluster, datacenter: "dc1", cron: "0 0 1 1 *" });
+const newKit = async () => ({ ...vault(), ...(await run("copies.beginKeys", vault())) });
 
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "" });
@@ -62,6 +64,8 @@ beforeAll(async () => {
   };
   ids.destination = await add("copies.saveDestination", { name: "vault", clusterId, config: bucket });
   if (!isOnPostgresql) await add("copies.chooseDatabase", { ...vault(), getsDatabase: true });
+  await add("copies.confirmKeys", await newKit());
+  ids.drills = await add("drills.saveSchedule", drills());
   ids.channel = await add("alerts.saveChannel", { name: "ops", config: { kind: "slack", url } });
 });
 afterAll(async () => {
@@ -89,6 +93,10 @@ const weakening: [OperationName, string, () => object][] = [
   ["copies.saveDestination", "turn off Object Lock", () => ({ ...vault(), placeChanges: { lockDays: "0" } })],
   ["copies.saveDestination", "/copies and turn off Object Lock", () => ({ ...vault(), config: here })],
   ["copies.saveDestination", "remove local archives", () => ({ name: "new", giveUpDays: 0, config: here })],
+  ["copies.saveDestination", "every 365 days", () => ({ ...vault(), checkDays: 365 })],
+  ["copies.confirmKeys", "replace the recovery key", newKit],
+  ["drills.saveSchedule", "disable the drill schedule", () => ({ ...drills(), enabled: false })],
+  ["drills.removeSchedule", "remove the drill schedule (dc1 in prod)", () => ({ id: ids.drills })],
   ["copies.chooseDatabase", "stop backing up", () => ({ ...vault(), getsDatabase: false })],
   ["copies.removeDestination", "remove the destination", vault],
   ["alerts.saveChannel", "send fewer alerts", () => ({ ...ops(), only: ["overdue"] })],
@@ -103,7 +111,7 @@ const weakening: [OperationName, string, () => object][] = [
 
 /** Why the other operations that manage something weaken no setting of `protection.ts`. */
 const others: Record<string, readonly string[]> = {
-  "They add something.": ["clusters.create", "copies.copyOlder", "copies.beginKeys", "copies.confirmKeys"],
+  "They add something.": ["clusters.create", "copies.copyOlder", "copies.beginKeys"],
   "They change no setting.": [
     "clusters.test",
     "copies.test",
@@ -126,8 +134,9 @@ const others: Record<string, readonly string[]> = {
 it("every operation that manages settings is shown to wait here, or has a reason not to", () => {
   const all = Object.values(snapkeep.runtime.operations);
   const managing = all.filter(
-    ({ audit, permission }) =>
-      audit !== "none" && permission?.endsWith(".manage") && !/^(access|audit|token)\./.test(permission),
+    ({ audit, permission, whileWaiting }) =>
+      whileWaiting !== undefined ||
+      (audit !== "none" && permission?.endsWith(".manage") && !/^(access|audit|token)\./.test(permission)),
   );
   const shown = [...new Set(weakening.map(([name]) => name))].sort();
   expect(managing.map(({ name }) => name).sort()).toEqual([...shown, ...Object.values(others).flat()].sort());
@@ -138,7 +147,7 @@ it("every operation that manages settings is shown to wait here, or has a reason
 const possible = weakening.filter(([name]) => !isOnPostgresql || name !== "copies.chooseDatabase");
 it.each(possible)("%s waits, and changes nothing, if it would: %s", async (name, text, input) => {
   const before = await stored();
-  expect(await run(name, input())).toMatchObject({ waiting: true });
+  expect(await run(name, await input())).toMatchObject({ waiting: true });
   expect(await stored()).toEqual(before);
   const requests = await waiting();
   expect(requests).toMatchObject([{ text: expect.stringContaining(text) }]);
@@ -172,6 +181,25 @@ it("a change that weakens nothing is made at once, and an invalid one is refused
   expect(await waiting()).toEqual([]);
 });
 
+it("an approval replaces the recovery key only with that of its own request", async () => {
+  const earlier = await run("copies.confirmKeys", await newKit());
+  const kit = await newKit();
+  expect(await refusal(run("copies.confirmKeys", { ...kit, recoveryKey: "confirmed" }))).toMatch(
+    /^invalid_input/,
+  );
+  const later = await run("copies.confirmKeys", kit);
+  expect(await refusal(run("approvals.agree", { id: earlier.id }, bob))).toContain("have changed");
+  await run("approvals.decline", { id: earlier.id });
+  await run("approvals.agree", { id: later.id }, bob);
+  expect(await refusal(run("copies.confirmKeys", kit))).toContain("Create a recovery kit first");
+});
+
+it("a drill schedule is removed after the approval", async () => {
+  const { id } = await run("drills.removeSchedule", { id: ids.drills });
+  await run("approvals.agree", { id }, bob);
+  expect(await askRecords(snapkeep.dataFolder, `SELECT "id" FROM "DrillSchedule"`)).toEqual([]);
+});
+
 it("approved changes are made with their secrets, in any order", async () => {
   await run("clusters.update", { ...prod(), addresses: [`${url}/other`], token: secret });
   await run("copies.saveDestination", { name: "new", giveUpDays: 0, clusterId: ids.cluster, config: here });
@@ -180,7 +208,7 @@ it("approved changes are made with their secrets, in any order", async () => {
   expect((await snapkeep.execute("clusters.list", {})).clusters).toMatchObject([
     { addresses: [`${url}/other`] },
   ]);
-  expect((await stored()).map((rows) => rows.length)).toEqual([1, 1, 2, 2, 0]);
+  expect((await stored()).map((rows) => rows.length)).toEqual([1, 1, 0, 2, 2, 0]);
 });
 
 describe("on the Snapkeep host", () => {

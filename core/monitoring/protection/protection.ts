@@ -37,6 +37,10 @@ export type DestinationSettings = Stored &
     outliveDays: number;
     /** After how many days a local archive with a copy there is removed. null: never. */
     giveUpDays: number | null;
+    /** The days between two checks of a copy. */
+    checkDays: number;
+    /** Identifies its recovery kit. null: copies aren't encrypted, or the keys are lost. */
+    recoveryKit: string | null;
   };
 
 export type ChannelSettings = Stored &
@@ -56,6 +60,7 @@ export type ChannelSettings = Stored &
 export type Settings = {
   clusters: readonly ClusterSettings[];
   schedules: readonly ScheduleSettings[];
+  drillSchedules: readonly ScheduleSettings[];
   retentions: readonly RetentionSettings[];
   destinations: readonly DestinationSettings[];
   channels: readonly ChannelSettings[];
@@ -65,6 +70,7 @@ export type Settings = {
 export type Protection = {
   cluster: ClusterSettings;
   schedule: ScheduleSettings | null;
+  drillSchedule: ScheduleSettings | null;
   retention: RetentionSettings | null;
   destinations: readonly DestinationSettings[];
   channels: readonly ChannelSettings[];
@@ -79,6 +85,7 @@ export function protectionOf(settings: Settings, dc: Datacenter): Protection | n
   return {
     cluster,
     schedule: holdsFor(settings.schedules, dc),
+    drillSchedule: holdsFor(settings.drillSchedules, dc),
     retention: holdsFor(settings.retentions, dc),
     destinations: settings.destinations.filter(covers),
     channels: settings.channels.filter(covers),

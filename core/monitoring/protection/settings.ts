@@ -22,37 +22,39 @@ import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { monitoringOf } from "#core/platform/clusters/names.ts";
+import { createDrillStore } from "#core/restore/drills/index.ts";
 import type {
   ChannelSettings,
   ClusterSettings,
   DestinationSettings,
   Lock,
+  ScheduleSettings,
   Settings,
   Stored,
 } from "./protection.ts";
 
-/** Reads all settings with five queries. Inside a transaction, it sees the changes made there. */
+/** Reads all settings with six queries. Inside a transaction, it sees the changes made there. */
 export function createSettingsReader(deps: {
   db: Database;
   box: SecretBox;
   clusters: Pick<ClusterService, "list">;
-  drivers: Pick<Drivers, "knownConfigOf">;
+  drivers: Pick<Drivers, "kitOf" | "knownConfigOf">;
 }): () => Promise<Settings> {
   const { db, box, clusters, drivers } = deps;
   const [schedules, retention] = [createScheduleStore(db), createRetentionStore(db)];
   const [copies, alerts] = [createCopyStore(db), createAlertStore(db)];
+  const drills = createDrillStore(db);
   return async () => ({
     clusters: (await clusters.list()).map(toCluster),
-    schedules: (await schedules.list()).map((row) => ({
-      ...pick(row, "clusterId", "datacenter", "cron", "timeZone", "enabled"),
-      ...stored(row),
-    })),
+    schedules: (await schedules.list()).map(toSchedule),
+    drillSchedules: (await drills.schedules(null)).map(toSchedule),
     retentions: (await retention.list()).map((row) => ({
       ...pick(row, "clusterId", "datacenter", ...ruleNames, "leastDays", "timeZone", "enabled"),
       ...stored(row),
     })),
     destinations: (await copies.destinations()).map((row) => ({
       ...toDestination(row, drivers.knownConfigOf(row)),
+      recoveryKit: drivers.kitOf(row),
       // Snapkeep doesn't back up PostgreSQL.
       getsDatabase: db.words.database === "sqlite" && getsDatabase(row),
     })),
@@ -75,11 +77,16 @@ const toCluster = (cluster: ClusterView): ClusterSettings => ({
   requiresApproval: cluster.restoreApproval === "second-person",
 });
 
+const toSchedule = (row: Omit<ScheduleSettings, "updatedAt"> & { updatedAt: Date }): ScheduleSettings => ({
+  ...pick(row, "clusterId", "datacenter", "cron", "timeZone", "enabled"),
+  ...stored(row),
+});
+
 const toDestination = (
   row: DestinationRecord,
   config: DriverConfig | null,
-): Omit<DestinationSettings, "getsDatabase"> => ({
-  ...pick(row, "name", "clusterId", "datacenter", "enabled", "giveUpDays"),
+): Omit<DestinationSettings, "getsDatabase" | "recoveryKit"> => ({
+  ...pick(row, "name", "clusterId", "datacenter", "enabled", "giveUpDays", "checkDays"),
   ...stored(row),
   ...keepingOf(row),
   location: config && locationWords(config),

@@ -263,3 +263,24 @@ describe("a channel", () => {
     expect(words({ channels: before.map(channel) }, { channels: after.map(channel) })).toBe(text);
   });
 });
+
+it.each<[Row<typeof destination>, Row<typeof destination>, string | null]>([
+  [{}, { checkDays: 31 }, "check copies in far every 31 days instead of every 30 days"],
+  [{}, { checkDays: 29 }, null],
+  [{ recoveryKit: "a" }, { recoveryKit: "b" }, "replace the recovery key of far with that of kit b"],
+  [{ recoveryKit: "a" }, { recoveryKit: "a" }, null],
+  [{}, { recoveryKit: "a" }, null],
+])("the checks and keys of a destination, from %o to %o, are weaker: %s", (before, after, text) => {
+  expect(words({ destinations: [destination(before)] }, { destinations: [destination(after)] })).toBe(text);
+});
+
+it.each<[Row<typeof schedule>[], string | null]>([
+  [[], "remove the drill schedule"],
+  [[{ enabled: false }], "disable the drill schedule"],
+  [[{ cron: "0 4 1 * *" }], "run drills less often: 0 4 1 * * instead of 0 4 * * 1"],
+  [[{ cron: "0 4 * * *" }], null],
+])("weekly drills that become %o are weaker: %s", (changes, text) => {
+  const weekly = schedule({ ...dc1, cron: "0 4 * * 1" });
+  const drillSchedules = changes.map((change) => ({ ...weekly, ...change }));
+  expect(words({ drillSchedules: [weekly] }, { drillSchedules })).toBe(text);
+});

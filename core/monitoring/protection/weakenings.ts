@@ -28,6 +28,7 @@ type Texts = (string | false)[];
 export function weakenings(before: Settings, after: Settings, now: Date): Weakening[] {
   const rows = [before, after].flatMap((one) => [
     ...one.schedules,
+    ...one.drillSchedules,
     ...one.retentions,
     ...one.destinations,
     ...one.channels,
@@ -55,7 +56,8 @@ function compare(
   if (before === null || after === null) return { cluster: ["remove the cluster"] };
   return {
     cluster: ofCluster(before.cluster, after.cluster),
-    schedule: ofSchedule(before.schedule, after.schedule, now),
+    schedule: ofSchedule(snapshotWords, before.schedule, after.schedule, now),
+    drillSchedule: ofSchedule(drillWords, before.drillSchedule, after.drillSchedule, now),
     retention: ofRetention(before.retention, after.retention),
     destinations: [
       ...before.destinations.flatMap((old) => {
@@ -106,14 +108,22 @@ function durationText(minutes: number): string {
   return minutes % 60 === 0 ? countOf(minutes / 60, "hour") : countOf(minutes, "minute");
 }
 
-function ofSchedule(before: ScheduleSettings | null, after: ScheduleSettings | null, now: Date): Texts {
+const snapshotWords = { name: "the schedule", work: "take snapshots" };
+const drillWords = { name: "the drill schedule", work: "run drills" };
+
+function ofSchedule(
+  { name, work }: typeof snapshotWords,
+  before: ScheduleSettings | null,
+  after: ScheduleSettings | null,
+  now: Date,
+): Texts {
   if (!before?.enabled) return [];
-  if (after === null) return ["remove the schedule"];
-  if (!after.enabled) return ["disable the schedule"];
+  if (after === null) return [`remove ${name}`];
+  if (!after.enabled) return [`disable ${name}`];
   if (after.cron === before.cron && after.timeZone === before.timeZone) return [];
   const [old, next] = [yearOf(before, now), yearOf(after, now)];
   const isRarer = next.longestGapMs > old.longestGapMs || next.runs < old.runs;
-  return [isRarer && `take snapshots less often: ${after.cron} instead of ${before.cron}`];
+  return [isRarer && `${work} less often: ${after.cron} instead of ${before.cron}`];
 }
 
 function ofRetention(before: RetentionSettings | null, after: RetentionSettings | null): Texts {
@@ -138,6 +148,12 @@ function ofDestination(before: DestinationSettings, after: DestinationSettings):
     location !== null && after.location !== location && `move the destination ${name} to ${after.location}`,
     ...ofLock(name, before.lock, after.lock),
     ofKeeping(before, after),
+    after.checkDays > before.checkDays &&
+      `check copies in ${name} every ${after.checkDays} days instead of every ${countOf(before.checkDays, "day")}`,
+    // The text names the kit, so that an approval applies to no other one.
+    before.recoveryKit !== null &&
+      after.recoveryKit !== before.recoveryKit &&
+      `replace the recovery key of ${name} with that of kit ${after.recoveryKit}`,
     before.getsDatabase && !after.getsDatabase && `stop backing up Snapkeep's database to ${name}`,
   ];
 }

@@ -5,6 +5,7 @@ import {
   snapshotTarget,
 } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit } from "#core/platform/jobs/index.ts";
 import {
@@ -113,7 +114,8 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
     "drills.saveSchedule": operation({
       api: ["PUT /drill-schedules", "Set the drill schedule of a datacenter"],
       input: saveDrillScheduleInput,
-      output: drillRef,
+      output: savedRef,
+      whileWaiting: waitingRef,
       permission: "drill.run",
       audit: "change",
       auditAction: "drill.schedule",
@@ -129,7 +131,8 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
     "drills.removeSchedule": operation({
       api: ["DELETE /drill-schedules/{id}", "Delete a drill schedule"],
       input: drillRef,
-      output: drillRef,
+      output: savedRef,
+      whileWaiting: waitingRef,
       permission: "drill.run",
       audit: "change",
       auditAction: "drill.unschedule",

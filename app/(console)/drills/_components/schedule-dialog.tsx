@@ -8,6 +8,7 @@ import type { Timetable } from "#app/_client/use-timetable.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
@@ -32,7 +33,10 @@ export function ScheduleDialog({ saved, dc: wanted, ...common }: Props) {
   });
   const [enabled, setEnabled] = useState(saved?.enabled ?? true);
   const can = useCan("drill.run", dc ?? undefined);
-  const save = useAction(saveDrillSchedule, common.onClose);
+  const save = useAction(saveDrillSchedule, (output) => {
+    common.onClose();
+    sayIfWaiting(output);
+  });
   return (
     <ActionDialog
       {...common}
