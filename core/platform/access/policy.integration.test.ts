@@ -1,7 +1,10 @@
+import { writeFileSync } from "node:fs";
+import path from "node:path";
 import { Secret, TOTP } from "otpauth";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/fixtures/access-fixture.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import {
   type InputOf,
   type OperationName,
@@ -26,16 +29,18 @@ const off: SignInPolicy = {
   recentMinutes: null,
   idleMinutes: null,
 };
+const secretFile = path.join(makeTempFolder("snapkeep-policy-"), "secret");
 let snapkeep: TestRuntime;
 let okta: OidcProvider;
 
 beforeAll(async () => {
   okta = await startOidcProvider([`${baseUrl}${callbackPath}`]);
+  writeFileSync(secretFile, oidcClient.secret);
   const env = {
     SNAPKEEP_BASE_URL: baseUrl,
     SNAPKEEP_OIDC_ISSUER: okta.issuer,
     SNAPKEEP_OIDC_CLIENT_ID: oidcClient.id,
-    SNAPKEEP_OIDC_CLIENT_SECRET: oidcClient.secret,
+    SNAPKEEP_OIDC_CLIENT_SECRET_FILE: secretFile,
     SNAPKEEP_OIDC_NAME: "Okta",
     SNAPKEEP_OIDC_ROLES: "sre-leads=administrator",
     SNAPKEEP_OIDC_TWO_FACTOR_ACR: "gold, platinum",
@@ -49,6 +54,7 @@ afterEach(async () => {
 afterAll(async () => {
   await snapkeep?.remove();
   await okta?.remove();
+  removeTempFolder(path.dirname(secretFile));
 });
 
 const setPolicy = (policy: Partial<InputOf<"people.setSignInPolicy">>) =>
@@ -216,6 +222,13 @@ describe("users of the identity provider", () => {
       await sessions.finishProvider(back.search.slice(1), browserAfter(begun), testRequest()),
     );
   }
+
+  it("sign in with the client secret that its file has now", async () => {
+    writeFileSync(secretFile, "a revoked secret");
+    expect(await whoIs(await signIn({}))).toBeNull();
+    writeFileSync(secretFile, oidcClient.secret);
+    expect(await read(await signIn({}))).toBe("ok");
+  });
 
   it("need two-factor authentication there, reported by amr or acr", async () => {
     await setPolicy({ twoFactor: "everyone" });

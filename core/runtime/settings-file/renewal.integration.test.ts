@@ -10,6 +10,7 @@ import { startConsulServer } from "#testing/consul-cluster.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, testEnv } from "#testing/runtime.ts";
+import { startAzureServer } from "#testing/servers/azure-server.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { openLocal } from "../local.ts";
@@ -69,7 +70,7 @@ it("a channel and the audit feed follow their files, and trust a company's CA", 
   onTestFinished(() => void receiver.close());
   const origin = `https://127.0.0.1:${(receiver.address() as AddressInfo).port}`;
   const caFile = write("ca", authority.certPem);
-  const config = { kind: "webhook", urlFile: write("url", `${origin}/old`), caFile };
+  const config = { kind: "slack", urlFile: write("url", `${origin}/old`), caFile };
   const env = {
     SNAPKEEP_SETTINGS: write("settings", { channels: [{ name: "ops", config }] }),
     SNAPKEEP_AUDIT_URL: origin,
@@ -88,4 +89,26 @@ it("a channel and the audit feed follow their files, and trust a company's CA", 
     return (seen.has("/renewed") && seen.has("Splunk renewed")) || null;
   });
   expect(snapkeep.logLines.join("")).not.toContain("Splunk renewed");
+});
+
+it("a destination works again once the file of its expired key is renewed", async () => {
+  const azure = await startAzureServer();
+  onTestFinished(azure.stop);
+  await azure.createContainer("copies");
+  const sas = (lifeMs: number) =>
+    azure.sas("copies", { rights: "rwdl", endsAt: new Date(Date.now() + lifeMs) });
+  const config = {
+    kind: "azure",
+    account: azure.endpoint,
+    container: "copies",
+    keyFile: write("sas", sas(-60_000)),
+  };
+  const env = { SNAPKEEP_SETTINGS: write("settings", { destinations: [{ name: "far", config }] }) };
+  const snapkeep = await startRuntime({ consulAddress: "", env });
+  onTestFinished(() => snapkeep.remove());
+  const [destination] = (await snapkeep.execute("copies.destinations", {})).destinations;
+  const test = () => snapkeep.execute("copies.test", { id: destination?.id ?? "" });
+  await expect(test()).rejects.toThrow("expired");
+  write("sas", sas(3_600_000));
+  await waitFor("the renewed key", test);
 });

@@ -28,10 +28,11 @@ async function connect(consul: SingleServer, token: string | null) {
     await snapkeep.runtime.checkLive();
     await snapkeep.runtime.watch();
   }
-  // Older versions of Consul don't log all of these, so the test can't rely on the log.
+  // Older versions of Consul don't log all of these, so the test can't rely on the log. Autopilot responds with 429
+  // in the first seconds, which is no error.
   const refused = () =>
     proxy.requests
-      .filter(({ status }) => status !== null && status !== 200 && status !== 404)
+      .filter(({ status }) => status !== null && ![200, 404, 429].includes(status))
       .map(({ url }) => url);
   return { proxy, snapkeep, routine, refused };
 }
