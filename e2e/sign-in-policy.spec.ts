@@ -185,3 +185,22 @@ test("a user of the identity provider authenticates there in another tab", async
   await atOkta(await inNewTab(), ["mfa"]);
   await expectUser("weekend");
 });
+
+test("an administrator states that the provider enforces two factors, and is told who depends on that", async () => {
+  const statement = tab.getByRole("switch", { name: "Okta enforces two-factor authentication" });
+  const fact = tab.getByText("Enforces two factors, according to an administrator");
+  await tab.goto("/access?tab=sign-in");
+  await button("Change policy…").click();
+  await statement.check();
+  await button("Save").click();
+  await expect(fact).toBeVisible();
+
+  onSessions("UPDATE Setting SET value = 'false' WHERE key LIKE 'sign-in.twoFactor:%'");
+  await button("Change policy…").click();
+  await statement.uncheck();
+  await button("Save").click();
+  await expect(tab.getByText("This would lock out grace")).toBeVisible();
+  await tab.getByLabel("Save it although it locks out users").check();
+  await button("Save").click();
+  await expect(fact).toHaveCount(0);
+});

@@ -15,6 +15,7 @@ const nowMs = Date.parse("2027-03-01T12:00:00Z");
 const ago = (ms: number) => new Date(nowMs - ms);
 const copied = (ms: number) => ({ latestOffHost: { takenAt: ago(ms), destinationName: "far" } });
 const protection: Protection = {
+  drillSchedule: null,
   ...{ cluster: cluster(), schedule: schedule(), retention: retention() },
   ...{ destinations: [destination()], channels: [channel()] },
 };

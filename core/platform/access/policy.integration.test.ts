@@ -227,7 +227,7 @@ describe("users of the identity provider", () => {
     writeFileSync(secretFile, "a revoked secret");
     expect(await whoIs(await signIn({}))).toBeNull();
     writeFileSync(secretFile, oidcClient.secret);
-    expect(await read(await signIn({}))).toBe("ok");
+    expect(await read(await signIn({ amr: ["mfa"] }))).toBe("ok");
   });
 
   it("need two-factor authentication there, reported by amr or acr", async () => {
