@@ -7,7 +7,7 @@ import {
 
 /**
  * The environment selects exactly one identity. The library's default would try others after a mistake, and run
- * programs such as `az` to act as whoever has signed in there.
+ * programs such as `az` to act as the user who has signed in there.
  */
 export function createHostCredential(env: NodeJS.ProcessEnv): TokenCredential {
   // Otherwise, the library asks Microsoft's public cloud about an AZURE_AUTHORITY_HOST that it doesn't know.

@@ -8,7 +8,7 @@ const azureEndpoint =
 const patienceMs = 60_000;
 
 /**
- * Unlike a signature of AWS, a token can be used by whoever receives it, for every account that the identity can
+ * Unlike a signature of AWS, a token can be used by its receiver, for every account that the identity can
  * reach. So users can't have it sent to an address of their own.
  * @param allowed one more endpoint, from the host's environment.
  */
