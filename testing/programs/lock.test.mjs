@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
-import { inRepo } from "../../scripts/lib/paths.mjs";
+import { inRepo } from "./checkout.mjs";
 import { withLock } from "./lock.mjs";
 
 const name = `test-${process.pid}`;
