@@ -18,8 +18,9 @@ test("a cluster is tested, added, edited without its token, and removed", async 
   // The other datacenter of the same cluster.
   await expect(dialog.getByText(/^Already connected as/)).toBeVisible();
   await dialog.getByRole("button", { name: "Save anyway" }).click();
-  await expect(page.getByRole("heading", { name: "New schedule" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Schedule, retention and drills" })).toBeVisible();
   await expect(page.getByRole("radio", { name: "All datacenters in second-door" })).toBeChecked();
+  await dialog.getByRole("button", { name: "Cancel" }).click();
   await page.getByRole("link", { name: "Clusters" }).first().click();
   await expect(page.getByRole("row").filter({ hasText: "second-door" })).toBeVisible();
   const read = async () =>

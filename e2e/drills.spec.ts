@@ -132,11 +132,16 @@ test("a schedule is set, refused where it makes no sense, changed and removed", 
   await page.goto("/drills");
   const panel = page.getByRole("region", { name: "Schedules", exact: true });
   await expect(panel).toContainText("No scheduled drills.");
-  await panel.getByRole("button", { name: "Add schedule…" }).click();
+  await panel.getByRole("link", { name: "Add schedule…" }).click();
   const dialog = page.getByRole("dialog");
+  const save = async () => {
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await expect(dialog).toHaveCount(0);
+    await page.goto("/drills");
+  };
   await chooseDatacenter(page, dialog, "dc1");
   await dialog.getByText("Daily", { exact: true }).click();
-  await dialog.getByRole("button", { name: "Save" }).click();
+  await save();
   await expect(panel.getByRole("listitem")).toContainText("At 04:00, every day");
   expect(await schedules()).toMatchObject([{ datacenter: "dc1", cron: "0 4 * * *", enabled: true }]);
 
@@ -147,7 +152,7 @@ test("a schedule is set, refused where it makes no sense, changed and removed", 
   await expect(dialog).toContainText("never runs");
   expect(await schedules()).toMatchObject([{ cron: "0 4 * * *" }]);
   await dialog.getByLabel("Cron expression").fill("30 5 * * 3");
-  await dialog.getByRole("button", { name: "Save" }).click();
+  await save();
   await expect(panel.getByRole("listitem")).toContainText("At 05:30, only on Wednesday");
 
   await panel.getByRole("button", { name: "Actions for the schedule of dc1" }).click();

@@ -47,13 +47,19 @@ test("the setup creates the administrator with the printed link, connects a clus
       .getByLabel(/Consul address/)
       .first()
       .fill(world.dc1.httpAddress);
-    await page.getByRole("textbox", { name: "ACL token" }).fill(world.dc1.token ?? "");
+    await page.getByText("Create a token for Snapkeep").click();
+    await expect(page.getByText("consul acl token create")).toBeVisible();
+    const token = page.getByRole("textbox", { name: "ACL token" });
+    await token.fill("00000000-0000-0000-0000-00000000dead");
     await page.getByRole("button", { name: "Save and continue" }).click();
-    await expect(page.getByText("The maximum age of your latest good snapshot")).toBeVisible();
+    await expect(page.getByText("Unknown token")).toBeVisible();
+    await token.fill(world.dc1.token ?? "");
     await page.getByRole("button", { name: "Save and continue" }).click();
-    await page.getByRole("button", { name: "Take first snapshot" }).click();
-    await page.waitForURL(/\/snapshots\/s-/);
-    await expect(page.getByText("Verified").first()).toBeVisible();
+    await expect(page.getByText("takes a first snapshot of dc1")).toBeVisible();
+    await page.getByRole("button", { name: "Finish setup" }).click();
+    await page.waitForURL(/\/datacenters\/c-\w+\/dc1$/);
+    await expect(page.getByRole("heading", { name: /^dc1 can be restored to/ })).toBeVisible();
+    await expect(page.getByText("The objective is 2 h")).toBeVisible();
 
     const clusters = await (await page.request.get("/api/v1/clusters")).text();
     expect(clusters).toContain("prod-us");

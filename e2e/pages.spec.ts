@@ -14,10 +14,7 @@ import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
 /** Pages must send no requests in this period after they have loaded. The test skips it instead of waiting. */
 const quietMs = 5_000;
 
-type Ids = Record<
-  "snapshot" | "schedule" | "restore" | "preflight" | "recovery" | "drill" | "comparison",
-  string
->;
+type Ids = Record<"snapshot" | "restore" | "preflight" | "recovery" | "drill" | "comparison", string>;
 /** The end of the address, and the expected text. */
 type Row = { address: string | ((ids: Ids) => string); says: string };
 
@@ -56,10 +53,7 @@ const pages: Record<string, Row> = {
     says: "Type dc1 to confirm",
   },
   schedules: { address: "schedules", says: "Daily at 03:00" },
-  "schedules/[id]": { address: ({ schedule }) => `schedules/${schedule}`, says: "Next 5 runs" },
   "schedules/runs": { address: "schedules/runs", says: "Scheduled runs" },
-  "schedules/retention": { address: "schedules/retention", says: "Delete old snapshots automatically" },
-  "schedules/new": { address: "schedules/new", says: "Next 5 runs" },
   snapshots: { address: "snapshots", says: "read without scripts" },
   "snapshots/[id]": { address: ({ snapshot }) => `snapshots/${snapshot}`, says: "Taken by" },
 };
@@ -237,7 +231,6 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
   const into = { snapshotId, clusterId, datacenter: "dc1" };
 
   await send(page, "put", "/schedules", { clusterId, cron: "0 3 * * *" });
-  const { schedules } = await stored<ScheduleList>(page, "/api/v1/schedules");
   const selections = [{ keyId: Buffer.from(key).toString("base64url") }];
   const partialRestore = await send<{ id: string }>(page, "post", "/recoveries", { ...into, selections });
   await ended(page, `/recoveries/${partialRestore.id}`);
@@ -262,7 +255,6 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
   await send(page, "post", `/restores/${restore.id}/finish`, {});
   return {
     snapshot: snapshotId,
-    schedule: schedules[0]?.id ?? "",
     restore: restore.id,
     preflight: preflight.id,
     recovery: partialRestore.id,

@@ -12,7 +12,6 @@ const pages = [
   "/drills",
   "/recoveries",
   "/schedules",
-  "/schedules/new",
   "/schedules/runs",
   "/alerts",
   "/alerts/history",
@@ -53,6 +52,9 @@ test("an address that a page had before leads to it, with its id and its query",
     "/restores/parts?snapshot=s-1": "/recoveries?snapshot=s-1",
     "/restores/parts/r-1": "/recoveries/r-1",
     "/restores/drills?snapshot=s-1": "/drills?snapshot=s-1",
+    "/schedules/new": "/schedules?add=schedule",
+    "/schedules/retention": "/schedules?edit=retention",
+    "/schedules/h-1": "/schedules?edit=schedule&id=h-1",
     "/restores/drills/d-1": "/drills/d-1",
   };
   for (const [before, now] of Object.entries(moved)) {

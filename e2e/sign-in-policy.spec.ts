@@ -94,7 +94,7 @@ test("the setup offers the policy, and the administrator can then only set up tw
   await tab.getByLabel("Code from the app").fill(app.generate());
   await button("Confirm").click();
   await button("I have saved them").click();
-  await expect(tab.getByText("Setup, step 2 of 4")).toBeVisible();
+  await expect(tab.getByText("Setup, step 2 of 3")).toBeVisible();
   await tab.setViewportSize({ width: 1440, height: 900 });
 });
 

@@ -1,6 +1,7 @@
 "use client";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
+import { useMemo } from "react";
 import type { Preview } from "#core/backup/schedules/contract.ts";
 import { type Timetable, timetableQuery } from "./timetable-query.ts";
 
@@ -9,7 +10,8 @@ export type { Timetable };
 const typingPauseMs = 250;
 
 /** Describes a schedule that isn't saved yet. */
-export function useTimetable(table: Timetable): Preview | undefined {
+export function useTimetable({ cron, timeZone }: Timetable): Preview | undefined {
+  const table = useMemo(() => ({ cron, timeZone }), [cron, timeZone]);
   const [asked] = useDebouncedValue(table, typingPauseMs);
   return useQuery(timetableQuery(asked)).data;
 }

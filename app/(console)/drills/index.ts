@@ -2,4 +2,4 @@ export { DrillPanel } from "./_components/drill-panel.tsx";
 export { DrillProgress } from "./_components/drill-progress.tsx";
 export { DrillScheduleCell } from "./_components/schedule-cell.tsx";
 export { type Proof, useProof } from "./_lib/use-proof.ts";
-export { drillListQuery, drillSchedulesQuery, drillsOf } from "./queries.ts";
+export { drillAbilityQuery, drillListQuery, drillQuery, drillSchedulesQuery, drillsOf } from "./queries.ts";

@@ -8,3 +8,4 @@ export const approveChange = action("approvals.agree");
 export const declineChange = action("approvals.decline");
 export const removeSchedule = action("schedules.remove");
 export const releaseSnapshots = action("retention.releaseKept");
+export const saveDrillSchedule = action("drills.saveSchedule");

@@ -1,7 +1,6 @@
 import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
-import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { type Timetable, timetableQuery } from "#app/_client/timetable-query.ts";
 import type {
+  KeepRules,
   KeptList,
   Outlook,
   PreviewInput,
@@ -11,7 +10,7 @@ import type {
 import type { RecentRuns, RunListInput, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
 import type { SchedulesAnswer } from "#core/monitoring/datacenters/contract.ts";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
-import { type RetentionDraft, rulesAt, type Target, toDraft } from "./_lib/retention-draft.ts";
+import type { Target } from "./_lib/settings-draft.ts";
 
 /** All scheduled runs, newest first. */
 export const runsQuery = (input: RunListInput) =>
@@ -31,31 +30,10 @@ export const keptQuery = apiQuery<KeptList>("snapshots", "/retention/kept", { ev
 
 export const retentionsQuery = apiQuery<RetentionList>("retention", "/retention");
 
-type Form = { target: Target; draft: RetentionDraft; table: Timetable };
-
-/** Previews unsaved rules. */
-export function keepsQuery({ target: { clusterId, datacenter }, draft, table: { cron, timeZone } }: Form) {
-  const { enabled: _, ...rules } = draft;
-  const input: PreviewInput = {
-    clusterId,
-    ...(datacenter == null ? {} : { datacenter }),
-    ...rules,
-    cron,
-    timeZone,
-  };
+/** Previews unsaved rules. Without a valid cron expression, it covers only the existing snapshots. */
+export function keepsQuery({ clusterId, datacenter }: Target, rules: KeepRules, cron = "none") {
+  const input: PreviewInput = { clusterId, ...(datacenter !== null && { datacenter }), ...rules, cron };
   return apiListQuery<RetentionPreview>("retention", "/retention/preview", { input, every: false });
-}
-
-/** Queries for the initial state of the schedule form. */
-export function formQueries(target: Target | null, table: Timetable, retentions: RetentionList | undefined) {
-  const draft = toDraft(rulesAt(retentions, target));
-  const isKept = target !== null && draft.enabled;
-  return [
-    schedulesQuery,
-    retentionsQuery,
-    timetableQuery(table),
-    ...(isKept ? [keepsQuery({ target, draft, table })] : []),
-  ];
 }
 
 export const approvalsQuery = apiQuery<ApprovalList>("approvals", "/approvals");

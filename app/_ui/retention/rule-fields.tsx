@@ -9,11 +9,10 @@ type Props = {
   onChange: (changed: Partial<RuleCounts>) => void;
   /** The description of the minimum age. */
   ageHint: string;
-  error?: string | undefined;
 };
 
 /** The counts of retention rules, for snapshots or for copies in a destination. */
-export function RuleFields({ value, onChange, ageHint, error }: Props) {
+export function RuleFields({ value, onChange, ageHint }: Props) {
   const set = (name: keyof RuleCounts) => (count: number) => onChange({ [name]: count });
   return (
     <>
@@ -25,7 +24,6 @@ export function RuleFields({ value, onChange, ageHint, error }: Props) {
             value={value[rule]}
             min={0}
             max={ruleMax}
-            error={rule === "last" ? error : undefined}
             onChange={set(rule)}
           />
         ))}

@@ -19,7 +19,7 @@ export function NextTimes({ table }: { table: Timetable }) {
       {times.map((at) => (
         <li key={at}>
           <b className="med tn">
-            <Utc at={at} as="minute" />
+            <Utc at={at} as="minute" /> UTC
           </b>
           <span className="t3">
             <Utc at={at} as="day" />

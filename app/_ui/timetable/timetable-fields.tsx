@@ -10,16 +10,13 @@ type Props = {
   onChange: (value: Timetable) => void;
   /** The common schedules to offer. */
   choices: readonly Repeat[];
-  /** Errors from saving. */
-  errors?: Partial<Record<keyof Timetable, string>>;
 };
 
 /** Selects a common schedule or a cron expression, and the time zone. */
-export function TimetableFields({ value, onChange, choices, errors = {} }: Props) {
+export function TimetableFields({ value, onChange, choices }: Props) {
   const data = useTimetable(value);
   const problem = data?.problem ?? null;
-  const errorOf = (field: keyof Timetable) =>
-    errors[field] ?? (problem?.field === field ? problem.text : null);
+  const errorOf = (field: keyof Timetable) => (problem?.field === field ? problem.text : null);
   const isTyped = repeatOf(value.cron) === null;
   return (
     <div className="stack" style={{ gap: 16 }}>

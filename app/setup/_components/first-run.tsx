@@ -17,23 +17,19 @@ import { Step, type StepState } from "./step.tsx";
 const ClusterStep = lazy(() =>
   import("./cluster-step.tsx").then((module) => ({ default: module.ClusterStep })),
 );
-const ObjectiveStep = lazy(() =>
-  import("./objective-step.tsx").then((module) => ({ default: module.ObjectiveStep })),
-);
-const TakeStep = lazy(() => import("./take-step.tsx").then((module) => ({ default: module.TakeStep })));
+const PlanStep = lazy(() => import("./plan-step.tsx").then((module) => ({ default: module.PlanStep })));
 
-const stepCount = 4;
+const stepCount = 3;
 
-/** The setup, from the first account to the first verified snapshot. A signed-in user continues at step 2. */
+/** The setup, from the first account to the page of a datacenter. A signed-in user continues at step 2. */
 export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer: Viewer | null }) {
   // The page already knows the user. Another request without a session would only log an error in the browser.
   const session = useQuery({ ...sessionQuery, initialData: atStart });
-  const [step, setStep] = useState(1);
   const [cluster, setCluster] = useState<ClusterView | null>(null);
   const viewer = session.data ?? null;
   const isSignedIn = viewer !== null;
   useEffect(() => (isSignedIn ? watchActivity() : undefined), [isSignedIn]);
-  const current = viewer === null ? 1 : Math.max(2, step);
+  const current = viewer === null ? 1 : cluster === null ? 2 : 3;
   const stateOf = (number: number): StepState =>
     number < current ? "done" : number === current ? "on" : "wait";
   return (
@@ -55,7 +51,7 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
       )}
       {session.isPending && (
         <Panel>
-          <SkeletonList rows={4} height={56} />
+          <SkeletonList rows={3} height={56} />
         </Panel>
       )}
       {session.isSuccess && (
@@ -76,37 +72,13 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
               sub={cluster?.name ?? clusterSub}
             >
               <LazyContent>
-                <ClusterStep
-                  onDone={(connected) => {
-                    setCluster(connected);
-                    setStep(3);
-                  }}
-                />
+                <ClusterStep onDone={setCluster} />
               </LazyContent>
             </Step>
-            <Step number={3} state={stateOf(3)} title="Set the recovery point objective" sub={objectiveSub}>
+            <Step number={3} state={stateOf(3)} title="Confirm the plan" sub={planSub}>
               {cluster !== null && (
                 <LazyContent>
-                  <ObjectiveStep
-                    cluster={cluster}
-                    onBack={() => setStep(2)}
-                    onDone={(changed) => {
-                      setCluster(changed);
-                      setStep(4);
-                    }}
-                  />
-                </LazyContent>
-              )}
-            </Step>
-            <Step
-              number={4}
-              state={stateOf(4)}
-              title="Take your first snapshot"
-              sub="Snapkeep verifies its checksums."
-            >
-              {cluster !== null && (
-                <LazyContent>
-                  <TakeStep cluster={cluster} onBack={() => setStep(3)} />
+                  <PlanStep cluster={cluster} onBack={() => setCluster(null)} />
                 </LazyContent>
               )}
             </Step>
@@ -119,4 +91,4 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
 
 const adminSub = "A local account with full access.";
 const clusterSub = "Snapkeep takes and restores snapshots through the Consul HTTP API.";
-const objectiveSub = "The maximum age of your latest good snapshot, e.g. 1 h.";
+const planSub = "It applies to every datacenter of the cluster. You can change it later.";

@@ -1,5 +1,6 @@
 import {
   type ConsulClient,
+  consulSays,
   readAgentSelf,
   readAuthorized,
   readAutopilot,
@@ -168,6 +169,12 @@ async function checkToken(client: ConsulClient, hasToken: boolean): Promise<Conn
     );
   } catch (error) {
     if (isAppError(error) && error.code === "consul_denied") {
+      if (hasToken && consulSays("aclNotFound", error))
+        return block(
+          "token",
+          "Unknown token",
+          `${sentence(error.userMessage)} Enter the SecretID of a token, not its AccessorID.`,
+        );
       // Without a token, Consul says "not found", which would be misleading.
       return hasToken
         ? block("token", "This token can't take snapshots", `${sentence(error.userMessage)} ${tokenHelp}`)

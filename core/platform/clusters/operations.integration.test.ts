@@ -107,7 +107,7 @@ describe("the connection test says", () => {
     const token = "00000000-0000-0000-0000-00000000dead";
     const words = await testWords(form(guarded.server.httpAddress, { token }));
     expect(words.at(-1)).toMatch(
-      /^block This token can't take snapshots: (?:token does not exist: )?ACL not found\. .*a management token/,
+      /^block Unknown token: (?:token does not exist: )?ACL not found\. .*the SecretID/,
     );
   });
 

@@ -3,6 +3,7 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
+import { settingsHref } from "#app/_client/settings-url.ts";
 
 /** After adding a cluster, opens the form for its schedule, unless the cluster already has one. */
 export function useFirstSchedule() {
@@ -16,6 +17,6 @@ export function useFirstSchedule() {
     const clusterId = clusters.find(({ name }) => name === clusterName.trim())?.id;
     const isScheduled = schedules.some((one) => one.clusterId === clusterId);
     if (clusterId === undefined || datacenter === undefined || isScheduled) return;
-    router.push(`/schedules/new?${new URLSearchParams({ clusterId, datacenter, whole: "1" })}`);
+    router.push(`${settingsHref("add", "schedule", { clusterId, datacenter })}&whole=1`);
   };
 }

@@ -1,25 +1,19 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
+import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { drillState } from "../_lib/drill-words.ts";
 import { drillSchedulesQuery } from "../queries.ts";
 
-const ScheduleDialog = lazy(() =>
-  import("./schedule-dialog.tsx").then((module) => ({ default: module.ScheduleDialog })),
-);
-
 type Props = { dc: { clusterId: string; clusterName: string; datacenter: string } };
 
-/** The drill schedule of a datacenter and the result of its last drill, with a button to change it. */
+/** The drill schedule of a datacenter and the result of its last drill, with a link to change it. */
 export function DrillScheduleCell({ dc }: Props) {
   const { data } = useQuery(drillSchedulesQuery);
-  const dialog = useDialog<DrillSchedule | null>();
   const may = useCan("drill.run", dc);
   const { clusterId, datacenter } = dc;
   const saved =
@@ -28,22 +22,18 @@ export function DrillScheduleCell({ dc }: Props) {
   return (
     <>
       {may.allowed ? (
-        <button
-          type="button"
+        <Link
           className="link"
-          style={{ border: 0, background: "none", padding: 0, cursor: "pointer", textAlign: "left" }}
+          prefetch={false}
           aria-label={saved === null ? `Schedule restore drills of ${datacenter}` : undefined}
-          onClick={() => dialog.open(saved)}
+          href={settingsHref(saved === null ? "add" : "edit", "drill", dc)}
         >
           {saved === null ? "Schedule…" : words}
-        </button>
+        </Link>
       ) : (
         <span className={saved === null ? "t3" : undefined}>{words}</span>
       )}
       <LastDrill schedule={saved} />
-      <DialogSlot dialog={dialog}>
-        {(common, shown) => <ScheduleDialog saved={shown} dc={dc} {...common} />}
-      </DialogSlot>
     </>
   );
 }

@@ -4,6 +4,7 @@ import { Button } from "@mantine/core";
 import { IconCalendarTime, IconPencil, IconPlus, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
+import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -20,19 +21,14 @@ import { drillState } from "../_lib/drill-words.ts";
 import { drillSchedulesQuery } from "../queries.ts";
 import classes from "./drills.module.css";
 
-const ScheduleDialog = lazy(() =>
-  import("./schedule-dialog.tsx").then((module) => ({ default: module.ScheduleDialog })),
-);
 const RemoveScheduleDialog = lazy(() =>
   import("./remove-schedule-dialog.tsx").then((module) => ({ default: module.RemoveScheduleDialog })),
 );
 
-type Asked = { act: "add" } | { act: "edit" | "remove"; schedule: DrillSchedule };
-
 /** The schedules that drill the latest verified snapshot of each datacenter. */
 export function SchedulesPanel() {
   const query = useQuery(drillSchedulesQuery);
-  const dialog = useDialog<Asked>();
+  const dialog = useDialog<DrillSchedule>();
   const schedules = query.data?.schedules ?? [];
   return (
     <Panel aria-label="Schedules" aria-busy={query.isPending}>
@@ -44,7 +40,7 @@ export function SchedulesPanel() {
             permission="drill.run"
             size="xs"
             leftSection={<IconPlus size={14} aria-hidden />}
-            onClick={() => dialog.open({ act: "add" })}
+            href={settingsHref("add", "drill")}
           >
             Add schedule…
           </GuardedButton>
@@ -66,28 +62,20 @@ export function SchedulesPanel() {
       {schedules.length > 0 && (
         <ul aria-label="Drill schedules">
           {schedules.map((schedule) => (
-            <Schedule key={schedule.id} schedule={schedule} onAsk={(act) => dialog.open({ act, schedule })} />
+            <Schedule key={schedule.id} schedule={schedule} onRemove={() => dialog.open(schedule)} />
           ))}
         </ul>
       )}
-      <DialogSlot dialog={dialog}>{(common, asked) => <Asking asked={asked} {...common} />}</DialogSlot>
+      <DialogSlot dialog={dialog}>
+        {(common, schedule) => <RemoveScheduleDialog schedule={schedule} {...common} />}
+      </DialogSlot>
     </Panel>
   );
 }
 
-type AskingProps = { asked: Asked; opened: boolean; onClose: () => void };
+type ScheduleProps = { schedule: DrillSchedule; onRemove: () => void };
 
-function Asking({ asked, ...common }: AskingProps) {
-  if (asked.act === "remove") {
-    return <RemoveScheduleDialog schedule={asked.schedule} {...common} />;
-  }
-  const saved = asked.act === "edit" ? asked.schedule : null;
-  return <ScheduleDialog saved={saved} {...common} />;
-}
-
-type ScheduleProps = { schedule: DrillSchedule; onAsk: (act: "edit" | "remove") => void };
-
-function Schedule({ schedule, onAsk }: ScheduleProps) {
+function Schedule({ schedule, onRemove }: ScheduleProps) {
   const may = useCan("drill.run", schedule);
   const disabledReason = may.allowed ? null : may.reason;
   return (
@@ -118,14 +106,14 @@ function Schedule({ schedule, onAsk }: ScheduleProps) {
       <ActionMenu
         label={`Actions for the schedule of ${schedule.datacenter}`}
         actions={[
-          { label: "Edit…", icon: IconPencil, disabledReason, onSelect: () => onAsk("edit") },
+          { label: "Edit…", icon: IconPencil, disabledReason, href: settingsHref("edit", "drill", schedule) },
           {
             label: "Remove…",
             icon: IconTrash,
             danger: true,
             rule: true,
             disabledReason,
-            onSelect: () => onAsk("remove"),
+            onSelect: onRemove,
           },
         ]}
       />

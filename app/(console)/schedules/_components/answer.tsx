@@ -1,5 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import { settingsHref } from "#app/_client/settings-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import { ShortTimes } from "#app/_ui/text/short-times.tsx";
@@ -27,7 +28,7 @@ function Add({ dc: { clusterId, datacenter } }: { dc: Datacenter }) {
       permission="schedule.manage"
       scopes={[{ clusterId, datacenter }]}
       size="xs"
-      href={`/schedules/new?${new URLSearchParams({ clusterId, datacenter })}`}
+      href={settingsHref("add", "schedule", { clusterId, datacenter })}
     >
       Add schedule
     </GuardedButton>

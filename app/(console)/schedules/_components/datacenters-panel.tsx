@@ -2,10 +2,9 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { useCan } from "#app/_client/use-viewer.ts";
+import { settingsHref } from "#app/_client/settings-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { OutcomeStrip } from "#app/_ui/status/outcome-strip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
@@ -19,6 +18,7 @@ import { keyOf } from "#core/kernel/permission.ts";
 import { runCells, runState } from "../_lib/run-words.ts";
 import { outlookQuery, recentQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
+import { ScheduleMenu } from "./schedule-menu.tsx";
 
 type RowProps = { dc: ScheduledDatacenter; schedule: Schedule | null };
 /** `dc` is null if the schedule applies to no datacenter: none is known yet, or each has its own. */
@@ -80,7 +80,7 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
         rows={rows}
         rowKey={({ dc, schedule }) => (dc === null ? schedule.id : keyOf(dc))}
         filter={{ label: "Filter datacenters", text: textOf }}
-        actions={ofDatacenter(Menu)}
+        actions={(row) => <ScheduleMenu {...row} name={nameOf(row)} />}
       />
     </Panel>
   );
@@ -89,9 +89,6 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
 type Somewhere = { clusterId: string; datacenter: string };
 const isAt = (one: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
   one.clusterId === clusterId && one.datacenter === datacenter;
-
-const newHref = ({ clusterId, datacenter }: Somewhere): string =>
-  `/schedules/new?${new URLSearchParams({ clusterId, datacenter })}`;
 
 const useRecent = (dc: ScheduledDatacenter) =>
   useQuery(recentQuery).data?.places.find((one) => isAt(one, dc));
@@ -109,7 +106,14 @@ function Timing({ dc, schedule }: Row) {
   const zone = schedule.timeZone === "UTC" ? "" : ` ${schedule.timeZone}`;
   return (
     <>
-      <Link href={`/schedules/${schedule.id}`} prefetch={false}>
+      <Link
+        href={
+          dc === null
+            ? `${settingsHref("edit", "schedule")}&id=${schedule.id}`
+            : settingsHref("edit", "schedule", dc)
+        }
+        prefetch={false}
+      >
         {repeatWords(schedule.cron, schedule.words)}
         {zone}
       </Link>
@@ -201,36 +205,5 @@ function Kept({ dc }: { dc: ScheduledDatacenter }) {
         )}
       </small>
     </>
-  );
-}
-
-function Menu({ dc, schedule }: RowProps) {
-  const may = useCan("schedule.manage", dc);
-  const disabledReason = may.allowed ? null : may.reason;
-  const { clusterId, datacenter } = dc;
-  const isOwn = schedule !== null && schedule.datacenter !== null;
-  return (
-    <ActionMenu
-      label={`Actions for ${datacenterLabel(dc)}`}
-      actions={[
-        ...(schedule === null ? [] : [{ label: "Open schedule", href: `/schedules/${schedule.id}` }]),
-        ...(isOwn
-          ? []
-          : [
-              {
-                label: schedule === null ? "Add schedule" : "Add own schedule",
-                href: newHref(dc),
-                disabledReason,
-              },
-            ]),
-        {
-          label: "Set retention",
-          href: `/schedules/retention?${new URLSearchParams({ clusterId, datacenter })}`,
-          disabledReason,
-        },
-        { label: "All runs", href: `/schedules/runs?${new URLSearchParams({ clusterId, datacenter })}` },
-        { label: "Snapshots", href: `/snapshots?${new URLSearchParams({ clusterId, datacenter })}` },
-      ]}
-    />
   );
 }

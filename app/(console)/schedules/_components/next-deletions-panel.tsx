@@ -4,6 +4,7 @@ import { IconPin } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { settingsHref } from "#app/_client/settings-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -31,7 +32,7 @@ export function NextDeletionsPanel() {
         {...(count === 0 ? {} : { sub: `by retention, ${formatCount(count, "snapshot")} within 24 h` })}
         actions={
           !isOn ? (
-            <GuardedButton permission="schedule.manage" size="xs" href="/schedules/retention">
+            <GuardedButton permission="schedule.manage" size="xs" href={settingsHref("edit", "retention")}>
               Set retention
             </GuardedButton>
           ) : (

@@ -1,14 +1,13 @@
 "use client";
 import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
-import { rulesAt } from "../_lib/retention-draft.ts";
 import { scheduledName } from "../_lib/run-words.ts";
+import { entryAt } from "../_lib/settings-draft.ts";
 import { removeSchedule } from "../actions.ts";
 import { retentionsQuery } from "../queries.ts";
 
@@ -17,18 +16,18 @@ type Choice = "keep" | "remove";
 
 /** Also asks whether to remove the retention rules of the same datacenter or cluster. */
 export function RemoveScheduleDialog({ schedule, ...common }: Props) {
-  const router = useRouter();
   const { id, clusterId, clusterName, datacenter } = schedule;
   const { data } = useQuery(retentionsQuery);
-  const rules = rulesAt(data, schedule);
+  const rules = entryAt(data?.retentions ?? [], schedule);
   const hasRules = rules !== null && rules.datacenter === datacenter;
-  const ofCluster = datacenter === null ? null : rulesAt(data, { clusterId });
+  const ofCluster =
+    datacenter === null ? null : entryAt(data?.retentions ?? [], { clusterId, datacenter: null });
   const { data: list } = useQuery(schedulesQuery);
   const goesOn =
     datacenter !== null &&
     list?.schedules.some((one) => one.clusterId === clusterId && one.datacenter === null && one.enabled);
   const [choice, setChoice] = useState<Choice | null>(null);
-  const remove = useAction(removeSchedule, () => router.push("/schedules"));
+  const remove = useAction(removeSchedule, common.onClose);
   const sentence = `Remove schedule for ${scheduledName(schedule)}`;
   return (
     <ActionDialog
@@ -38,7 +37,11 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
       failed="Could not remove the schedule."
       act={remove}
       danger
-      blocked={hasRules && choice === null ? "Choose what happens to the retention rules" : null}
+      blocked={
+        (hasRules || data === undefined) && choice === null
+          ? "Choose what happens to the retention rules"
+          : null
+      }
       onAct={() => remove.mutate({ id, retention: choice ?? "keep" })}
     >
       <p>

@@ -2,6 +2,7 @@
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
+import { settingsHref } from "#app/_client/settings-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -14,6 +15,7 @@ import { DatacentersPanel } from "./datacenters-panel.tsx";
 import { KeptPanel } from "./kept-panel.tsx";
 import { NextDeletionsPanel } from "./next-deletions-panel.tsx";
 import { PendingApprovals } from "./pending-approvals.tsx";
+import { LinkedSettings } from "./settings/linked-settings.tsx";
 import css from "./watch.module.css";
 
 /** Says whether everything is backed up, and shows the next runs and recent problems. */
@@ -28,7 +30,7 @@ export function SchedulesView() {
             permission="schedule.manage"
             variant="primary"
             leftSection={<IconPlus size={16} aria-hidden />}
-            href="/schedules/new"
+            href={settingsHref("add", "schedule")}
           >
             Add schedule
           </GuardedButton>
@@ -51,6 +53,7 @@ export function SchedulesView() {
             </Panel>
           ) : (
             <>
+              <LinkedSettings list={list} />
               <Answer />
               <DatacentersPanel list={list} />
             </>

@@ -5,6 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
+import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -114,7 +115,7 @@ function Checklist({ one }: { one: DatacenterHealth }) {
         </Step>
         <Step done={scheduled ?? false} title="Schedule" why="takes snapshots automatically">
           {scheduled === false && (
-            <Link className="link fs12" href="/schedules/new">
+            <Link className="link fs12" href={settingsHref("add", "schedule")}>
               Add schedule
             </Link>
           )}

@@ -1,41 +1,26 @@
 "use client";
-import { useDebouncedValue } from "@mantine/hooks";
-import { useQuery } from "@tanstack/react-query";
-import type { Timetable } from "#app/_client/timetable-query.ts";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Fold } from "#app/_ui/layout/fold.tsx";
 import { EffectNote } from "#app/_ui/retention/effect-note.tsx";
 import { ruleWords } from "#app/_ui/retention/rule-words.ts";
 import { formatAge, formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import type { RetentionDraft, Target } from "../_lib/retention-draft.ts";
-import { keepsQuery } from "../queries.ts";
 import css from "./retention.module.css";
 
-type Props = {
-  target: Target;
-  draft: RetentionDraft;
-  table: Timetable;
-  isChanged: boolean;
-};
+type Props = { preview: RetentionPreview; isChanged: boolean };
 
-/** Previews the rules of the form: for a year of the schedule, and for the existing snapshots. */
-export function RetentionPreviewPanel({ target, draft, table, isChanged }: Props) {
-  const [asked] = useDebouncedValue(JSON.stringify({ target, draft, table }), 300);
-  const { data } = useQuery(keepsQuery(JSON.parse(asked)));
-  if (data === undefined) return null;
+/** What the rules of the form keep: of the existing snapshots, and after a year of the schedule. */
+export function RetentionPreviewChart({ preview: { now, year, archiveBytes }, isChanged }: Props) {
   return (
-    <Panel>
-      <PanelHeader
-        title="Retention preview"
-        sub={data.year === null ? "of the existing snapshots" : "after one year without failed runs"}
-      />
-      {data.year !== null && <Year year={data.year} archiveBytes={data.archiveBytes} />}
-      <PanelBody>
-        <EffectNote effect={data.now} isChanged={isChanged} words={["snapshot", "snapshots"]} />
-      </PanelBody>
-    </Panel>
+    <>
+      <EffectNote effect={now} isChanged={isChanged} words={["snapshot", "snapshots"]} />
+      {year !== null && (
+        <Fold title="After one year without failed runs">
+          <Year year={year} archiveBytes={archiveBytes} />
+        </Fold>
+      )}
+    </>
   );
 }
 

@@ -1,0 +1,5 @@
+import { lazy } from "react";
+
+export const SettingsDialog = lazy(() =>
+  import("./settings-dialog.tsx").then((module) => ({ default: module.SettingsDialog })),
+);

@@ -1,0 +1,39 @@
+"use client";
+import { Switch } from "@mantine/core";
+import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
+import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
+import type { RetentionDraft } from "../../_lib/settings-draft.ts";
+
+type Props = { value: RetentionDraft; onChange: (value: RetentionDraft) => void };
+
+/** How long snapshots are kept. It needs no schedule, because scripts can take the snapshots. */
+export function RetentionFields({ value, onChange }: Props) {
+  return (
+    <>
+      <Switch
+        label={<b className="med">Delete old snapshots automatically</b>}
+        description="Pinned snapshots, the latest good snapshot and the latest one proven by a restore or drill are always kept."
+        checked={value.enabled}
+        onChange={(event) => onChange({ ...value, enabled: event.currentTarget.checked })}
+      />
+      {value.enabled && (
+        <>
+          <p className="t2">
+            A snapshot is kept if any rule matches. For “Last”, snapshots that scripts take with API tokens in
+            one hour count as one.
+          </p>
+          <RuleFields
+            value={value}
+            onChange={(changed) => onChange({ ...value, ...changed })}
+            ageHint="Younger snapshots are always kept. For uploads, the time of the upload counts."
+          />
+          <TimeZoneField
+            value={value.timeZone}
+            description="Days, weeks and months begin in this time zone."
+            onChange={(timeZone) => onChange({ ...value, timeZone })}
+          />
+        </>
+      )}
+    </>
+  );
+}

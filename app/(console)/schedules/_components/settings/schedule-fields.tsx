@@ -1,0 +1,61 @@
+"use client";
+import { Switch } from "@mantine/core";
+import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
+import { Fold } from "#app/_ui/layout/fold.tsx";
+import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
+import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
+import { spreadSecondsMax } from "#core/backup/schedules/names.ts";
+import type { ScheduleDraft } from "../../_lib/settings-draft.ts";
+
+type Props = { value: ScheduleDraft; isWhole: boolean; onChange: (value: ScheduleDraft) => void };
+
+/** When snapshots are taken. It shows the next runs before the user saves. */
+export function ScheduleFields({ value, isWhole, onChange }: Props) {
+  const set = (change: Partial<ScheduleDraft>) => onChange({ ...value, ...change });
+  const { mode, staleWithoutLeader = true, spreadSeconds = 0 } = value;
+  return (
+    <>
+      <Switch
+        label={<b className="med">Take snapshots automatically</b>}
+        checked={value.enabled}
+        onChange={(event) => set({ enabled: event.currentTarget.checked })}
+      />
+      {value.enabled && (
+        <>
+          <TimetableFields value={value} onChange={set} choices={["quarter", "hourly", "daily", "weekly"]} />
+          <NextTimes table={value} />
+          <Fold
+            title="Advanced"
+            look="section"
+            sub={isWhole ? "stale mode, staggering" : "stale mode"}
+            mustOpen={mode === "stale" || !staleWithoutLeader || spreadSeconds > 0}
+          >
+            <Switch
+              label={<b className="med">Take a stale snapshot if there is no leader</b>}
+              description="Uses any server that responds. The snapshot is marked Stale and doesn't count as a good snapshot."
+              checked={staleWithoutLeader}
+              onChange={(event) => set({ staleWithoutLeader: event.currentTarget.checked })}
+            />
+            <Switch
+              label={<b className="med">Always use stale mode</b>}
+              description="Any server can respond, which reduces load on the leader. Data may lag slightly behind it."
+              checked={mode === "stale"}
+              onChange={(event) => set({ mode: event.currentTarget.checked ? "stale" : "consistent" })}
+            />
+            {isWhole && (
+              <WholeNumber
+                label="Stagger over"
+                description="Starts each datacenter with a fixed delay of up to this time, so they don't all run at once."
+                value={spreadSeconds / 60}
+                min={0}
+                max={spreadSecondsMax / 60}
+                suffix=" min"
+                onChange={(minutes) => set({ spreadSeconds: minutes * 60 })}
+              />
+            )}
+          </Fold>
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+"use client";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import type { SettingsPart } from "#app/_client/settings-url.ts";
+import { useCan } from "#app/_client/use-viewer.ts";
+import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
+import type { Retention } from "#core/backup/retention/contract.ts";
+import type { Schedule } from "#core/backup/schedules/contract.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
+import { saveSettings } from "../../_lib/save-settings.ts";
+import {
+  changedParts,
+  entryAt,
+  type SettingsDraft,
+  type Target,
+  toDraft,
+} from "../../_lib/settings-draft.ts";
+import { useRetentionPreview } from "../../_lib/use-retention-preview.ts";
+import { DrillFields } from "./drill-fields.tsx";
+import { PartPanel } from "./part-panel.tsx";
+import { RetentionFields } from "./retention-fields.tsx";
+import { RetentionPreviewChart } from "./retention-preview.tsx";
+import { ScheduleFields } from "./schedule-fields.tsx";
+import { TargetFields } from "./target-fields.tsx";
+
+export type SettingsRequest = {
+  start: Target;
+  /** The form scrolls to this part. */
+  part: SettingsPart;
+  turnsOn: boolean;
+  /** By default, the form edits the whole cluster if that part of the datacenter comes from there. */
+  isWhole?: boolean | undefined;
+  /** Whether the user can select another datacenter. */
+  canChoose?: boolean;
+  onClose: () => void;
+};
+type Props = SettingsRequest & { schedules: Schedule[]; retentions: Retention[]; drills: DrillSchedule[] };
+
+/** The only form for the schedule, the retention and the drills of a datacenter. */
+export function SettingsForm({ start, part, schedules, retentions, drills, onClose, ...request }: Props) {
+  const mayEditCluster = useCan("schedule.manage", { clusterId: start.clusterId, datacenter: null }).allowed;
+  const isInherited =
+    entryAt<Target>(part === "retention" ? retentions : schedules, start)?.datacenter === null;
+  const [dc, setDc] = useState<Target>({ clusterId: start.clusterId, datacenter: start.datacenter });
+  const [isWhole, setWhole] = useState(mayEditCluster && (request.isWhole ?? isInherited));
+  const [typed, setTyped] = useState<Partial<SettingsDraft>>({});
+
+  const target = isWhole ? { ...dc, datacenter: null } : dc;
+  const before = toDraft({
+    schedule: entryAt(schedules, target),
+    retention: entryAt(retentions, target),
+    drill: entryAt(drills, dc),
+  });
+  const suggested = request.turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
+  const draft: SettingsDraft = { ...suggested, ...typed };
+  const changes = changedParts(before, draft, request.turnsOn ? part : null);
+
+  const preview = useRetentionPreview(target, draft);
+  const hasNewRules = changes.retention?.enabled === true;
+  const deleted = hasNewRules ? (preview.data?.now.deleted ?? 0) : 0;
+  const client = useQueryClient();
+  const save = useMutation({
+    mutationFn: () => saveSettings(target, changes, dc.datacenter === null ? [] : [dc.datacenter]),
+    onSuccess: onClose,
+    onSettled: () => void client.invalidateQueries(),
+  });
+  const common = { permission: "schedule.manage", dc, target } as const;
+  return (
+    <ActionForm
+      act={save}
+      onAct={save.mutate}
+      onClose={onClose}
+      verb="Save"
+      failed="Could not save all settings."
+      blocked={hasNewRules && !preview.isCurrent ? "Waiting for the preview of retention" : null}
+      hint={deleted > 0 && `Retention will delete ${formatCount(deleted, "snapshot")}.`}
+    >
+      <TargetFields
+        dc={dc}
+        isWhole={isWhole}
+        onWhole={setWhole}
+        onChoose={request.canChoose ? setDc : null}
+      />
+      <PartPanel title="Schedule" {...common} entries={schedules} isWanted={false}>
+        <ScheduleFields
+          value={draft.schedule}
+          isWhole={target.datacenter === null}
+          onChange={(schedule) => setTyped({ ...typed, schedule })}
+        />
+      </PartPanel>
+      <PartPanel title="Retention" {...common} entries={retentions} isWanted={part === "retention"}>
+        <RetentionFields
+          value={draft.retention}
+          onChange={(retention) => setTyped({ ...typed, retention })}
+        />
+        {draft.retention.enabled && preview.data !== undefined && (
+          <RetentionPreviewChart preview={preview.data} isChanged={hasNewRules} />
+        )}
+        {preview.error !== null && <ErrorNote title="Could not preview the rules." error={preview.error} />}
+      </PartPanel>
+      {dc.datacenter !== null && (
+        <PartPanel
+          title={`Restore drills of ${dc.datacenter}`}
+          permission="drill.run"
+          dc={dc}
+          target={dc}
+          entries={drills}
+          isWanted={part === "drill"}
+        >
+          <DrillFields value={draft.drill} onChange={(drill) => setTyped({ ...typed, drill })} />
+        </PartPanel>
+      )}
+    </ActionForm>
+  );
+}

@@ -1,0 +1,61 @@
+"use client";
+import { Radio } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { schedulesQuery } from "#app/_client/schedule-queries.ts";
+import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import type { ScheduleList } from "#core/backup/schedules/contract.ts";
+import type { Target } from "../../_lib/settings-draft.ts";
+
+type Props = {
+  dc: Target;
+  isWhole: boolean;
+  onWhole: (isWhole: boolean) => void;
+  /** null: the datacenter is given. */
+  onChoose: ((dc: Target) => void) | null;
+};
+
+/** Asks which datacenters the schedule and the retention rules apply to. */
+export function TargetFields({ dc: { clusterId, datacenter }, isWhole, onWhole, onChoose }: Props) {
+  const { data } = useQuery(schedulesQuery);
+  const { data: known } = useQuery(clustersQuery);
+  const clusterName = known?.clusters.find(({ id }) => id === clusterId)?.name;
+  return (
+    <>
+      {onChoose !== null && datacenter !== null && (
+        <DatacenterSelect
+          label="Datacenter"
+          value={{ clusterId, datacenter }}
+          onChange={(chosen) => chosen !== null && onChoose(chosen)}
+        />
+      )}
+      <Radio.Group
+        label="Schedule and retention apply to"
+        value={isWhole || datacenter === null ? "cluster" : "datacenter"}
+        onChange={(value) => onWhole(value === "cluster")}
+      >
+        <div className="stack" style={{ gap: 8, marginTop: 4 }}>
+          {datacenter !== null && <Radio value="datacenter" label={`Only ${datacenter}`} />}
+          <Radio
+            value="cluster"
+            label={`All datacenters in ${clusterName ?? "the cluster"}`}
+            description={`${coveredWords(data, clusterId)} Those with their own settings keep them.`}
+          />
+        </div>
+      </Radio.Group>
+    </>
+  );
+}
+
+const namesMost = 4;
+
+/** `dc1, dc2, 3 more, and new ones.` */
+function coveredWords(list: ScheduleList | undefined, clusterId: string): string {
+  const names = (list?.places ?? [])
+    .filter((one) => one.clusterId === clusterId)
+    .map((one) => one.datacenter);
+  const more = names.length - namesMost;
+  if (names.length === 0) return "New ones are included.";
+  const shown = names.slice(0, namesMost).join(", ");
+  return `${shown}${more > 0 ? `, ${more} more` : ""}, and new ones.`;
+}

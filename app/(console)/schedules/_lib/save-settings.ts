@@ -1,0 +1,21 @@
+import { unwrapped } from "#app/_client/action-result.ts";
+import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { saveDrillSchedule, saveRetention, saveSchedule } from "../actions.ts";
+import type { SettingsDraft, Target } from "./settings-draft.ts";
+
+/**
+ * Saves the given parts. A schedule and its rules are one change, so that they need one approval.
+ * @param drilled the datacenters that get the drills, because a cluster has no drill schedule.
+ */
+export async function saveSettings(
+  target: Target,
+  { schedule, retention, drill }: Partial<SettingsDraft>,
+  drilled: readonly string[],
+): Promise<void> {
+  if (schedule !== undefined)
+    sayIfWaiting(await unwrapped(saveSchedule({ ...target, ...schedule, retention })));
+  else if (retention !== undefined) sayIfWaiting(await unwrapped(saveRetention({ ...target, ...retention })));
+  if (drill === undefined) return;
+  for (const datacenter of drilled)
+    sayIfWaiting(await unwrapped(saveDrillSchedule({ clusterId: target.clusterId, datacenter, ...drill })));
+}

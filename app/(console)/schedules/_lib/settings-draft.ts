@@ -1,0 +1,63 @@
+import type { SettingsPart } from "#app/_client/settings-url.ts";
+import type { Timetable } from "#app/_client/timetable-query.ts";
+import type { KeepRules, Retention } from "#core/backup/retention/contract.ts";
+import { usualRules } from "#core/backup/retention/names.ts";
+import type { SaveScheduleInput, Schedule } from "#core/backup/schedules/contract.ts";
+import { holdsFor } from "#core/platform/clusters/names.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
+import { hourlySnapshots, weeklyDrills } from "./usual-timetables.ts";
+
+/** A datacenter, or with null all datacenters of a cluster. */
+export type Target = { clusterId: string; datacenter: string | null };
+
+export type DrillDraft = Timetable & { enabled: boolean };
+export type ScheduleDraft = Omit<SaveScheduleInput, keyof Target> & DrillDraft;
+export type RetentionDraft = KeepRules & { enabled: boolean };
+export type SettingsDraft = { schedule: ScheduleDraft; retention: RetentionDraft; drill: DrillDraft };
+
+type SavedSettings = { schedule: Schedule | null; retention: Retention | null; drill: DrillSchedule | null };
+
+/** The entry of a datacenter, or else that of its cluster. */
+export const entryAt = <Entry extends Target>(all: readonly Entry[], target: Target): Entry | null =>
+  holdsFor(all, { clusterId: target.clusterId, datacenter: target.datacenter ?? "" });
+
+/** The values of the form. A part that was never saved has the usual values, and is off. */
+export function toDraft({ schedule, retention, drill }: SavedSettings): SettingsDraft {
+  const { last, hourly, daily, weekly, monthly, yearly, leastDays } = retention ?? usualRules;
+  const rules = { last, hourly, daily, weekly, monthly, yearly, leastDays };
+  const { cron, timeZone } = drill ?? weeklyDrills;
+  return {
+    schedule: schedule === null ? { ...hourlySnapshots, enabled: false } : toScheduleDraft(schedule),
+    retention: {
+      ...rules,
+      timeZone: (retention ?? schedule)?.timeZone ?? "UTC",
+      enabled: retention?.enabled ?? false,
+    },
+    drill: { cron, timeZone, enabled: drill?.enabled ?? false },
+  };
+}
+
+function toScheduleDraft(saved: Schedule): ScheduleDraft {
+  const { cron, timeZone, spreadSeconds, mode, maxStaleMs, staleWithoutLeader, enabled } = saved;
+  return { cron, timeZone, spreadSeconds, mode, maxStaleMs, staleWithoutLeader, enabled };
+}
+
+/**
+ * The parts to save. An entry of a datacenter overrides that of its cluster, even a disabled one, so a part that
+ * the user didn't change, or that stays off, must not get one.
+ * @param added the part that the user came to add. It is saved even with the values of the cluster.
+ */
+export function changedParts(
+  before: SettingsDraft,
+  after: SettingsDraft,
+  added: SettingsPart | null,
+): Partial<SettingsDraft> {
+  const isChanged = (part: SettingsPart) =>
+    (before[part].enabled || after[part].enabled) &&
+    (part === added || JSON.stringify(before[part]) !== JSON.stringify(after[part]));
+  return {
+    ...(isChanged("schedule") && { schedule: after.schedule }),
+    ...(isChanged("retention") && { retention: after.retention }),
+    ...(isChanged("drill") && { drill: after.drill }),
+  };
+}

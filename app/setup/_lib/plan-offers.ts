@@ -1,0 +1,64 @@
+import type { SettingsPart } from "#app/_client/settings-url.ts";
+import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import type { Effect } from "#core/backup/retention/contract.ts";
+import { usualRules } from "#core/backup/retention/names.ts";
+import { objectiveWords } from "#core/kernel/time-words.ts";
+
+export type PlanFacts = {
+  /** The parts that the cluster, or one of its datacenters, has settings for. */
+  isSaved: Record<SettingsPart, boolean>;
+  /** What the usual rules would do to the existing snapshots. */
+  effect: Effect;
+  /** Why drills can't be scheduled, or an empty text. */
+  drillProblem: string;
+  objectiveMinutes: number;
+};
+export type PlanOffer = { state: "preselected" | "optional" | "unavailable"; text: string };
+
+/** Twice the time between hourly snapshots, so that one failed run doesn't make a datacenter overdue. */
+const hourlyObjectiveMinutes = 120;
+
+/** The objective that follows from the schedule, unless the settings file has set one. */
+export const objectiveOf = (cluster: {
+  objectiveMinutes: number;
+  fixed?: string | null | undefined;
+}): number => (cluster.fixed ? cluster.objectiveMinutes : hourlyObjectiveMinutes);
+
+const saved: PlanOffer = {
+  state: "unavailable",
+  text: "The cluster has its own settings for this. They stay.",
+};
+
+/** The plan replaces no settings, and preselects nothing that would delete an existing snapshot. */
+export function planOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
+  const { isSaved, effect, drillProblem, objectiveMinutes } = facts;
+  const text = `The recovery point objective is ${objectiveWords(objectiveMinutes)}: Snapkeep raises an alert if the latest good snapshot gets older.`;
+  return {
+    schedule: isSaved.schedule ? saved : { state: "preselected", text },
+    retention: isSaved.retention ? saved : retentionOffer(effect),
+    drill: isSaved.drill ? saved : drillOffer(drillProblem),
+  };
+}
+
+function retentionOffer({ deleted, kept, freedBytes }: Effect): PlanOffer {
+  const { last, hourly, daily, weekly, monthly } = usualRules;
+  const rules = `Snapkeep keeps the latest ${last} snapshots, and ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly ones.`;
+  if (deleted + kept === 0) return { state: "preselected", text: rules };
+  const existing = formatCount(deleted + kept, "existing snapshot");
+  if (deleted === 0)
+    return {
+      state: "preselected",
+      text: `${rules} These rules keep the ${existing} until newer ones are taken.`,
+    };
+  return {
+    state: "optional",
+    text: `${rules} This would delete ${deleted} of the ${existing} (${formatBytes(freedBytes)}).`,
+  };
+}
+
+function drillOffer(problem: string): PlanOffer {
+  if (problem !== "") return { state: "unavailable", text: problem };
+  const text =
+    "Snapkeep restores the latest snapshot into a temporary Consul server. This doesn't touch your cluster.";
+  return { state: "preselected", text };
+}
