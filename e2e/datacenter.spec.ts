@@ -51,10 +51,7 @@ test("a first snapshot isn't green while there are gaps, until an administrator 
   await page.goto("/");
   await expect(parts.glyph).toHaveAttribute("data-tone", "warn");
   await expect(parts.facts.locator("[data-state=gap]")).toHaveCount(5);
-  await expect(parts.facts.getByRole("link", { name: /destination/ })).toHaveAttribute(
-    "href",
-    /^\/destinations/,
-  );
+  await expect(parts.facts.getByRole("button", { name: "Add destination…" })).toBeEnabled();
   await expect(parts.facts.getByRole("button", { name: "Run drill" })).toBeEnabled();
   await expect(parts.now).toContainText(/Leader .* last contact/);
   await expectGoodLooks(page, "a datacenter with gaps", everyWidth);

@@ -21,11 +21,13 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     readdirSync(folder, { recursive: true }).filter((name) => /\.snap(\.age)?$/.test(String(name)));
   try {
     await take(page, { datacenter: "dc1" });
+    const latest = await take(page, { datacenter: "dc1" });
     await page.goto("/destinations");
     await expect(page.getByText("No destinations yet")).toBeVisible();
     await page.getByRole("button", { name: "Add destination…" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("second disk");
+    await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill("relative");
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog.getByText("Enter an absolute path, e.g. /mnt/backup")).toBeVisible();
@@ -39,10 +41,12 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
 
     await page.getByRole("button", { name: "Add destination…" }).click();
     await dialog.getByLabel("Name").fill("second disk");
+    await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();
-    await expect(dialog.getByText(/^Copy the .* existing snapshots?\?$/)).toBeVisible();
-    await dialog.getByRole("button", { name: "Cancel" }).click();
+    const copies = async () =>
+      (await stored<CopyPage>(page, "/api/v1/copies")).rows.filter(({ datacenter }) => datacenter === "dc1");
+    await expect.poll(copies).toMatchObject([{ snapshotId: latest, state: "good" }]);
     const locations = page.getByRole("table", { name: "Destinations" });
     await expect(locations).toContainText("not encrypted");
     await expect(locations).toContainText("on the same disk");
@@ -71,7 +75,7 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await expect
       .poll(async () => (await stored<CopyPage>(page, `/api/v1/copies?snapshotId=${id}`)).rows[0]?.state)
       .toBe("good");
-    expect(filesThere()).toEqual([expect.stringMatching(new RegExp(`${id}\\.snap\\.age$`))]);
+    expect(filesThere()).toContainEqual(expect.stringMatching(new RegExp(`${id}\\.snap\\.age$`)));
 
     const readSaved = async () =>
       (await stored<DestinationList>(page, "/api/v1/destinations")).destinations[0];
@@ -101,7 +105,7 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await choose("Remove…");
     await dialog.getByRole("button", { name: "Remove second disk" }).click();
     await expect(page.getByText("No destinations yet")).toBeVisible();
-    expect(filesThere()).toHaveLength(1);
+    expect(filesThere()).toContainEqual(expect.stringContaining(id));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -165,15 +169,12 @@ test("a destination for one datacenter is encrypted before its first file, and g
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.locator("button[aria-haspopup=listbox]").click();
     await page.getByRole("option", { name: /dc1/ }).click();
-    await dialog.getByRole("switch", { name: /^Encrypt copies/ }).check();
     await dialog.getByRole("button", { name: "Save" }).click();
-    await dialog.getByRole("button", { name: "Create recovery kit" }).click();
     const kit = (await dialog.locator("pre").textContent()) ?? "";
     expect([(await saved())?.enabled, readdirSync(folder)]).toEqual([false, []]);
     await dialog.getByLabel("Key from the recovery kit").fill(/AGE-SECRET-KEY-1\w+/.exec(kit)?.[0] ?? "");
     await dialog.getByRole("button", { name: "Encrypt", exact: true }).click();
-    await expect(dialog.getByText(/^Copy the .* existing snapshots?\?$/)).toBeVisible();
-    await dialog.getByRole("button", { name: "Cancel" }).click();
+    await expect(dialog).toHaveCount(0);
     expect(await saved()).toMatchObject({ enabled: true, isSealed: true, datacenter: "dc1", backup: null });
 
     await page.getByRole("button", { name: "Decide whether share gets the database" }).click();
@@ -202,12 +203,15 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
   const aside = `${folder}-aside`;
   try {
     const before = await take(page, { datacenter: "dc1" });
+    await take(page, { datacenter: "dc1" });
     await page.goto("/destinations");
     await page.getByRole("button", { name: "Add destination…" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("backup disk");
+    await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();
+    await page.getByRole("button", { name: "Copy…" }).click();
     await dialog.getByRole("button", { name: /^Copy \d+ snapshots?$/ }).click();
     const locations = page.getByRole("table", { name: "Destinations" });
     const id = await take(page, { datacenter: "dc1" });
@@ -262,9 +266,9 @@ test("snapshots that another instance may need wait for an administrator's decis
     await page.getByRole("button", { name: "Add destination…" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("old disk");
+    await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();
-    await dialog.getByRole("button", { name: /^Copy \d+ snapshots?$/ }).click();
     const locations = page.getByRole("table", { name: "Destinations" });
     await expect(locations).toContainText("1 unknown snapshot found here.");
     await locations.getByRole("link", { name: "Show list" }).click();

@@ -1,6 +1,8 @@
 import type { RetentionList } from "#core/backup/retention/contract.ts";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
+import { desktop, expectGoodLooks, phone } from "./support/accessible.ts";
 import { send, stored } from "./support/acts.ts";
+import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test("a schedule is shown before it is saved, refused where it makes no sense, changed and removed", async ({
@@ -27,7 +29,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
     .first()
     .click();
   await page.getByLabel("Cron expression").fill("0 4 31 2 *");
-  await expect(page.getByText("never runs")).toBeVisible();
+  await expect(page.getByText("never runs").first()).toBeVisible();
   await page.getByRole("button", { name: "Save" }).click();
   expect(await schedules()).toMatchObject([{ cron: "30 4 * * *" }]);
   await page.getByLabel("Cron expression").fill("*/15 * * * *");
@@ -39,19 +41,18 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
     .first()
     .click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
+  await page.getByText("After one year without failed runs").click();
   await expect(page.getByText(/of 35,0\d\d taken per year/)).toBeVisible();
   await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
+  await expectGoodLooks(page, "the form of the settings", [phone, desktop]);
   await page.getByLabel("Daily", { exact: true }).last().fill("7");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByRole("heading", { name: "Schedules", level: 1 })).toBeVisible();
+  await expect(page.getByRole("dialog")).toHaveCount(0);
   const { retentions } = await stored<RetentionList>(page, "/api/v1/retention");
   expect(retentions).toMatchObject([{ datacenter: null, enabled: true, daily: 7, hourly: 48 }]);
 
-  await list
-    .getByRole("link", { name: /^Daily at|^Every 15/ })
-    .first()
-    .click();
-  await page.getByRole("button", { name: "Remove…" }).click();
+  await page.getByRole("button", { name: "Actions for dc1" }).click();
+  await page.getByRole("menuitem", { name: "Remove schedule…" }).click();
   const dialog = page.getByRole("dialog");
   const remove = dialog.getByRole("button", { name: /^Remove schedule for / });
   await expect(remove).toBeDisabled();
@@ -71,15 +72,35 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
   await page.getByLabel("Daily", { exact: true }).fill("7");
   await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByRole("dialog")).toHaveCount(0);
   await expect(page.getByRole("table", { name: "Schedules" })).toContainText("No schedule");
   expect(await rules()).toMatchObject([{ datacenter: "dc1", enabled: true, daily: 7 }]);
 
   await page.getByRole("button", { name: "Actions for dc1" }).click();
-  await page.getByRole("menuitem", { name: "Set retention" }).click();
+  await page.getByRole("menuitem", { name: "Edit…" }).click();
   await expect(page.getByLabel("Daily", { exact: true })).toHaveValue("7");
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect.poll(rules).toMatchObject([{ enabled: false }]);
   expect((await stored<ScheduleList>(page, "/api/v1/schedules")).schedules).toEqual([]);
   await send(page, "delete", `/retention/${(await rules())[0]?.id}`, {});
+});
+
+test("the gaps of schedule and retention close on the page of their datacenter", async ({ page }) => {
+  await page.goto(dc1Page);
+  const { facts } = partsOf(page);
+  for (const [name, fact] of [
+    ["Add schedule…", "Snapshots are scheduled"],
+    ["Turn on retention…", "Retention is on"],
+  ] as const) {
+    await facts.getByRole("button", { name }).click();
+    await page.getByRole("button", { name: "Save" }).click();
+    await expect(facts).toContainText(fact);
+  }
+  await expect(page).toHaveURL(dc1Page);
+  const { schedules } = await stored<ScheduleList>(page, "/api/v1/schedules");
+  const { retentions } = await stored<RetentionList>(page, "/api/v1/retention");
+  expect([...schedules, ...retentions]).toMatchObject([{ datacenter: "dc1" }, { datacenter: "dc1" }]);
+  await send(page, "delete", `/schedules/${schedules[0]?.id}`, {});
+  await send(page, "delete", `/retention/${retentions[0]?.id}`, {});
 });

@@ -39,7 +39,7 @@ test("one click from the page of dc1 shows where its copies are, and what would 
     await expect.poll(async () => (await coverage())?.copies[0]?.state).toBe("good");
 
     await page.goto(dc1Page);
-    await partsOf(page).facts.getByRole("link", { name: "Add destination…" }).click();
+    await partsOf(page).facts.getByRole("link", { name: "No copy off this host" }).click();
     const table = page.getByRole("table", { name: "If this host is lost" });
     const row = table.getByRole("row", { name: /^dc1/ });
     await expect(table).toContainText("second folder, on the same disk");

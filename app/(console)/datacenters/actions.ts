@@ -7,3 +7,4 @@ export const runDrill = action("drills.start");
 export const markIntended = action("losses.markIntended");
 export const markNotNeeded = action("protection.markNotNeeded");
 export const markNeeded = action("protection.markNeeded");
+export const testDestination = action("copies.test");

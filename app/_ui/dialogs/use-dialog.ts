@@ -6,8 +6,6 @@ import { useReturnFocus } from "./use-return-focus.ts";
 export type Dialog<T> = {
   shown: { what: T; opened: boolean; times: number } | null;
   open: (what: T) => void;
-  /** Opens it unless the user has another one open. */
-  offer: (what: T) => void;
   close: () => void;
 };
 
@@ -15,11 +13,9 @@ export type Dialog<T> = {
 export function useDialog<T>(): Dialog<T> {
   const [shown, setShown] = useState<Dialog<T>["shown"]>(null);
   useReturnFocus(shown?.opened ?? false);
-  const next = (what: T, was: typeof shown) => ({ what, opened: true, times: (was?.times ?? 0) + 1 });
   return {
     shown,
-    open: (what) => setShown((was) => next(what, was)),
-    offer: (what) => setShown((was) => (was?.opened ? was : next(what, was))),
+    open: (what) => setShown((was) => ({ what, opened: true, times: (was?.times ?? 0) + 1 })),
     close: () => setShown((was) => (was === null ? null : { ...was, opened: false })),
   };
 }

@@ -46,6 +46,10 @@ export const saveDestinationInput = z.object({
 });
 export type SaveDestinationInput = z.input<typeof saveDestinationInput>;
 export const destinationRef = z.object({ id: z.string().min(1).max(60) });
+export const copyOlderInput = destinationRef.extend({
+  /** Copies only the latest good snapshot of each datacenter. */
+  onlyLatest: z.boolean().default(false),
+});
 
 export const chooseDatabaseInput = destinationRef.extend({
   /**

@@ -109,6 +109,28 @@ describe("a folder", () => {
     ]);
   });
 
+  it("gets only the latest existing snapshot on request, and none of another datacenter", async () => {
+    await snapkeep.take();
+    nowMs += 1_000;
+    const latest = await snapkeep.take();
+    nowMs += 1_000;
+    const id = await add({ kind: "folder", path: folder });
+    const copyLatestOf = async (datacenter: string) => {
+      await snapkeep.execute("copies.saveDestination", {
+        id,
+        name: "disk",
+        clusterId: latest.clusterId,
+        datacenter,
+      });
+      await snapkeep.execute("copies.copyOlder", { id, onlyLatest: true });
+      await snapkeep.runtime.copy();
+      return copies();
+    };
+    expect(await copyLatestOf("dc2")).toEqual([]);
+    expect(await copyLatestOf("dc1")).toMatchObject([{ snapshotId: latest.id, state: "good" }]);
+    expect(await copyLatestOf("dc1")).toHaveLength(1);
+  });
+
   it("gets a copy of a snapshot taken after the clock was set back", async () => {
     await add({ kind: "folder", path: folder });
     wrongMs = -100 * dayMs;

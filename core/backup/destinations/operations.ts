@@ -11,6 +11,7 @@ import {
   chooseDatabaseInput,
   confirmKitInput,
   copyListInput,
+  copyOlderInput,
   copyPage,
   copyRef,
   destinationList,
@@ -98,13 +99,15 @@ export function createDestinationOperations(deps: { copies: DestinationService }
     "copies.copyOlder": operation({
       api: ["POST /destinations/{id}/copy-older", "Copy existing snapshots to a destination"],
       ...managing,
-      input: destinationRef,
+      input: copyOlderInput,
+      detail: ({ onlyLatest }) =>
+        onlyLatest ? "Only the latest snapshot of each datacenter" : "All snapshots",
       audit: "change",
       signIn: "recent",
       auditAction: "destination.copy_older",
       target: (_, { id }) => targetOf(id),
-      run: async (context, { id }) => {
-        await copies.copyOlder(id, context.tx);
+      run: async (context, { id, onlyLatest }) => {
+        await (onlyLatest ? copies.copyLatest(id) : copies.copyOlder(id, context.tx));
         return { id };
       },
     }),

@@ -20,6 +20,7 @@ import { createLostWith } from "./lost-with.ts";
 import { onlyThereText } from "./move.ts";
 import { badCopyStates, isForAll } from "./names.ts";
 import { createOwnRules } from "./own-rules.ts";
+import { queueLatest } from "./queue-copies.ts";
 import { createSave } from "./save.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 import { tryDriver } from "./transfer.ts";
@@ -42,7 +43,7 @@ export function createDestinationService(deps: {
   /** For Snapkeep's database. */
   backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
   clusters: ClusterService;
-  snapshots: Pick<SnapshotService, "receiveUpload">;
+  snapshots: Pick<SnapshotService, "receiveUpload" | "get" | "datacenters" | "newestVerified">;
   retention: Pick<RetentionService, "rulesAt">;
   managed: Managed;
   clock: SeenClock;
@@ -136,6 +137,7 @@ export function createDestinationService(deps: {
     async retry(id: string, tx: Tx): Promise<void> {
       await store.retry((await find(id)).id, new Date(clock.nowMs()), tx);
     },
+    copyLatest: async (id: string) => queueLatest(deps, await find(id)),
     /** Also copies all existing snapshots. */
     async copyOlder(id: string, tx: Tx): Promise<void> {
       await store.putDestination(

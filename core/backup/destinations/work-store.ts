@@ -22,6 +22,18 @@ export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "wo
           AND (CAST(${clusterId} AS TEXT) IS NULL OR "clusterId" = ${clusterId}) AND (CAST(${datacenter} AS TEXT) IS NULL OR "datacenter" = ${datacenter})
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ${id} AND "snapshotId" = "s"."id" AND NOT "isFound")
         ORDER BY "takenAt" DESC LIMIT ${atOnce}`,
+    /** Those of these snapshots that have no copy in a destination, and are too old for `missing`. */
+    olderAmong: ({ id, since, createdAt }: DestinationRecord, ids: readonly string[]) =>
+      prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "id" FROM "Snapshot" AS "s" WHERE "id" IN (${words.texts("?")})
+          AND "archiveSha256" IS NOT NULL AND "foundIn" IS NULL
+          AND NOT (COALESCE("seenAt" >= ?, FALSE) OR "startedAt" >= ?)
+          AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ? AND "snapshotId" = "s"."id" AND NOT "isFound")`,
+        JSON.stringify(ids),
+        since,
+        createdAt,
+        id,
+      ),
     /** Which of these snapshots, or of all with null, a destination is for, and no destination has a good copy of. */
     async waitingForFirst(ids: readonly string[] | null): Promise<ReadonlySet<string>> {
       const isAsked = ids === null ? "TRUE" : `"s"."id" IN (${words.texts("?")})`;

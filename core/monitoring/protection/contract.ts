@@ -1,11 +1,17 @@
 import { z } from "zod";
 import { permissions } from "#core/kernel/permission.ts";
-import { factNames, factStates } from "./names.ts";
+import { factNames, factStates, gapForms } from "./names.ts";
 
 /** Users need `permission` for the action: in the datacenter, or everywhere for destinations and channels. */
 const common = { label: z.string(), permission: z.enum(permissions) };
 const factAction = z.discriminatedUnion("kind", [
-  z.object({ kind: z.literal("link"), ...common, href: z.string() }),
+  z.object({
+    kind: z.literal("link"),
+    ...common,
+    href: z.string(),
+    /** The console opens this form instead of following the link. */
+    form: z.enum(gapForms).optional(),
+  }),
   z.object({ kind: z.literal("drill"), ...common, snapshotId: z.string() }),
 ]);
 

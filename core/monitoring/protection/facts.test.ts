@@ -88,3 +88,14 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
   const facts = factsOf({ ...protection, ...settings }, { ...state, ...now }, {});
   expect(facts.filter((fact) => fact.state !== "ok").map(({ title }) => title)).toEqual(titles);
 });
+
+it.each<[Partial<Protection>, string]>([
+  [{ channels: [channel({ kind: "heartbeat", alerts: new Set() })] }, "A heartbeat gets no alerts"],
+  [{ channels: [channel({ enabled: false })] }, "Its channels are disabled"],
+  [{ channels: [getting("n", ["size warning"])] }, "Its channels get only other alerts"],
+  [{ destinations: [destination({ enabled: false })] }, "Its destinations are disabled"],
+  [{ destinations: [destination({ id: "local" })] }, "would be lost with the Snapkeep host"],
+])("a gap that stays says why (%#)", (settings, reason) => {
+  const facts = factsOf({ ...protection, ...settings }, { ...state, latestOffHost: null }, {});
+  expect(facts.map(({ detail }) => detail)).toContainEqual(expect.stringContaining(reason));
+});

@@ -7,7 +7,7 @@ import { proofDaysMost } from "#core/monitoring/alerts/names.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { overdueAfterMs } from "#core/platform/clusters/names.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
-import { type FactName, factNames } from "./names.ts";
+import { type FactName, factNames, type GapForm } from "./names.ts";
 import type { ChannelSettings, Protection } from "./protection.ts";
 import type { LatestRun } from "./store.ts";
 
@@ -34,8 +34,8 @@ type Found = {
   action?: NonNullable<Fact["action"]>;
 };
 
-const linkTo = (href: string, permission: Permission) => (label: string) =>
-  ({ kind: "link", label, href, permission }) as const;
+const linkTo = (href: string, permission: Permission) => (label: string, form?: GapForm) =>
+  ({ kind: "link", label, href, permission, ...(form && { form }) }) as const;
 const toSchedules = linkTo("/schedules", "schedule.manage");
 const toDestinations = linkTo("/destinations", "destination.manage");
 const toChannels = linkTo("/alerts", "alert.manage");
@@ -63,9 +63,14 @@ function frequencyOf(cron: string): string {
 }
 
 function scheduleFact({ schedule }: Protection, { latestRun }: State): Found {
-  if (schedule === null) return { title: "No schedule", short: "None", action: toSchedules("Add schedule…") };
+  if (schedule === null)
+    return { title: "No schedule", short: "None", action: toSchedules("Add schedule…", "schedule") };
   if (!schedule.enabled)
-    return { title: "The schedule is disabled", short: "Disabled", action: toSchedules("Enable schedule…") };
+    return {
+      title: "The schedule is disabled",
+      short: "Disabled",
+      action: toSchedules("Enable schedule…", "schedule"),
+    };
   const common = { detail: timetableWords(schedule), at: latestRun?.dueAt };
   const action = linkTo("/schedules", "snapshot.read")("View runs");
   if (latestRun?.state === "failed" || latestRun?.state === "retrying")
@@ -97,13 +102,24 @@ function copyFact({ cluster, destinations }: Protection, state: State): Found {
     const detail = `No good copy in ${someOf(offHost.map(({ name }) => name))}`;
     return { title, short: "No good copy", detail, action: toDestinations("View destinations") };
   }
+  if (used.length === 0 && destinations.length > 0)
+    return {
+      title,
+      short: "None",
+      detail: "Its destinations are disabled",
+      action: toDestinations("View destinations"),
+    };
   const detail = used.length === 0 ? "" : "Its destinations would be lost with the Snapkeep host";
-  return { title, short: "None", detail, action: toDestinations("Add destination…") };
+  return { title, short: "None", detail, action: toDestinations("Add destination…", "destination") };
 }
 
 function retentionFact({ retention }: Protection): Found {
   if (!retention?.enabled)
-    return { title: "Retention is off", short: "Off", action: toSchedules("Turn on retention…") };
+    return {
+      title: "Retention is off",
+      short: "Off",
+      action: toSchedules("Turn on retention…", "retention"),
+    };
   const rules = ruleNames.filter((name) => retention[name] > 0);
   const kept = rules.map((name) =>
     name === "last" ? `last ${retention.last}` : `${retention[name]} ${name}`,
@@ -140,12 +156,27 @@ const kindsOf = (channels: readonly ChannelSettings[]): string =>
 const getAll = (channels: readonly ChannelSettings[]): boolean =>
   criticalAlerts.every((alert) => channels.some(({ alerts }) => alerts.has(alert)));
 
+/** Why the channels that a datacenter has don't close its gap. */
+function whyUntold(channels: readonly ChannelSettings[]): string {
+  if (channels.length === 0) return "";
+  const alerting = channels.filter(({ kind }) => kind !== "heartbeat" && kind !== "consul");
+  if (alerting.length === 0) return "A heartbeat gets no alerts, so it can't say what is wrong";
+  return alerting.some(({ enabled }) => enabled)
+    ? "Its channels get only other alerts"
+    : "Its channels are disabled";
+}
+
 function notifiedFact({ channels }: Protection, { lastDeliveries }: State): Found {
   const told = channels.filter(
     ({ enabled, alerts }) => enabled && criticalAlerts.some((one) => alerts.has(one)),
   );
   if (told.length === 0)
-    return { title: "No channel gets critical alerts", short: "None", action: toChannels("Add channel…") };
+    return {
+      title: "No channel gets critical alerts",
+      short: "None",
+      detail: whyUntold(channels),
+      action: toChannels("Add channel…", "channel"),
+    };
   const action = toChannels("View channels");
   if (!getAll(told))
     return { title: "Some critical alerts reach no channel", short: "Partly", detail: kindsOf(told), action };

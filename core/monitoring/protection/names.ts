@@ -14,3 +14,7 @@ export const factLabels: Record<FactName, string> = {
   drill: "Restore drill",
   notified: "Notified",
 };
+
+/** The forms that close a gap on the page of its datacenter. */
+export const gapForms = ["schedule", "retention", "destination", "channel"] as const;
+export type GapForm = (typeof gapForms)[number];

@@ -1,5 +1,6 @@
 "use client";
 import { Checkbox, Select, Switch, TextInput } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
@@ -16,21 +17,22 @@ import { isChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
 import { saveChannel } from "../actions.ts";
+import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 import { ConfigFields } from "./config-fields.tsx";
 import { TryChannel } from "./try-channel.tsx";
 
 type Props = {
   saved: ChannelView | null;
-  conditions: ChannelList["conditions"];
   opened: boolean;
   onClose: () => void;
 };
 type Config = NonNullable<SaveChannelInput["config"]>;
 
 /** Shows a channel's settings without its secrets, which must be entered again when another setting changes. */
-export function ChannelDialog({ saved, conditions, ...common }: Props) {
-  const [name, setName] = useState(saved?.name ?? "");
+export function ChannelDialog({ saved, ...common }: Props) {
+  const conditions = useQuery(channelsQuery).data?.conditions ?? [];
+  const [name, setName] = useState(saved?.name ?? "On-call");
   const [kind, setKind] = useState<ChannelKind>(saved?.kind ?? "email");
   const [typed, setTyped] = useState<Record<string, string>>(saved?.settings ?? {});
   const [dc, setDc] = useState<DatacenterChoice | null>(choiceOf(saved));
@@ -85,7 +87,6 @@ export function ChannelDialog({ saved, conditions, ...common }: Props) {
           label="Name"
           value={name}
           maxLength={60}
-          placeholder="On-call"
           onChange={(event) => setName(event.currentTarget.value)}
         />
       </div>

@@ -32,10 +32,8 @@ import { deliveryState, scopeWords } from "../_lib/channel-words.ts";
 import { testChannel } from "../actions.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
+import { ChannelDialog } from "./later.ts";
 
-const ChannelDialog = lazy(() =>
-  import("./channel-dialog.tsx").then((module) => ({ default: module.ChannelDialog })),
-);
 const RemoveChannelDialog = lazy(() =>
   import("./remove-channel-dialog.tsx").then((module) => ({ default: module.RemoveChannelDialog })),
 );
@@ -91,11 +89,7 @@ export function ChannelsPanel({ dialog }: { dialog: Dialog<Asked> }) {
           asked.act === "remove" ? (
             <RemoveChannelDialog channel={asked.channel} {...common} />
           ) : (
-            <ChannelDialog
-              saved={asked.act === "edit" ? asked.channel : null}
-              conditions={query.data?.conditions ?? []}
-              {...common}
-            />
+            <ChannelDialog saved={asked.act === "edit" ? asked.channel : null} {...common} />
           )
         }
       </DialogSlot>

@@ -1,7 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { useRouter } from "next/navigation";
+import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
@@ -13,31 +13,29 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { drillQuery } from "#app/(console)/drills/index.ts";
+import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
 import type { DatacenterRow, Fact } from "#core/monitoring/datacenters/contract.ts";
 import { stateOfFact } from "../_lib/tones.ts";
-import { markNeeded, runDrill } from "../actions.ts";
+import { markNeeded, runDrill, testDestination } from "../actions.ts";
 import { failing, looks } from "./action-button.tsx";
+import type { FormRequest } from "./fact-form.tsx";
 import css from "./verdict.module.css";
 
 const NotNeededDialog = lazy(() =>
   import("./not-needed-dialog.tsx").then((module) => ({ default: module.NotNeededDialog })),
 );
+const FactForm = lazy(() => import("./fact-form.tsx").then((module) => ({ default: module.FactForm })));
 
-/** Where each fact is set up. */
-const pages: Record<Fact["name"], string> = {
-  schedule: "/schedules",
-  copy: "/destinations",
-  retention: "/schedules",
-  drill: "/drills",
-  notified: "/alerts",
-};
+type OpenForm = (request: FormRequest) => void;
 
 /** The five facts about protection. A gap shows its action, and an administrator can mark it as not needed. */
 export function FiveFacts({ row }: { row: DatacenterRow }) {
   const { clusterId, datacenter } = row;
   const mayMark = useCan("cluster.manage", { clusterId, datacenter: null }).allowed;
   const dialog = useDialog<Fact>();
+  const forms = useDialog<FormRequest>();
+  const test = useAction(testDestination);
   const unmark = useAction(markNeeded);
   return (
     <Panel className={css.factsPanel} aria-label="Protection">
@@ -46,12 +44,12 @@ export function FiveFacts({ row }: { row: DatacenterRow }) {
           <li key={fact.name} data-state={fact.state}>
             <StateIcon state={stateOfFact[fact.state]} />
             <b className="med">
-              {fact.state === "ok" ? <Link href={pages[fact.name]}>{fact.title}</Link> : fact.title}
+              <Title fact={fact} onOpen={forms.open} />
             </b>
             <div className={css.more}>
               <Detail fact={fact} />
               {fact.state === "gap" && fact.action !== null && (
-                <GapButton action={fact.action} dc={{ clusterId, datacenter }} />
+                <GapButton action={fact.action} dc={{ clusterId, datacenter }} onOpen={forms.open} />
               )}
               {mayMark && fact.state !== "ok" && (
                 <Button
@@ -69,10 +67,29 @@ export function FiveFacts({ row }: { row: DatacenterRow }) {
         ))}
       </ul>
       {unmark.isError && <ErrorNote title="Could not remove the mark." error={unmark.error} />}
+      {test.isError && (
+        <ErrorNote title="The destination was saved, but its test failed." error={test.error} />
+      )}
+      <DialogSlot dialog={forms}>
+        {(common, request) => (
+          <FactForm {...common} {...request} dc={row} onDestination={(id) => test.mutate({ id })} />
+        )}
+      </DialogSlot>
       <DialogSlot dialog={dialog}>
         {(common, fact) => <NotNeededDialog {...common} fact={fact} row={row} />}
       </DialogSlot>
     </Panel>
+  );
+}
+
+/** Leads to where the fact is set up. */
+function Title({ fact: { name, title }, onOpen }: { fact: Fact; onOpen: OpenForm }) {
+  if (name === "copy") return <Link href="/destinations">{title}</Link>;
+  if (name === "notified") return <Link href="/alerts">{title}</Link>;
+  return (
+    <button type="button" aria-haspopup="dialog" onClick={() => onOpen({ form: name, isGap: false })}>
+      {title}
+    </button>
   );
 }
 
@@ -89,12 +106,20 @@ function Detail({ fact: { detail, at, notNeeded } }: { fact: Fact }) {
   );
 }
 
-/** A drill starts without confirmation, because it touches no cluster. */
-function GapButton({ action, dc }: { action: NonNullable<Fact["action"]>; dc: Datacenter }) {
-  const router = useRouter();
-  const drill = useAction(runDrill, ({ id }) => router.push(`/drills/${id}`));
+type GapProps = { action: NonNullable<Fact["action"]>; dc: Datacenter; onOpen: OpenForm };
+
+/** A drill starts without confirmation, because it touches no cluster. The timeline shows how it ends. */
+function GapButton({ action, dc, onOpen }: GapProps) {
+  const start = useAction(runDrill);
+  const drill = useQuery({ ...drillQuery(start.data?.id ?? ""), enabled: start.isSuccess });
   const common = { ...looks.link, permission: action.permission, scopes: [dc], children: action.label };
-  if (action.kind === "link") return <GuardedButton {...common} href={action.href} />;
-  const run = () => drill.mutate({ snapshotId: action.snapshotId }, failing("Could not start the drill"));
-  return <GuardedButton {...common} loading={drill.isPending} onClick={run} />;
+  if (action.kind === "drill") {
+    const run = () => start.mutate({ snapshotId: action.snapshotId }, failing("Could not start the drill"));
+    const isRunning = start.isPending || drill.isLoading || drill.data?.state === "running";
+    return <GuardedButton {...common} loading={isRunning} onClick={run} />;
+  }
+  const { form, href } = action;
+  if (form === undefined) return <GuardedButton {...common} href={href} />;
+  const scope = form === "destination" || form === "channel" ? everywhere : dc;
+  return <GuardedButton {...common} scopes={[scope]} onClick={() => onOpen({ form, isGap: true })} />;
 }

@@ -7,7 +7,7 @@ import { copyOlder } from "../actions.ts";
 
 type Props = { destination: Destination; opened: boolean; onClose: () => void };
 
-/** A new destination gets only new snapshots. This dialog offers to copy the older ones, too. */
+/** A new destination gets the latest snapshot and all new ones. This dialog offers to copy the older ones, too. */
 export function CopyOlderDialog({ destination: { id, name, older, rules }, ...common }: Props) {
   const copying = useAction(() => copyOlder({ id }), common.onClose);
   return (

@@ -22,7 +22,10 @@ import { LockDate } from "./lock-date.tsx";
 import { LockFields } from "./lock-fields.tsx";
 import { RemoveLocalField } from "./remove-local-field.tsx";
 
+export type DestinationSuggestion = Pick<Destination, "name" | "kind">;
+
 type Props = {
+  suggestion?: DestinationSuggestion | undefined;
   saved: Destination | null;
   opened: boolean;
   onClose: () => void;
@@ -54,24 +57,24 @@ function isAboutAdvanced(error: unknown): boolean {
   return names.includes(field) || /certificate|CA file|KMS/.test(error.message);
 }
 
-export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
-  const [name, setName] = useState(saved?.name ?? "");
-  const [kind, setKind] = useState<DestinationKind>(saved?.kind ?? "folder");
+export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded }: Props) {
+  const [name, setName] = useState((saved ?? suggestion)?.name ?? "");
+  const [kind, setKind] = useState<DestinationKind>((saved ?? suggestion)?.kind ?? "folder");
   const [typed, setTyped] = useState<Record<string, string>>(saved?.placeFields ?? {});
   const [dc, setDc] = useState<DatacenterChoice | null>(choiceOf(saved));
   const [keeping, setKeeping] = useState(keepingOf(saved));
   const [giveUpDays, setGiveUpDays] = useState(saved?.giveUpDays ?? null);
   const [adopts, setAdopts] = useState(saved?.adopts ?? false);
   const [enabled, setEnabled] = useState(saved?.enabled ?? true);
-  const [encrypts, setEncrypts] = useState(false);
+  // Only an encrypted destination gets the instance key. An alert is open until one has it.
+  const [encrypts, setEncrypts] = useState(saved === null);
   const client = useQueryClient();
   const given = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
   const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
   const settings = { name, ...scope, ...keeping, giveUpDays, adopts, enabled };
   const save = useAction(saveDestination, async (output) => {
     const { id } = output;
-    onClose();
-    if (sayIfWaiting(output) || saved !== null) return;
+    if (sayIfWaiting(output) || saved !== null) return onClose();
     const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
     const added = destinations.find((one) => one.id === id);
     const enable = () => saveDestination({ id, ...settings });
@@ -97,7 +100,7 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
       onClose={onClose}
       title={saved === null ? "Add destination" : `Edit ${saved.name}`}
       size={560}
-      act={save}
+      act={{ isPending: save.isPending || save.isSuccess, error: save.error }}
       onAct={onSave}
       verb="Save"
       failed="Could not save the destination."

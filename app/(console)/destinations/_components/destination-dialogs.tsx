@@ -3,7 +3,7 @@ import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
-import type { Enable } from "./encrypt-dialog.tsx";
+import { AddDestination } from "./later.ts";
 
 const DestinationDialog = lazy(() =>
   import("./destination-dialog.tsx").then((module) => ({ default: module.DestinationDialog })),
@@ -25,11 +25,7 @@ const RemoveDestinationDialog = lazy(() =>
 );
 
 export type Act = "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";
-/** `encrypt first`: a new destination stays disabled until it is encrypted. */
-export type Asked =
-  | { act: "add" }
-  | { act: Act; destination: Destination }
-  | { act: "encrypt first"; destination: Destination; enable: Enable };
+export type Asked = { act: "add" } | { act: Act; destination: Destination };
 
 /** The dialogs of the page, each loaded when opened. */
 export function DestinationDialogs({
@@ -37,32 +33,14 @@ export function DestinationDialogs({
   onAdded,
 }: {
   dialog: Dialog<Asked>;
-  onAdded: (destination: Destination) => void;
+  onAdded: (id: string) => void;
 }) {
   return (
     <DialogSlot dialog={dialog}>
       {(common, asked) => {
         switch (asked.act) {
           case "add":
-            return (
-              <DestinationDialog
-                saved={null}
-                onAdded={(destination, enable) =>
-                  enable === null
-                    ? onAdded(destination)
-                    : dialog.open({ act: "encrypt first", destination, enable })
-                }
-                {...common}
-              />
-            );
-          case "encrypt first":
-            return (
-              <EncryptDialog
-                destination={asked.destination}
-                first={{ enable: asked.enable, onDone: () => onAdded(asked.destination) }}
-                {...common}
-              />
-            );
+            return <AddDestination onAdded={onAdded} {...common} />;
           case "database":
             return <DatabaseDialog destination={asked.destination} {...common} />;
           case "edit":

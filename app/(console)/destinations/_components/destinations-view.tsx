@@ -56,17 +56,7 @@ export function DestinationsView() {
       {mayManage && <DestinationsPanel dialog={dialog} test={test} />}
       {mayManage && <OwnBackupsPanel dialog={dialog} />}
       {coverage.data !== undefined && <CopyProblemsPanel coverage={coverage.data} mayManage={mayManage} />}
-      <DestinationDialogs
-        dialog={dialog}
-        onAdded={(destination) =>
-          // A folder that isn't mounted or a wrong key shows now, not with the next snapshot.
-          test.mutate(destination.id, {
-            onSuccess: () => {
-              if (destination.older > 0) dialog.offer({ act: "older", destination });
-            },
-          })
-        }
-      />
+      <DestinationDialogs dialog={dialog} onAdded={test.mutate} />
     </>
   );
 }

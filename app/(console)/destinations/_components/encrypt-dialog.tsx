@@ -2,7 +2,7 @@
 import { Button, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
-import { useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { type ActionResult, unwrapped } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
@@ -26,6 +26,11 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
   const [typed, setTyped] = useState("");
   const { id, name } = destination;
   const kit = useMutation({ mutationFn: () => unwrapped(makeRecoveryKit({ id })) });
+  // For a new destination, the user has just asked for the kit.
+  const isNew = first !== undefined;
+  useEffect(() => {
+    if (isNew) kit.mutate();
+  }, [isNew, kit.mutate]);
   const isEncrypted = useRef(false);
   const confirm = useAction(
     async () => {

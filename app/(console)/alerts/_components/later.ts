@@ -1,0 +1,5 @@
+import { lazy } from "react";
+
+export const ChannelDialog = lazy(() =>
+  import("./channel-dialog.tsx").then((module) => ({ default: module.ChannelDialog })),
+);

@@ -1,0 +1,28 @@
+"use client";
+
+import type { SettingsPart } from "#app/_client/settings-url.ts";
+import { ChannelDialog } from "#app/(console)/alerts/index.ts";
+import { AddDestination } from "#app/(console)/destinations/index.ts";
+import { SettingsDialog } from "#app/(console)/schedules/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { GapForm } from "#core/monitoring/protection/names.ts";
+
+export type FormRequest = { form: GapForm | SettingsPart; isGap: boolean };
+
+type Props = FormRequest & {
+  dc: Datacenter;
+  opened: boolean;
+  onClose: () => void;
+  onDestination: (id: string) => void;
+};
+
+/** Most folders would be lost with this host, and so leave the gap open. */
+const offHost = { name: "Off-site", kind: "s3" } as const;
+
+/** The form behind a fact. For a gap, it is filled in with what closes it. */
+export function FactForm({ form, isGap, dc, onDestination, ...common }: Props) {
+  if (form === "destination")
+    return <AddDestination {...common} suggestion={offHost} onAdded={onDestination} />;
+  if (form === "channel") return <ChannelDialog {...common} saved={null} />;
+  return <SettingsDialog {...common} start={dc} part={form} turnsOn={isGap} />;
+}

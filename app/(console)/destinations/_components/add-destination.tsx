@@ -1,0 +1,49 @@
+"use client";
+import { useState } from "react";
+import { unwrapped } from "#app/_client/action-result.ts";
+import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { toast } from "#app/_ui/status/toast.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
+import { copyOlder } from "../actions.ts";
+import { DestinationDialog, type DestinationSuggestion } from "./destination-dialog.tsx";
+import { type Enable, EncryptDialog } from "./encrypt-dialog.tsx";
+
+type Props = {
+  suggestion?: DestinationSuggestion;
+  opened: boolean;
+  onClose: () => void;
+  /** Test it then, so that a folder that isn't mounted or a wrong key shows at once. */
+  onAdded: (id: string) => void;
+};
+
+/** Adds a destination: its form, its recovery kit if it is encrypted, and a copy of the latest snapshots. */
+export function AddDestination({ suggestion, onAdded, ...common }: Props) {
+  const [unencrypted, setUnencrypted] = useState<{ destination: Destination; enable: Enable } | null>(null);
+  const finish = ({ id }: Destination) => {
+    common.onClose();
+    unwrapped(copyOlder({ id, onlyLatest: true })).catch((error: unknown) =>
+      toast({ tone: "bad", title: "Could not copy the latest snapshot", message: errorText(error) }),
+    );
+    onAdded(id);
+  };
+  if (unencrypted !== null) {
+    const { destination, enable } = unencrypted;
+    return (
+      <EncryptDialog
+        {...common}
+        destination={destination}
+        first={{ enable, onDone: () => finish(destination) }}
+      />
+    );
+  }
+  return (
+    <DestinationDialog
+      {...common}
+      saved={null}
+      suggestion={suggestion}
+      onAdded={(destination, enable) =>
+        enable === null ? finish(destination) : setUnencrypted({ destination, enable })
+      }
+    />
+  );
+}

@@ -1,0 +1,1 @@
+export { AddDestination } from "./_components/later.ts";
