@@ -6,7 +6,7 @@ import { formatAge, formatBytes, formatCount, formatNumber } from "#app/_ui/text
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import css from "./retention.module.css";
+import css from "../retention.module.css";
 
 type Props = { preview: RetentionPreview; isChanged: boolean };
 
