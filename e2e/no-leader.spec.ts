@@ -60,6 +60,11 @@ test("without a leader, Consul's message and the next steps are shown, and a sta
     ]);
     expect(rows[1]?.failureText).toContain("No cluster leader");
     await expectStepsForLeader(page, rows[0]?.id ?? "");
+    await page.goto("/snapshots");
+    for (const width of [1280, 390]) {
+      await page.setViewportSize({ width, height: 900 });
+      await expect(page.locator(`[data-row-id="${rows[0]?.id}"]`).getByText("No leader")).toBeVisible();
+    }
     expect(errors).toEqual([]);
   } finally {
     await context.close();

@@ -52,7 +52,7 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
     case "mode":
       return modeWords[row.mode];
     case "leader":
-      return row.leader === null ? null : <span className="mono">{row.leader}</span>;
+      return leaderOf(row);
     case "lastContact":
       return contactOf(row);
     case "size":
@@ -61,12 +61,10 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
       return <ChangeCell row={row} />;
     case "records":
       return <RecordChanges changes={row.recordChanges} />;
-    case "source":
-      return <SourceCell row={row} />;
     case "verified":
       return verifiedOf(row);
     case "by":
-      return <span className={`t2 ${classes.by}`}>{row.byName}</span>;
+      return <CreatorCell row={row} />;
     case "note":
       return (
         row.note !== "" && (
@@ -110,11 +108,17 @@ function TakenCell({ row }: { row: SnapshotRow }) {
   );
 }
 
-/** Phones only show a contact that is too old. */
+/** What the responding server knew counts, even if another server has named a leader. */
+function leaderOf({ knownLeader, leader }: SnapshotRow): ReactNode {
+  if (knownLeader === false) return <StateBadge state="stale" word="No leader" />;
+  return leader === null ? null : <span className="mono">{leader}</span>;
+}
+
 function contactOf(row: SnapshotRow): ReactNode {
+  // Without a leader, 0 doesn't mean that the server is up to date.
+  if (row.lastContactMs === null || (row.lastContactMs === 0 && row.knownLeader === false)) return null;
   if (isContactLoud(row)) return <StateBadge state="stale" word={contactWords(row)} />;
-  if (row.lastContactMs === null) return null;
-  return <span className="t2 from-768">{formatDuration(row.lastContactMs)}</span>;
+  return <span className="t2">{formatDuration(row.lastContactMs)}</span>;
 }
 
 function ChangeCell({ row }: { row: SnapshotRow }) {
@@ -122,12 +126,16 @@ function ChangeCell({ row }: { row: SnapshotRow }) {
   return <span className="t3 fs12">{formatBytesChange(row.changeBytes, { of: row.archiveBytes })}</span>;
 }
 
-function SourceCell({ row }: { row: SnapshotRow }) {
+/** A manual snapshot only needs its user, and a scheduled one has none. */
+function CreatorCell({ row }: { row: SnapshotRow }) {
   const Icon = sourceIcons[row.source];
   return (
     <span className={classes.source}>
       <Icon size={14} aria-hidden />
-      {sourceOf(row)}
+      <span className={classes.by}>
+        {row.source !== "manual" && sourceOf(row)}{" "}
+        {row.source !== "schedule" && <span className="t2">{row.byName}</span>}
+      </span>
     </span>
   );
 }
