@@ -101,6 +101,7 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
   await page.keyboard.press("o");
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
   await expect(parts.timeline).toContainText("ops-primary restored 30");
+  await expect(parts.timeline).toContainText("Removed payments/routes/ 30 keys, back again");
   await expect(parts.timeline).not.toContainText(/keys are missing/);
 });
 

@@ -80,6 +80,18 @@ export function lossRow(loss: Loss): TimelineRow {
   });
 }
 
+/** A loss whose records are back needs no action, but stays a part of the history. */
+export function endedLossRow(loss: Loss): TimelineRow {
+  const open = lossRow(loss);
+  return {
+    ...open,
+    kind: "removed",
+    tone: "neutral",
+    action: null,
+    detail: listed(open.detail, "back again"),
+  };
+}
+
 type Between = { id: string; takenAt: string; beforeId: string | null; href: string | null };
 const namedMax = 2;
 

@@ -17,6 +17,7 @@ import {
   alertRow,
   changeRow,
   drillRow,
+  endedLossRow,
   lossRow,
   partialRestoreRow,
   restoreRow,
@@ -29,7 +30,7 @@ const noSnapshots: ReadonlySet<string> = new Set();
 
 type Deps = {
   store: DatacenterStore;
-  losses: Pick<Losses, "history" | "of">;
+  losses: Pick<Losses, "backBeforeSnapshot" | "history" | "of">;
   goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
   clock: Clock;
 };
@@ -100,6 +101,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     const nowMs = clock.nowMs();
     return [
       ...(await store.alerts(dc, period, take)).map((one) => alertRow(one, nowMs)),
+      ...(await losses.backBeforeSnapshot(dc, period, take)).map(endedLossRow),
       ...(await store.drills(dc, period, take)).map(drillRow),
       ...(await store.restores(dc, period, take)).map((one) => restoreRow(one, nowMs)),
       ...(await store.partialRestores(dc, period, take)).map(partialRestoreRow),

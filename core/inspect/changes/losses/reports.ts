@@ -8,7 +8,7 @@ import type { ClusterView, RemovalFacts } from "#core/platform/clusters/contract
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { LiveCheck, LiveState, Removal, RemovalsPage, removalsInput } from "../contract.ts";
 import { isLarge, type StoredLoss } from "./loss.ts";
-import type { LossFilter, LossStore, StoredCheck } from "./store.ts";
+import type { LossFilter, LossPeriod, LossStore, StoredCheck } from "./store.ts";
 import { type ShownLoss, toLosses, toRemoval, toRemovalFacts } from "./views.ts";
 
 export type LossReports = ReturnType<typeof createLossReports>;
@@ -64,6 +64,10 @@ export function createLossReports({ store, clusters, datacenters, clock }: Repor
         return toState(dc, checkOf(checks.get(keyOf(dc)) ?? null, cluster), open.get(keyOf(dc)) ?? []);
       });
     },
+
+    /** Ended losses that no comparison of two snapshots shows. */
+    backBeforeSnapshot: async (dc: Datacenter, period: LossPeriod, take: number) =>
+      toLosses(await shown(await store.backBeforeSnapshot(dc, period, take)), clock.nowMs()),
 
     /** The open losses that can have an alert. */
     alerting: async (): Promise<ShownLoss[]> => shown(await store.open({}, "notice")),

@@ -16,6 +16,7 @@ import { createSearchStore } from "./search-store.ts";
 
 export type { StoredCheck, Taken } from "./search-store.ts";
 export type LossStore = ReturnType<typeof createLossStore>;
+export type LossPeriod = { from: Date; until: Date | null };
 export type LossFilter = { [name in keyof Datacenter]?: string | undefined } & { reach?: Reach };
 
 const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
@@ -76,6 +77,12 @@ export function createLossStore(db: Database) {
       return (
         await prisma.loss.findMany({ where: { level: { in: ["warning", "critical"] }, OR }, ...listed })
       ).map(toLoss);
+    },
+    /** The losses of a period whose records were back before any snapshot lacked them. */
+    async backBeforeSnapshot(dc: Datacenter, { from, until }: LossPeriod, take: number) {
+      const startedAt = { gte: from, ...(until !== null && { lt: until }) };
+      const where = { ...within(dc), startedAt, endedAt: { not: null }, markedBy: null, missingInId: null };
+      return (await prisma.loss.findMany({ where, take, ...listed })).map(toLoss);
     },
     openLarge: async (filter: LossFilter = {}) =>
       (await prisma.loss.findMany({ where: { ...within(filter), ...large, endedAt: null }, ...listed })).map(
