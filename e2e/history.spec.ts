@@ -25,6 +25,9 @@ test("a pinned snapshot can't be deleted, an unpinned one is deleted with its ar
   await page.goto(`/snapshots/${id}`);
   await page.getByRole("button", { name: "Pin", exact: true }).click();
   await expect(page.getByText("Pinned snapshots can't be deleted", { exact: true })).toBeVisible();
+  const message = await page.getByRole("region", { name: "Messages" }).boundingBox();
+  const headline = await page.getByRole("heading", { level: 1 }).boundingBox();
+  expect(message?.y).toBeGreaterThan((headline?.y ?? 0) + (headline?.height ?? 0));
   await expect(page.getByRole("button", { name: /^Delete…/ })).toBeDisabled();
   await page.getByRole("button", { name: "Unpin", exact: true }).click();
   await page.getByRole("button", { name: /^Delete…/ }).click();

@@ -6,29 +6,23 @@ import css from "./toast-host.module.css";
 
 const icons = { good: IconCircleCheck, warn: IconAlertTriangle, bad: IconCircleX };
 
-/** Shown below the top bar, where it covers no buttons. Toasts stay while the pointer or the focus is on them. */
+/** Shown at the bottom left, away from the headline and from the buttons of pages and dialogs. */
 export function ToastHost() {
   const shown = toasts.useValue((all) => all);
-  const [held, setHeld] = useState(false);
   if (shown.length === 0) return null;
   return (
-    <section
-      className={css.host}
-      aria-label="Messages"
-      onPointerEnter={() => setHeld(true)}
-      onPointerLeave={() => setHeld(false)}
-      onFocus={() => setHeld(true)}
-      onBlur={() => setHeld(false)}
-    >
+    <section className={css.host} aria-label="Messages">
       {shown.map((one) => (
-        <Message key={one.id} toast={one} held={held} />
+        <Message key={one.id} toast={one} />
       ))}
     </section>
   );
 }
 
-function Message({ toast, held }: { toast: Toast & { id: string }; held: boolean }) {
-  const { id, tone, title, message, autoClose = tone === "bad" ? false : 6_000 } = toast;
+/** It stays while the user points at it or has the focus in it. A resting pointer that it appears under doesn't count. */
+function Message({ toast }: { toast: Toast & { id: string } }) {
+  const [held, setHeld] = useState(false);
+  const { id, tone, title, message, autoClose = tone === "bad" ? 20_000 : 6_000 } = toast;
   useEffect(() => {
     if (held || autoClose === false) return;
     const timer = setTimeout(() => hideToast(id), autoClose);
@@ -36,7 +30,15 @@ function Message({ toast, held }: { toast: Toast & { id: string }; held: boolean
   }, [id, held, autoClose]);
   const Picture = icons[tone];
   return (
-    <div className={css.toast} role={tone === "good" ? "status" : "alert"}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: the events only pause the timer.
+    <div
+      onPointerMove={() => setHeld(true)}
+      onPointerLeave={() => setHeld(false)}
+      onFocus={() => setHeld(true)}
+      onBlur={() => setHeld(false)}
+      className={css.toast}
+      role={tone === "good" ? "status" : "alert"}
+    >
       <Picture aria-hidden className={`c-${tone}`} />
       <div className="grow">
         <div className="med">{title}</div>

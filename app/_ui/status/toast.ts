@@ -6,7 +6,7 @@ export type Toast = {
   tone: Extract<Tone, "good" | "warn" | "bad">;
   title: string;
   message?: ReactNode;
-  /** By default, errors stay until they are closed, and others disappear after 6 s. */
+  /** By default, errors disappear after 20 s, and others after 6 s. */
   autoClose?: number | false;
   /** A toast with the same ID is replaced. */
   id?: string;
@@ -15,7 +15,7 @@ export type Toast = {
 export const toasts = createStore<readonly (Toast & { id: string })[]>([]);
 let count = 0;
 
-/** Shows a message below the top bar. */
+/** Shows a message at the bottom of the window. */
 export function toast(given: Toast): void {
   count += 1;
   const id = given.id ?? `toast-${count}`;
