@@ -236,7 +236,7 @@ test("the page shows the same counts as the API", async ({ page }) => {
   const { id } = await send<{ id: string }>(page, "post", "/comparisons", input);
   const comparison = await ended<Comparison>(page, `/comparisons/${id}`);
   const keys = comparison.summary?.kinds.find((kind) => kind.kind === "kv");
-  await expect(page.getByRole("row", { name: /^KVS/ })).toContainText(`+${keys?.added}`);
+  await expect(page.getByRole("row", { name: /^Keys/ })).toContainText(`+${keys?.added}`);
   const page1 = await stored<DifferencesPage>(page, `/api/v1/comparisons/${id}/differences?limit=500`);
   expect(page1.rows).toHaveLength((keys?.added ?? 0) + (keys?.changed ?? 0) + (keys?.removed ?? 0));
 });

@@ -34,7 +34,7 @@ test("a snapshot lists the keys removed since the previous one, and so does the 
   await expect(row).toContainText("3 removed since the snapshot before");
   await row.getByRole("link").first().click();
   const panel = page.getByRole("region", { name: "What changed" });
-  await expect(panel.getByRole("row", { name: "KV keys 0 0 3" })).toBeVisible();
+  await expect(panel.getByRole("row", { name: "Keys 0 0 3" })).toBeVisible();
   await expect(panel).toContainText(`${prefix}url`);
   await expectGoodLooks(page, "a snapshot with changes");
   await page.goto("/snapshots");

@@ -67,7 +67,7 @@ test("a manual drill proves the archive, and the snapshot shows the proof", asyn
   const kinds = page.getByRole("table", { name: "Records by type" });
   const wanted = drill.report?.kinds.find(({ kind }) => kind === "kv")?.wanted ?? 0;
   expect(wanted).toBeGreaterThan(0);
-  await expect(kinds.getByRole("row", { name: /^KVS/ })).toContainText(wanted.toLocaleString("en-US"));
+  await expect(kinds.getByRole("row", { name: /^Keys/ })).toContainText(wanted.toLocaleString("en-US"));
 
   await page.goto("/snapshots");
   const row = page.locator(`[data-row-id="${snapshotId}"]`);

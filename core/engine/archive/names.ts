@@ -2,9 +2,9 @@ import type { RecordKind } from "./records/visitor.ts";
 
 type Words = { title: string; one: string; many: string };
 
-/** Names of record types in sentences. Tables of comparisons use Consul's names. */
+/** Names of record types in sentences and tables. Others have Consul's name. */
 const words: Partial<Record<RecordKind, Words>> = {
-  kv: { title: "KV keys", one: "key", many: "keys" },
+  kv: { title: "Keys", one: "key", many: "keys" },
   node: { title: "Nodes", one: "node", many: "nodes" },
   service: { title: "Services", one: "service", many: "services" },
   check: { title: "Health checks", one: "check", many: "checks" },
@@ -25,3 +25,7 @@ const words: Partial<Record<RecordKind, Words>> = {
 export function kindWords(kind: RecordKind, typeName: string): Words {
   return words[kind] ?? { title: typeName, one: "record", many: "records" };
 }
+
+/** The name of a row in a table of record types. */
+export const kindTitle = ({ kind, typeName }: { kind: RecordKind; typeName: string }): string =>
+  kindWords(kind, typeName || kind).title;

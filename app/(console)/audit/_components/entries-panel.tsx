@@ -36,7 +36,7 @@ export function EntriesPanel({ page, stale, url, onClear }: Props) {
   return (
     <Panel ref={area} className={`${pageFill} ${css.panel}`} aria-label="Entries" aria-busy={stale}>
       <EntriesTable {...rows} />
-      <Pager page={page} onPage={url.page} />
+      <Pager page={page} shownRows={rows.rows.length} onPage={url.page} />
     </Panel>
   );
 }

@@ -3,20 +3,19 @@
 import { ActionIcon } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
-import { newerPage, olderPage } from "../_lib/pages.ts";
+import { newerPage, olderPage, pageWords } from "../_lib/pages.ts";
 import type { PageCursor } from "./use-audit-url.ts";
 
-type Props = { page: AuditPage; onPage: (cursor: PageCursor) => void };
+type Props = { page: AuditPage; shownRows: number; onPage: (cursor: PageCursor) => void };
 
-/** `Rows 101 to 200 of 312` and the two ways on. */
-export function Pager({ page, onPage }: Props) {
+/** Says what the page shows, and leads to the pages beside it. */
+export function Pager({ page, shownRows, onPage }: Props) {
   const [newer, older] = [newerPage(page), olderPage(page)];
   return (
     <PanelFooter>
       <span className="tn" role="status">
-        {rowWords(page)}
+        {pageWords(page, shownRows)}
       </span>
       <span className="grow" />
       <nav aria-label="Pages" className="row">
@@ -41,12 +40,4 @@ export function Pager({ page, onPage }: Props) {
       </nav>
     </PanelFooter>
   );
-}
-
-/** Counting has a limit. After it, the position of a row is unknown, too. */
-function rowWords({ offset, rows, total, totalIsExact }: AuditPage): string {
-  if (!totalIsExact && offset >= total)
-    return `${formatNumber(rows.length)} rows after the first ${formatNumber(total)}`;
-  const span = `Rows ${formatNumber(offset + 1)} to ${formatNumber(offset + rows.length)}`;
-  return `${span} of ${totalIsExact ? "" : "more than "}${formatNumber(total)}`;
 }

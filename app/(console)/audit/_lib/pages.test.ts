@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import { rowsPerPage } from "./filters.ts";
-import { newerPage, olderPage, stepFrom } from "./pages.ts";
+import { newerPage, olderPage, pageWords, stepFrom } from "./pages.ts";
 
 const row = (entry: number): AuditRow => ({
   entry,
@@ -82,4 +82,10 @@ describe("a step from an entry", () => {
     expect(stepFrom(undefined, 25, -1, { previous: 24, next: 26 })).toEqual({ entry: 26 });
     expect(stepFrom(undefined, 25, -1, undefined)).toBeNull();
   });
+});
+
+it("the footer counts entries and rows separately", () => {
+  expect(pageWords(page(), 3)).toBe("3 entries");
+  expect(pageWords(page(), 2)).toMatch(/^3 entries in 2 rows\. .* numbers are skipped\.$/);
+  expect(pageWords(page({ offset: 100, total: 312 }), 3)).toBe("101 to 103 of 312 entries");
 });

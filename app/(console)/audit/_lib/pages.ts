@@ -1,3 +1,4 @@
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { rowsPerPage } from "./filters.ts";
 
@@ -38,4 +39,19 @@ export function stepFrom(
   if (row !== undefined) return { entry: row.entry };
   const cursor = step === 1 ? olderPage(page) : newerPage(page);
   return cursor === undefined ? null : { cursor, take: step === 1 ? "first" : "last" };
+}
+
+/** Counts the rows that the user sees, and explains the numbers that they skip. */
+export function pageWords(page: AuditPage, shownRows: number): string {
+  if (shownRows === page.rows.length) return positionWords(page);
+  return `${positionWords(page)} in ${formatCount(shownRows, "row")}. The start of an action shares the row of its result, so numbers are skipped.`;
+}
+
+/** Counting has a limit. After it, the position of an entry is unknown, too. */
+function positionWords({ offset, rows, total, totalIsExact }: AuditPage): string {
+  const entries = formatCount(rows.length, "entry", "entries");
+  if (totalIsExact && rows.length === total) return entries;
+  if (!totalIsExact && offset >= total) return `${entries} after the first ${formatNumber(total)}`;
+  const span = `${formatNumber(offset + 1)} to ${formatNumber(offset + rows.length)}`;
+  return `${span} of ${totalIsExact ? "" : "more than "}${formatNumber(total)} entries`;
 }

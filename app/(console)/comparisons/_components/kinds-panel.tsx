@@ -5,8 +5,9 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { kindTitle } from "#core/engine/archive/names.ts";
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
-import { byConsulWords, differing, hiddenChurn, kindSuffix } from "../_lib/kinds.ts";
+import { byConsulWords, differing, hiddenChurn } from "../_lib/kinds.ts";
 import type { ChangeParams, CompareParams } from "../_lib/params.ts";
 import classes from "./kinds-panel.module.css";
 
@@ -66,7 +67,7 @@ function columnsOf(
     if (typeof row === "number") return <span className="t2">{formatCount(row, "other type")}</span>;
     if (isSame(row))
       return (
-        <span className="mono t2">
+        <span className="t2">
           <Name kind={row} />
         </span>
       );
@@ -109,7 +110,7 @@ function Choice({ kind, most, selected, onChoose }: ChoiceProps) {
     <>
       <button
         type="button"
-        className={`mono ${selected ? "med" : ""} ${classes.name}`}
+        className={`${selected ? "med" : ""} ${classes.name}`}
         aria-pressed={selected}
         onClick={onChoose}
         onKeyDown={onArrows}
@@ -123,13 +124,7 @@ function Choice({ kind, most, selected, onChoose }: ChoiceProps) {
 }
 
 function Name({ kind }: { kind: KindDifference }) {
-  const suffix = kindSuffix(kind.kind);
-  return (
-    <>
-      {kind.typeName}
-      {suffix !== null && <span className={classes.suffix}> {suffix}</span>}
-    </>
-  );
+  return <span title={kind.typeName}>{kindTitle(kind)}</span>;
 }
 
 /** The up and down keys select the next type, as in the list next to it. */

@@ -1,13 +1,7 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { kindWords } from "#core/engine/archive/names.ts";
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
 
 export type Kind = KindDifference["kind"];
-
-/** Nodes, services and checks are all Register records, so their rows need their name. */
-export function kindSuffix(kind: Kind): string | null {
-  return kind === "node" || kind === "service" || kind === "check" ? kindWords(kind, "").many : null;
-}
 
 type Counts = Pick<KindDifference, "added" | "changed" | "removed">;
 

@@ -29,7 +29,7 @@ export function Now({ now: { title, detail, checkedAt, keys, healthText, servers
         <b className="med">{title}</b>{" "}
         {checkedAt !== null && (
           <span className={`nowrap ${css.detail}`}>
-            checked <Ago at={checkedAt} suffix=" ago" />
+            as of <Ago at={checkedAt} suffix=" ago" />
           </span>
         )}
       </span>

@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
-import { kindWords } from "#app/_ui/restores/kind-words.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { kindTitle } from "#core/engine/archive/names.ts";
 import type { DrillReport } from "#core/restore/drills/contract.ts";
 import classes from "./drills.module.css";
 
@@ -58,7 +58,7 @@ function columnsOf(report: DrillReport): Column<DrillReport["kinds"][number]>[] 
   return [
     {
       head: "Type",
-      cell: (kind) => <span className="mono">{kindWords(kind)}</span>,
+      cell: kindTitle,
       className: classes.kind,
       foot: "Total",
     },

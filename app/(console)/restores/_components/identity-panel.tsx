@@ -3,13 +3,13 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
-import { kindWords } from "#app/_ui/restores/kind-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
+import { kindTitle } from "#core/engine/archive/names.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 
@@ -91,7 +91,7 @@ const results: readonly Column<IdentityView>[] = [
 function Kinds({ found }: { found: IdentityView }) {
   const words = found.kinds
     .filter((kind) => kind.unexplained > 0)
-    .map((kind) => `${kindWords(kind)} ${formatNumber(kind.unexplained)}`);
+    .map((kind) => `${kindTitle(kind)} ${formatNumber(kind.unexplained)}`);
   if (words.length === 0) return null;
   return (
     <p className={`fs12 t2 ${classes.kinds}`}>

@@ -5,7 +5,6 @@ import { IconLock } from "@tabler/icons-react";
 import { useState } from "react";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { kindWords } from "#app/_ui/restores/kind-words.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
@@ -15,6 +14,7 @@ import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { kindTitle } from "#core/engine/archive/names.ts";
 import type { Impact, Preflight } from "#core/restore/full/contract.ts";
 import {
   fullDiffHref,
@@ -91,7 +91,7 @@ type Row = { key: string; label: string; comesBack: number; reverts: number; dis
 
 function rowsOf(impact: Impact, byType: boolean): Row[] {
   return byType
-    ? impact.kinds.map((kind) => ({ ...kind, key: `${kind.kind} ${kind.typeName}`, label: kindWords(kind) }))
+    ? impact.kinds.map((kind) => ({ ...kind, key: `${kind.kind} ${kind.typeName}`, label: kindTitle(kind) }))
     : impact.groups.map((group) => ({ ...group, key: group.group, label: groupNames[group.group] }));
 }
 

@@ -60,7 +60,7 @@ export function lineAct(line: PreflightLine): "check-token" | "run-again" | "dri
 }
 
 export const groupNames: Record<ImpactGroup, string> = {
-  kv: "KV keys",
+  kv: "Keys",
   catalog: "Nodes, services, checks",
   acl: "ACL tokens, policies, roles",
   sessions: "Sessions",
