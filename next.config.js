@@ -11,6 +11,7 @@ const config = {
     { source: "/compare", destination: "/comparisons", permanent: true },
     { source: "/restores/drills/:rest*", destination: "/drills/:rest*", permanent: true },
     { source: "/restores/parts/:rest*", destination: "/recoveries/:rest*", permanent: true },
+    { source: "/recoveries", destination: "/restores", permanent: true },
     { source: "/schedules/new", destination: "/schedules?add=schedule", permanent: true },
     { source: "/schedules/retention", destination: "/schedules?edit=retention", permanent: true },
     { source: "/schedules/:id(\\w-\\w+)", destination: "/schedules?edit=schedule&id=:id", permanent: true },

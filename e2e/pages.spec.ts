@@ -41,12 +41,11 @@ const pages: Record<string, Row> = {
   drills: { address: "drills", says: "dc1" },
   "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Drill Consul version" },
   keys: { address: "keys?cluster=c-environment&datacenter=dc1&name=removed/", says: "Would come back" },
-  recoveries: { address: "recoveries", says: "dc1" },
   "recoveries/[id]": {
     address: ({ recovery: partialRestore }) => `recoveries/${partialRestore}`,
     says: "read/without/scripts",
   },
-  restores: { address: "restores", says: "dc1" },
+  restores: { address: "restores", says: "Partial restore" },
   "restores/[id]": { address: ({ restore }) => `restores/${restore}`, says: "Accepted warnings" },
   "restores/new": {
     address: ({ snapshot, preflight }) => `restores/new?snapshot=${snapshot}&preflight=${preflight}`,

@@ -168,6 +168,6 @@ test("recoveries are accessible and fit", async ({ page }) => {
   await expect(page.getByRole("list", { name: "Planned changes" })).toBeVisible();
   await expectGoodLooks(page, "a recovery");
   await page.goto("/recoveries");
-  await expect(page.getByRole("region", { name: "Partial restores", exact: true })).toBeVisible();
-  await expectGoodLooks(page, "/recoveries");
+  await expect(page.getByRole("table", { name: "Restores" })).toContainText("Partial restore");
+  await expectGoodLooks(page, "/restores");
 });

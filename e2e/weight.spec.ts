@@ -13,7 +13,6 @@ const pages = [
   "/datacenters/c-environment/dc1",
   "/restores",
   "/restores/new?snapshot=:id",
-  "/recoveries",
   "/drills",
   "/clusters",
   "/audit",

@@ -12,7 +12,7 @@ export function runningRestores(page: RestorePage | undefined): RestoreRow[] {
 }
 
 /** @param input a page of the list; the latest by default. Polled every second while a restore runs. */
-export const restoresQuery = (input: { cursor?: string; limit?: number }) =>
+export const restoresQuery = (input: { snapshotId?: string; cursor?: string; limit?: number }) =>
   apiListQuery<RestorePage>("restores", "/restores", {
     input,
     every: (page) => (page?.rows.some(isMoving) ? busyMs : pollInterval(calmMs)),

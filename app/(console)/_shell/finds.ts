@@ -39,7 +39,7 @@ const byId: readonly (readonly [RegExp, string, (id: string) => string])[] = [
 const pages = [
   ...[...areas, ...settings].map(({ name, href }) => ({ name, href })),
   { name: "Drills", href: "/drills" },
-  { name: "Partial restores", href: "/recoveries" },
+  { name: "Partial restores", href: "/restores" },
   { name: "Your account", href: "/account" },
   { name: "API reference", href: "/api-reference" },
 ];

@@ -3,6 +3,7 @@ import { listParams, toListInput } from "#app/_client/list-params.ts";
 import { restoresQuery } from "#app/_client/restore-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
 import { RestoreList } from "./_components/restore-list.tsx";
 
 export const metadata: Metadata = { title: "Restores" };
@@ -10,7 +11,7 @@ export const metadata: Metadata = { title: "Restores" };
 export default async function RestoresPage(props: Search) {
   const input = toListInput(await readUrl(listParams, props));
   return (
-    <Prefetch queries={[restoresQuery(input)]}>
+    <Prefetch queries={[restoresQuery(input), partialRestoreListQuery(input)]}>
       <RestoreList />
     </Prefetch>
   );

@@ -396,6 +396,7 @@ export const restoreDetail = restoreRow.extend({
 export type RestoreDetail = z.infer<typeof restoreDetail>;
 
 export const restoreListInput = z.object({
+  snapshotId: z.string().max(60).optional(),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });

@@ -77,7 +77,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     repairs,
 
     async page(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
-      const found = await store.page(readTimeCursor(input.cursor), input.limit, reach);
+      const found = await store.page(readTimeCursor(input.cursor), input.limit, reach, input.snapshotId);
       const { rows, nextCursor } = toTimePage(found, input.limit, ({ startedAt }) => startedAt);
       return { rows: rows.map((each) => toRow(each, jobs.get(each.id)?.progress ?? null)), nextCursor };
     },

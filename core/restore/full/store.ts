@@ -186,9 +186,15 @@ export function createRestoreStore(db: Database) {
         select: { id: true },
       }),
     /** Newest first; `before` is the start time of the last row on the previous page. */
-    page: (before: TimeCursor | null, limit: number, reach: Reach) =>
+    page: (before: TimeCursor | null, limit: number, reach: Reach, snapshotId?: string) =>
       prisma.restore.findMany({
-        where: { AND: [behind("startedAt", before), withinReach(reach)] },
+        where: {
+          AND: [
+            behind("startedAt", before),
+            withinReach(reach),
+            snapshotId === undefined ? {} : { snapshotId },
+          ],
+        },
         orderBy: [{ startedAt: "desc" }, { id: "desc" }],
         take: limit + 1,
         omit,

@@ -40,7 +40,6 @@ export function PartialRestoreDetail({ id }: { id: string }) {
       <Crumbs
         items={[
           { label: "Restores", href: "/restores" },
-          { label: "Partial restores", href: "/recoveries" },
           row === undefined
             ? { label: id, mono: true }
             : { label: `Partial restore of ${datacenterLabel(row)}` },
@@ -48,11 +47,11 @@ export function PartialRestoreDetail({ id }: { id: string }) {
       />
       {row === undefined && query.isError && (
         <LoadError
-          what="recovery"
+          what="partial restore"
           id={id}
           error={query.error}
           onRetry={() => void query.refetch()}
-          list={{ href: "/recoveries", words: "All partial restores" }}
+          list={{ href: "/restores", words: "All restores" }}
           gone="Check the link."
           goesOn="This doesn't affect the restore if it is running."
         />

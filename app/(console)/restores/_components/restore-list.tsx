@@ -2,76 +2,60 @@
 
 import { IconRestore } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { restoresQuery } from "#app/_client/restore-queries.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
-import { datacenterColumn, startColumn } from "#app/_ui/lists/job-columns.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
+import { OnlyOfSnapshot } from "#app/_ui/lists/only-of-snapshot.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import type { Column } from "#app/_ui/table/column.ts";
-import { formatCount, formatDuration } from "#app/_ui/text/format.ts";
-import type { RestorePage, RestoreRow } from "#core/restore/full/contract.ts";
-import { BackTo, RowState, WaitingAct } from "./restore-row-parts.tsx";
-import classes from "./restores.module.css";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
+import { mergePages } from "../_lib/merge-pages.ts";
+import { isPartial, type ListedRestore, restoreColumns, startOf } from "./restore-columns.tsx";
+import { WaitingAct } from "./restore-row-parts.tsx";
 
-/** All restores and requests, newest first. */
+const failure = { failed: "Could not load restores", goesOn: "This doesn't affect a running restore." };
+
+/** All full and partial restores, newest first. */
 export function RestoreList() {
-  const { cursor, input, toCursor } = useListParams();
-  const list = useQuery(restoresQuery(input));
+  const { cursor, snapshot, input, toCursor } = useListParams();
+  const full = useQuery(restoresQuery(input));
+  const partial = useQuery(partialRestoreListQuery(input));
   return (
     <>
       <PageHead
         title="Restores"
         actions={
-          <GuardedButton permission="restore.run" leftSection={<IconRestore aria-hidden />} href="/">
-            New restore…
+          <GuardedButton permission="restore.run" leftSection={<IconRestore aria-hidden />} href="/snapshots">
+            Choose a snapshot…
           </GuardedButton>
         }
       />
       <RestoreTabs tab="restores" />
-      <ListFrame list={list} failed="Could not load restores" goesOn="This doesn't affect a running restore.">
-        {(page) => <Page page={page} cursor={cursor} onCursor={toCursor} />}
+      {snapshot !== null && <OnlyOfSnapshot what="restores" snapshotId={snapshot} href="/restores" />}
+      <ListFrame list={full} {...failure}>
+        {(fullPage) => (
+          <ListFrame list={partial} {...failure}>
+            {(partialPage) => <Page lists={[fullPage, partialPage]} cursor={cursor} onCursor={toCursor} />}
+          </ListFrame>
+        )}
       </ListFrame>
     </>
   );
 }
 
-const columns: readonly Column<RestoreRow>[] = [
-  { head: "State", phone: "value", cell: (row) => <RowState row={row} /> },
-  startColumn("Started", (row) => ({
-    at: row.startedAt,
-    href: `/restores/${row.id}`,
-    name: `restore of ${datacenterLabel(row)}`,
-  })),
-  datacenterColumn,
-  { head: "Snapshot", className: "tn", cell: (row) => <BackTo row={row} /> },
-  {
-    head: "Took",
-    numeric: true,
-    cell: ({ startedAt, finishedAt }) =>
-      finishedAt === null ? null : formatDuration(Date.parse(finishedAt) - Date.parse(startedAt)),
-  },
-  {
-    head: "Reason",
-    className: classes.reasonCell,
-    phone: "line",
-    cell: ({ reason }) => (
-      <span className={`t2 trunc ${classes.reason}`} title={reason}>
-        {reason}
-      </span>
-    ),
-  },
-  { head: "Started by", className: "t2", cell: ({ byName }) => byName },
-];
+type PageProps = {
+  lists: readonly { rows: readonly ListedRestore[]; nextCursor: string | null }[];
+  cursor: string | null;
+  onCursor: (cursor: string | null) => void;
+};
 
-type PageProps = { page: RestorePage; cursor: string | null; onCursor: (cursor: string | null) => void };
-
-function Page({ page, cursor, onCursor }: PageProps) {
+function Page({ lists, cursor, onCursor }: PageProps) {
+  const page = mergePages(lists, startOf);
   const waiting = page.rows.filter((row) => row.state === "waiting").length;
   return (
     <>
@@ -88,13 +72,14 @@ function Page({ page, cursor, onCursor }: PageProps) {
         page={page}
         cursor={cursor}
         onCursor={onCursor}
-        columns={columns}
-        actions={waiting === 0 ? undefined : (row) => <WaitingAct row={row} />}
+        columns={restoreColumns}
+        density="tall"
+        actions={waiting === 0 ? undefined : (row) => !isPartial(row) && <WaitingAct row={row} />}
         look={({ state }) => ({ tone: state === "waiting" ? "waiting" : undefined })}
         empty={
           <NothingYet title="No restores yet">
-            To restore a datacenter, open a snapshot and choose Restore. To test a snapshot without touching a
-            cluster, run a drill.
+            To restore a datacenter or single keys, open a snapshot and choose Restore. To test a snapshot
+            without touching a cluster, run a drill.
           </NothingYet>
         }
       />

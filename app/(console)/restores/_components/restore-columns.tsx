@@ -1,0 +1,60 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { datacenterColumn, startColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { formatDuration } from "#app/_ui/text/format.ts";
+import { PartialRestoreSummary, partialRestoreState } from "#app/(console)/recoveries/index.ts";
+import type { RestoreRow } from "#core/restore/full/contract.ts";
+import type { PartialRestore } from "#core/restore/partial/contract.ts";
+import { BackTo, RowState } from "./restore-row-parts.tsx";
+import classes from "./restores.module.css";
+
+export type ListedRestore = RestoreRow | PartialRestore;
+
+export const isPartial = (row: ListedRestore): row is PartialRestore => "plannedAt" in row;
+export const startOf = (row: ListedRestore): string => (isPartial(row) ? row.plannedAt : row.startedAt);
+
+const partialState = stateColumn<PartialRestore>(({ state }) => partialRestoreState(state));
+
+export const restoreColumns: readonly Column<ListedRestore>[] = [
+  {
+    head: "State",
+    phone: "value",
+    cell: (row) => (isPartial(row) ? partialState.cell(row) : <RowState row={row} />),
+  },
+  startColumn("Started", (row) => ({
+    at: startOf(row),
+    href: `${isPartial(row) ? "/recoveries" : "/restores"}/${row.id}`,
+    name: `${isPartial(row) ? "partial restore" : "restore"} of ${datacenterLabel(row)}`,
+  })),
+  datacenterColumn,
+  { head: "Kind", phone: "value", cell: (row) => (isPartial(row) ? "Partial restore" : "Full restore") },
+  {
+    head: "Contents",
+    phone: "line",
+    wraps: true,
+    cell: (row) => (isPartial(row) ? <PartialRestoreSummary row={row} /> : <FullSummary row={row} />),
+  },
+  {
+    head: "Reason",
+    className: classes.reasonCell,
+    phone: "line",
+    cell: ({ reason }) => (
+      <span className={`t2 trunc ${classes.reason}`} title={reason}>
+        {reason}
+      </span>
+    ),
+  },
+  { head: "Started by", className: "t2", cell: ({ byName }) => byName },
+];
+
+function FullSummary({ row }: { row: RestoreRow }) {
+  const { startedAt, finishedAt } = row;
+  return (
+    <>
+      Snapshot of <BackTo row={row} />
+      {finishedAt !== null && (
+        <small>took {formatDuration(Date.parse(finishedAt) - Date.parse(startedAt))}</small>
+      )}
+    </>
+  );
+}
