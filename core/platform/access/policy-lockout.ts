@@ -7,7 +7,7 @@ import { isLocal } from "./administrators.ts";
 import type { SignInPolicy } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
 import { needsTwoFactor } from "./policy.ts";
-import { type AccessStore, userKeys } from "./store.ts";
+import { type AccessStore, type UserRow, userKeys } from "./store.ts";
 import { shownName } from "./users.ts";
 
 // Local users can always enroll. If the provider never reports two-factor authentication, its users can do nothing.
@@ -22,6 +22,17 @@ type PolicyChange = {
 
 const needsReport = (policy: SignInPolicy, grants: readonly Grant[]): boolean =>
   !policy.providerEnforcesTwoFactor && needsTwoFactor(policy, grants);
+
+/** Whether the change makes a user who can work now depend on the provider's report. */
+export function startsNeedingReport(
+  user: Pick<UserRow, "accounts" | "disabledAt" | "grantsJson">,
+  before: SignInPolicy,
+  after: SignInPolicy,
+): boolean {
+  const grants = parseGrants(user.grantsJson);
+  if (isLocal(user) || user.disabledAt !== null || grants.length === 0) return false;
+  return needsReport(after, grants) && !needsReport(before, grants);
+}
 
 /** @throws AppError `conflict` */
 export async function assertCallerStaysIn(
@@ -47,9 +58,7 @@ export async function assertOthersStayIn({
 }: PolicyChange): Promise<void> {
   const names: string[] = [];
   for (const user of await store.listUsers(tx)) {
-    const grants = parseGrants(user.grantsJson);
-    if (isLocal(user) || user.disabledAt !== null || grants.length === 0) continue;
-    if (!needsReport(after, grants) || needsReport(before, grants)) continue;
+    if (!startsNeedingReport(user, before, after)) continue;
     if (!(await wasReported(store, user.id, tx))) names.push(shownName(user));
   }
   if (names.length === 0) return;

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { recommendedPolicy, roles, type SignInPolicy } from "./contract.ts";
+import { toGrantsJson } from "./grants.ts";
 import { lackOf, needsTwoFactor } from "./policy.ts";
+import { startsNeedingReport } from "./policy-lockout.ts";
 import { reportsTwoFactor } from "./provider-proof.ts";
 import { refusalOfSession } from "./session-needs.ts";
 
@@ -76,4 +78,24 @@ it.each([
 ])("%s without a reported second factor, if the provider enforces one: %s", (_, isStated, change, lack) => {
   const policy = { ...recommendedPolicy, providerEnforcesTwoFactor: isStated };
   expect(lackOf(policy, { ...fine, usedTwoFactor: false, ...change })).toBe(lack);
+});
+
+const stated = { ...recommendedPolicy, providerEnforcesTwoFactor: true };
+
+it.each<[string, object, SignInPolicy, SignInPolicy, boolean]>([
+  ["a restorer of the provider", {}, off, recommendedPolicy, true],
+  ["a restorer when the statement is withdrawn", {}, stated, recommendedPolicy, true],
+  ["a restorer with the statement", {}, off, stated, false],
+  ["a restorer who needed the report before", {}, recommendedPolicy, recommendedPolicy, false],
+  ["a viewer", { grantsJson: toGrantsJson(inOneDatacenter("viewer")) }, off, recommendedPolicy, false],
+  ["a user without roles", { grantsJson: "[]" }, off, { ...off, twoFactor: "everyone" }, false],
+  ["a local user", { accounts: [{ providerId: "credential" }] }, off, recommendedPolicy, false],
+  ["a disabled user", { disabledAt: new Date(0) }, off, recommendedPolicy, false],
+])("whether a new policy can lock out %s", (_, change, before, after, can) => {
+  const user = {
+    accounts: [{ providerId: "oidc" }],
+    disabledAt: null,
+    grantsJson: toGrantsJson(fine.grants),
+  };
+  expect(startsNeedingReport({ ...user, ...change }, before, after)).toBe(can);
 });
