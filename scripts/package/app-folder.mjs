@@ -36,9 +36,8 @@ function addPages(folder) {
 export const manualFiles = JSON.parse(readFileSync(inRepo("app/manual/_lib/files.json"), "utf8"));
 
 function addManual(folder) {
-  const filter = (file) => file !== inRepo("docs", "images");
   for (const name of manualFiles)
-    cpSync(inRepo(name), path.join(folder, "manual", name), { recursive: true, filter });
+    cpSync(inRepo(name), path.join(folder, "manual", name), { recursive: true });
 }
 
 /** Compresses the files for browsers. Below a kilobyte, that saves nothing. */

@@ -28,8 +28,16 @@ export function ManualFrame({ href, page, chapters }: Props) {
       </header>
       {page === null ? (
         <main className={css.contents}>
-          <h1>Manual</h1>
-          <Chapters chapters={chapters} href={href} />
+          <header>
+            <h1>Manual</h1>
+            <p>The guides say what to do, and are all you need to run Snapkeep.</p>
+          </header>
+          <Chapters chapters={chapters.slice(0, 1)} href={href} />
+          <header>
+            <h2>Reference</h2>
+            <p>These pages have every setting, threshold and special case.</p>
+          </header>
+          <Chapters chapters={chapters.slice(1)} href={href} />
         </main>
       ) : (
         <div className={css.columns}>

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
@@ -7,7 +7,7 @@ import { checkHref, isExplained, topicHref } from "#core/kernel/manual.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
-import { openManual } from "./manual.ts";
+import { guides, openManual } from "./manual.ts";
 import { render } from "./render.ts";
 import { topics } from "./topics.ts";
 
@@ -16,6 +16,7 @@ const manual = openManual(root);
 const pages = new Map(manual.hrefs.map((href) => [href, manual.page(href)?.html ?? ""]));
 
 function isBroken(link: string): boolean {
+  if (link.startsWith("/screenshots/")) return !existsSync(path.join(root, "public", link));
   const [href = "", anchor] = (topics.get(link) ?? link).split("#");
   const html = pages.get(href);
   return html === undefined || (anchor !== undefined && !html.includes(` id="${anchor}"`));
@@ -63,6 +64,12 @@ it("the chapters list every page of docs/ once", () => {
     .flatMap(({ pages }) => pages.map(({ href }) => `${path.basename(href)}.md`));
   const files = readdirSync(path.join(root, "docs")).filter((file) => file.endsWith(".md"));
   expect(listed.toSorted()).toEqual(files.toSorted());
+});
+
+it("begins with the guides, which have at most 6,000 words", () => {
+  expect(manual.chapters()[0]?.pages.map(({ href }) => path.basename(href))).toEqual(guides);
+  const text = guides.map((name) => readFileSync(path.join(root, "docs", `${name}.md`), "utf8")).join(" ");
+  expect(text.split(/\s+/).length).toBeLessThanOrEqual(6_000);
 });
 
 it("shows no file outside the manual, and HTML only as text", () => {

@@ -6,11 +6,22 @@ import { hrefOf, type Rendered, render } from "./render.ts";
 export type PageName = { href: string; title: string };
 export type Chapter = { title: string; pages: PageName[] };
 
-const chapters = {
-  "When something is wrong": ["troubleshooting", "disaster-recovery", "restores", "changes", "alerts"],
-  "Protect datacenters": ["datacenters", "schedules", "destinations", "protect-copies", "clouds", "scripts"],
-  "Run Snapkeep": ["install", "upgrade", "consul-token", "connections", "postgresql", "two-hosts"],
+/** Guides say what to do, in the order in which a new user reads them. All other pages are reference. */
+export const guides = [
+  "getting-started",
+  "snapshots",
+  "after-an-accident",
+  "disaster-recovery",
+  "production",
+  "audit-review",
+];
+
+const reference = {
+  "Alerts and restores": ["troubleshooting", "datacenters", "alerts", "changes", "restores"],
+  "Snapshots and copies": ["schedules", "destinations", "protect-copies", "clouds", "scripts"],
+  Installation: ["install", "upgrade", "consul-token", "connections", "postgresql", "two-hosts"],
   Security: ["access", "audit-log", "security", "asvs"],
+  Interfaces: ["cli", "api", "settings", "settings-file"],
 };
 
 const titleOf = (markdown: string): string => /^# (.+)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? "";
@@ -25,7 +36,7 @@ export function openManual(root: string) {
   // An address only selects from this list. It never becomes a path.
   const files = manualFiles
     .flatMap((file) => (isFolder(file) ? [file, ...filesBelow(file)] : [file]))
-    .filter((file) => file !== "docs" && !file.startsWith("docs/images"))
+    .filter((file) => file !== "docs")
     .sort();
 
   /** Folders become lists of links, and samples become code. */
@@ -48,11 +59,12 @@ export function openManual(root: string) {
       return { ...render(file, markdown), title: titleOf(markdown) };
     },
 
-    /** Pages that no chapter names are in the reference. */
+    /** The guides come first. Pages that no chapter names are in the last one. */
     chapters(): Chapter[] {
       const names = files.flatMap((file) => /^docs\/([^/]+)\.md$/.exec(file)?.[1] ?? []);
+      const chapters = { Guides: guides, ...reference };
       const named = Object.values(chapters).flat();
-      const all = { ...chapters, Reference: names.filter((name) => !named.includes(name)) };
+      const all = { ...chapters, Background: names.filter((name) => !named.includes(name)) };
       return Object.entries(all).map(([title, its]) => ({
         title,
         pages: its

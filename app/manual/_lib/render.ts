@@ -40,6 +40,9 @@ export function render(file: string, markdown: string): Rendered {
     table(token) {
       return `<figure tabindex="0">${Renderer.prototype.table.call(this, token)}</figure>\n`;
     },
+    // A screenshot is too small to read on a phone, so it links to its full size.
+    image: ({ href, text }) =>
+      `<a href="${escaped(href)}"><img src="${escaped(href)}" alt="${escaped(text)}"></a>`,
     code: ({ text }) => `<pre tabindex="0"><code>${escaped(text)}</code></pre>\n`,
     html: ({ text }) => escaped(text),
   };
@@ -47,6 +50,8 @@ export function render(file: string, markdown: string): Rendered {
     async: false,
     walkTokens(token) {
       if (token.type === "link") token.href = pageLink(file, token.href);
+      // Next serves the folder public at the root.
+      if (token.type === "image") token.href = token.href.replace(/^\.\.\/public\//, "/");
     },
   });
   return { html, headings };
