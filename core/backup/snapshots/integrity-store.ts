@@ -15,7 +15,7 @@ export function createIntegrityStore(db: Database) {
 
   return {
     /**
-     * The local archive that was verified longest ago, or never; null: all were verified since `before`. Times in the
+     * The local archive that was verified longest ago; null: all were verified since `before`. Times in the
      * future are invalid, because the clock was wrong. Missing archives can't be verified, so they don't hold up others.
      */
     longestUnread: (before: Date, now: Date) =>
@@ -23,7 +23,15 @@ export function createIntegrityStore(db: Database) {
         where: {
           ...here,
           NOT: missing,
-          OR: [{ checkedAt: null }, { checkedAt: { lt: before } }, { checkedAt: { gt: now } }],
+          OR: [
+            // The verification on arrival counts, too.
+            {
+              checkedAt: null,
+              OR: [{ verifiedAt: null }, { verifiedAt: { lt: before } }, { verifiedAt: { gt: now } }],
+            },
+            { checkedAt: { lt: before } },
+            { checkedAt: { gt: now } },
+          ],
         },
         orderBy: { checkedAt: { sort: "asc", nulls: "first" } },
         select: { id: true, archiveBytes: true },

@@ -1,10 +1,12 @@
 import { readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { dayMs } from "#core/kernel/durations.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { missingCode } from "./names.ts";
 
@@ -34,10 +36,21 @@ async function startAgain(between: () => unknown, env: Record<string, string> = 
   await between();
   snapkeep = await start({ dataFolder, env });
 }
+/** Takes a snapshot, and dates its verification back, so that the next check is due. */
+async function takeDue() {
+  const row = await snapkeep.take();
+  await askRecords(
+    snapkeep.dataFolder,
+    `UPDATE "Snapshot" SET "verifiedAt" = ? WHERE "id" = ?`,
+    new Date(Date.now() - 8 * dayMs).toISOString(),
+    row.id,
+  );
+  return row;
+}
 /** An archive that was just checked isn't due again, so the test must change it before its first check. */
 async function takeUnchecked() {
   await startAgain(() => undefined, { SNAPKEEP_CHECK_GB_PER_DAY: "0" });
-  return snapkeep.take();
+  return takeDue();
 }
 const stateOf = (id: string, wanted: string) =>
   waitFor(`${id} to be ${wanted}`, async () => {
@@ -68,8 +81,9 @@ it("a truncated archive is shown as corrupt when first used, and as good again o
   expect(await stateOf(id, "verified")).toMatchObject({ failureText: null });
 });
 
-it("the background check finds a single changed byte", async () => {
-  const { id } = await snapkeep.take();
+it("the background check finds a single changed byte, and skips an archive that has just arrived", async () => {
+  const recent = await snapkeep.take();
+  const { id } = await takeDue();
   expect(
     (
       await waitFor("it to be read", async () => {
@@ -82,6 +96,7 @@ it("the background check finds a single changed byte", async () => {
   await startAgain(() => changeByte(snapkeep.archivePath(other.id)));
   const row = await stateOf(other.id, "corrupt");
   expect(row.failureText).toMatch(/^The archive no longer verifies: /);
+  expect(await snapkeep.snapshotRow(recent.id)).toMatchObject({ checkedAt: null });
 });
 
 it("a missing archive holds up no checks, can't be restored, and is good again once it is back", async () => {
@@ -94,7 +109,7 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
   expect(await refusal(snapkeep.execute("restores.startPreflight", target))).toBe(
     `not_found: ${id}.snap is missing in the archive folder. If you put it back, Snapkeep verifies it and uses it again.`,
   );
-  const { id: later } = await snapkeep.take();
+  const { id: later } = await takeDue();
   await waitFor("the later one to be read", async () => {
     const { checkedAt } = await snapkeep.execute("snapshots.get", { id: later });
     return checkedAt;

@@ -33,6 +33,8 @@ export type IntegrityDeps = {
   fingerprintKey: string;
   /** How much can be read per day for verification. 0: nothing. */
   bytesPerDay: number;
+  /** Whether a restore is running, which needs the processor and the disk. */
+  isRestoring: () => Promise<boolean>;
   /** Only for tests. */
   checksEveryMs?: number | undefined;
 };
@@ -178,7 +180,7 @@ export function createIntegrity(deps: IntegrityDeps) {
   async function readSome(): Promise<void> {
     if (deps.bytesPerDay <= 0 || !(await mountCheck.isThere())) return;
     let left = (deps.bytesPerDay * everyMs) / (24 * 3_600_000);
-    while (left > 0 && !stopping.signal.aborted) {
+    while (left > 0 && !stopping.signal.aborted && !(await deps.isRestoring())) {
       const nowMs = clock.nowMs();
       const next = await store.longestUnread(new Date(nowMs - freshMs), new Date(nowMs));
       if (next === null) return;

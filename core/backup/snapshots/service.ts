@@ -43,6 +43,8 @@ export type SnapshotServiceDeps = {
   fingerprintKey: string;
   /** How much can be read per day to verify archives. */
   bytesPerDay: number;
+  /** Whether a restore is running, which needs the processor and the disk. */
+  isRestoring: () => Promise<boolean>;
   /** Whether an archive folder without any known archive is accepted as a new one. */
   mayBeNew: boolean;
   /** How many snapshots run at once. Others wait. */

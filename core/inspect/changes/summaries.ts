@@ -39,6 +39,8 @@ export type SummariesDeps = {
   onNew: (id: string) => Promise<void>;
   /** How much can be read per day to create missing indexes. */
   bytesPerDay: number;
+  /** Whether a restore is running, which needs the processor and the disk. */
+  isRestoring: () => Promise<boolean>;
   clock: SeenClock;
   log: Logger;
 };
@@ -147,6 +149,7 @@ export function createSummaries(deps: SummariesDeps) {
 
   async function runRound(): Promise<void> {
     if (!isNews && unreadable.size === 0) return;
+    if (await deps.isRestoring()) return;
     isNews = false;
     await work();
     await store.removeBefore(longAgo(clock, keptMs));

@@ -20,6 +20,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   const stores = createStores(db);
   const ownWrites = createOwnWrites(stores);
   const bytesPerDay = env.SNAPKEEP_CHECK_GB_PER_DAY * 1e9;
+  const isRestoring = async () => (await stores.restores.busyAnywhere()) > 0;
   const health = createHealthMonitor({
     ...deps,
     seen: createSeenDatacenters(db),
@@ -36,6 +37,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     archives: deletion.archives,
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
     bytesPerDay,
+    isRestoring,
     takesAtOnce: env.SNAPKEEP_TAKES_AT_ONCE,
     checksEveryMs: options.archiveChecksEveryMs,
   });
@@ -55,6 +57,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     stores,
     ownWrites,
     bytesPerDay,
+    isRestoring,
     health,
     snapshots,
     contents,
