@@ -1,4 +1,3 @@
-import { decodeRecord, isKvRecord } from "../records/record-decoder.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import {
   type ByConsul,
@@ -10,7 +9,7 @@ import {
 import { isDerivedRecord } from "./derived-fields.ts";
 import { explainAdded, explainChange, migrated } from "./explain.ts";
 import { pairRecords } from "./record-pairs.ts";
-import { isSameContent, type RecordEntry, type RecordTable } from "./record-table.ts";
+import { isSameContent, type RecordEntry, type RecordTable, toRecord } from "./record-table.ts";
 import { explainReplicated } from "./replicated.ts";
 
 export type RecordFinding =
@@ -91,13 +90,6 @@ function explainPairs([a, b]: readonly [RecordTable, RecordTable]): ReadonlyMap<
 }
 
 const nameOf = ({ kind, identity }: Pair): string => `${kind} ${identity}`;
-
-/** Null where the record was not held on to. */
-function toRecord(entry: RecordEntry | null): OtherRecord | null {
-  if (entry === null || entry.raw === null) return null;
-  const record = decodeRecord(Buffer.from(entry.raw, "latin1"), entry.offset);
-  return isKvRecord(record) ? null : record;
-}
 
 function comparePair(pair: Pair, explain: (pair: Pair) => ByConsul | null): RecordFinding {
   const { kind, identity, before, after } = pair;

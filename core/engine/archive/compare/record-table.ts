@@ -1,6 +1,8 @@
 import { hash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import { decodeRecord, isKvRecord } from "../records/record-decoder.ts";
 import type { FieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
-import { type CanonicalRecord, canonicalRecord } from "./canonical.ts";
+import { canonicalRecord } from "./canonical.ts";
 import { churnOfKind, type RecordSide } from "./contract.ts";
 import { isMap } from "./derived-fields.ts";
 
@@ -11,7 +13,8 @@ import { isMap } from "./derived-fields.ts";
  */
 export type RecordEntry = RecordSide & {
   readonly typeName: string;
-  readonly digest: string;
+  /** Only records that differ have one, and those whose `raw` isn't kept until their counterpart comes. */
+  digest: string | null;
   raw: string | null;
 };
 
@@ -38,12 +41,19 @@ export function createRecordTables(): readonly [TableSide, TableSide] {
     const add = (record: OtherRecord, raw?: Uint8Array): void => {
       const [identity, entry] = own.add(record);
       const counterpart = other?.entries.get(record.kind)?.get(identity);
+      const text =
+        raw === undefined ? null : Buffer.from(raw.buffer, raw.byteOffset, raw.length).toString("latin1");
+      const isKept =
+        text !== null && churnOfKind(record.kind) !== "always" && rawBytes + text.length <= rawBytesMax;
+      if (counterpart !== undefined && (text === null || counterpart.raw !== text))
+        digestIfDifferent(record, entry, counterpart);
+      if (counterpart === undefined && !isKept) entry.digest = digestOf(record);
       if (counterpart !== undefined && isSameContent(counterpart, entry)) {
         rawBytes -= counterpart.raw?.length ?? 0;
         counterpart.raw = null;
-      } else if (raw && churnOfKind(record.kind) !== "always" && rawBytes + raw.length <= rawBytesMax) {
-        entry.raw = Buffer.from(raw.buffer, raw.byteOffset, raw.length).toString("latin1");
-        rawBytes += raw.length;
+      } else if (isKept) {
+        entry.raw = text;
+        rawBytes += text.length;
       }
     };
     return { table: own.entries, add };
@@ -79,7 +89,7 @@ const contentBytes = 16;
 const churnBytes = 8;
 
 export function isSameContent(a: RecordEntry, b: RecordEntry): boolean {
-  return a.digest === b.digest || a.digest.slice(0, contentBytes) === b.digest.slice(0, contentBytes);
+  return a.digest === b.digest || a.digest?.slice(0, contentBytes) === b.digest?.slice(0, contentBytes);
 }
 
 function toEntry(record: OtherRecord): RecordEntry {
@@ -89,14 +99,30 @@ function toEntry(record: OtherRecord): RecordEntry {
     bytes: record.bytes,
     modifyIndex: modifyIndexOf(record.fields),
     typeName: record.typeName,
-    digest: digestOf(canonicalRecord(record.fields, record)),
+    digest: null,
     raw: null,
   };
 }
 
+/** Null where the record was not held on to. */
+export function toRecord(entry: RecordEntry | null): OtherRecord | null {
+  if (entry === null || entry.raw === null) return null;
+  const record = decodeRecord(Buffer.from(entry.raw, "latin1"), entry.offset);
+  return isKvRecord(record) ? null : record;
+}
+
+/** Other bytes don't prove a difference, because Go writes the entries of a map in random order. */
+function digestIfDifferent(record: OtherRecord, entry: RecordEntry, counterpart: RecordEntry): void {
+  const kept = toRecord(counterpart);
+  if (kept !== null && isDeepStrictEqual(kept.fields, record.fields)) return;
+  entry.digest = digestOf(record);
+  if (kept !== null) counterpart.digest = digestOf(kept);
+}
+
 const digest = Buffer.alloc(contentBytes + churnBytes);
 
-function digestOf({ content, churn }: CanonicalRecord): string {
+function digestOf(record: OtherRecord): string {
+  const { content, churn } = canonicalRecord(record.fields, record);
   digest.set(hash("sha256", content, "buffer").subarray(0, contentBytes));
   digest.fill(0, contentBytes);
   if (churn !== "") {

@@ -1,3 +1,4 @@
+import { newFields } from "../records/new-fields.ts";
 import type { FieldValue, RecordFields } from "../records/visitor.ts";
 import { damaged } from "./errors.ts";
 import { depthMax, fieldBytesMax, recordCharsMax } from "./limits.ts";
@@ -19,7 +20,7 @@ export function isCutValue(value: unknown): value is CutValue {
 
 /** Encodes fields as one line of JSON. `decodeFields` restores them exactly, except for values that are too large. */
 export function encodeFields(fields: RecordFields): string {
-  const whole = encodeValue(fields, 0);
+  const whole = isPlainJson(fields, 0) ? JSON.stringify(fields) : encodeValue(fields, 0);
   if (whole.length <= recordCharsMax) return whole;
   const short: Record<string, FieldValue> = Object.create(null);
   for (const [name, value] of Object.entries(fields)) {
@@ -29,6 +30,17 @@ export function encodeFields(fields: RecordFields): string {
   const rest = encodeValue(short, 0);
   if (rest.length <= recordCharsMax) return rest;
   return encodeValue({ record: { cut: true, bytes: whole.length } }, 0);
+}
+
+/** Whether `JSON.stringify`, which is several times as fast, gives the same text as `encodeValue`. */
+function isPlainJson(value: FieldValue | undefined, depth: number): boolean {
+  if (typeof value === "string") return value.length * 3 <= fieldBytesMax;
+  if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
+  if (typeof value === "boolean" || value === null) return true;
+  if (typeof value !== "object" || value instanceof Uint8Array || depth >= depthMax) return false;
+  if (isList(value)) return value.every((one) => isPlainJson(one, depth + 1));
+  for (const name in value) if (name === "$" || !isPlainJson(value[name], depth + 1)) return false;
+  return true;
 }
 
 function encodeValue(value: FieldValue, depth: number): string {
@@ -98,9 +110,11 @@ function decodeValue(json: unknown, depth: number): FieldValue {
   }
   if (Array.isArray(json)) return json.map((one) => decodeValue(one, depth + 1));
   if (typeof json !== "object") throw damaged("a record holds what JSON has not");
-  const pairs = Object.entries(json);
-  if (pairs[0]?.[0] === "$") return decodeMarked(pairs[0][1], pairs[1]?.[1], depth);
-  return toObject(pairs, depth);
+  const object = json as Record<string, unknown>;
+  if ("$" in object) return decodeMarked(object.$, object.v, depth);
+  const fields = newFields();
+  for (const name in object) fields[name] = decodeValue(object[name], depth + 1);
+  return fields;
 }
 
 function decodeMarked(mark: unknown, content: unknown, depth: number): FieldValue {

@@ -229,6 +229,9 @@ function readOnly(bytes: Buffer, shape: Shape, budget: ValueBudget, depth: numbe
 const shortBytes = 48;
 
 function toText(bytes: Buffer, from: number, to: number): string | Uint8Array {
+  if (from === to) {
+    return "";
+  }
   if (to - from <= shortBytes) {
     let at = from;
     while (at < to && (bytes[at] ?? 0) < 0x80) {

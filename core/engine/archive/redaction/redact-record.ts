@@ -16,7 +16,7 @@ export function secretFieldsOf(kind: RecordKind, fields: RecordFields): readonly
   return found;
 }
 
-/** Copies the fields with a `RedactedValue` in place of each secret. */
+/** The fields with a `RedactedValue` in place of each secret. */
 export function redactFields(
   kind: RecordKind,
   fields: RecordFields,

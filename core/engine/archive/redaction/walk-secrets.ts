@@ -1,4 +1,5 @@
 // Browser-safe.
+import { newFields } from "../records/new-fields.ts";
 import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
 import { type FieldRules, isListed, rulesFor, type Verdict } from "./field-rules.ts";
 import { isList } from "./redacted-value.ts";
@@ -19,24 +20,29 @@ type Walk = {
 
 const depthMax = 64;
 
-/** Copies the fields and replaces every secret. Empty values (null, "", an empty list) stay. */
+/** Replaces every secret, and copies only the objects and lists that contain one. Empty values (null, "", an empty list) stay. */
 export function replaceSecrets(kind: RecordKind, fields: RecordFields, replace: Replace): RecordFields {
   const isOpaque = opaqueKinds.includes(kind);
   return walkObject({ rules: rulesFor(kind), isOpaque, replace, path: [], names: [] }, fields, "open");
 }
 
 function walkObject(walk: Walk, fields: RecordFields, state: Verdict): RecordFields {
-  const copy: Record<string, FieldValue> = Object.create(null);
+  let copy: Record<string, FieldValue> | null = null;
   // Fields have no prototype or a plain one, so there are no inherited names. This is much faster than a list of pairs.
   for (const name in fields) {
     const value = fields[name] ?? null;
+    if (isEmpty(value)) continue;
     walk.path.push(name);
     walk.names.push(name);
-    copy[name] = walkValue(walk, value, childState(walk, name, value, fields, state));
+    const next = walkValue(walk, value, childState(walk, name, value, fields, state));
+    if (!Object.is(next, value)) {
+      copy ??= newFields(fields);
+      copy[name] = next;
+    }
     walk.names.pop();
     walk.path.pop();
   }
-  return copy;
+  return copy ?? fields;
 }
 
 function childState(
@@ -58,12 +64,13 @@ function walkValue(walk: Walk, value: FieldValue, state: Verdict): FieldValue {
     return isSecret(walk, value, state) ? walk.replace(value, [...walk.path]) : value;
   }
   if (!isList(value)) return walkObject(walk, value, state);
-  return value.map((one, position) => {
+  const items = value.map((one, position) => {
     walk.path.push(String(position));
     const copy = walkValue(walk, one, state);
     walk.path.pop();
     return copy;
   });
+  return items.every((item, position) => Object.is(item, value[position])) ? value : items;
 }
 
 /** The exceptions of a row only apply to objects. */
