@@ -9,7 +9,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { badArchive } from "./bad-archive.ts";
 import type { Delivery } from "./delivery.ts";
-import { type StoreResult, storeArchive } from "./store-archive.ts";
+import { type OnOutline, type StoreResult, storeArchive } from "./store-archive.ts";
 
 export type FetchDeps = {
   clusters: ClusterService;
@@ -31,6 +31,7 @@ export type FetchOptions = {
   signal: AbortSignal;
   onBytes: (bytes: number) => void;
   onAllRead?: () => void;
+  onOutline?: OnOutline | undefined;
   /** Called with the headers, before the first byte is read. */
   onAnswer?: (client: ConsulClient, answer: SnapshotAnswer) => Promise<void>;
   /** For the client that requested the archive. */

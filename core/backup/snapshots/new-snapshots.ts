@@ -21,6 +21,7 @@ import { createDelivery, type Delivery } from "./delivery.ts";
 import type { MountCheck } from "./mount-check.ts";
 import type { Outcomes } from "./outcomes.ts";
 import { pinnedUntil, type SnapshotStore } from "./store.ts";
+import type { OnOutline } from "./store-archive.ts";
 import { runTake } from "./take.ts";
 import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./temporary.ts";
 import { createTransferProgress, type TransferJob, type TransferProgress } from "./transfer-progress.ts";
@@ -75,6 +76,7 @@ export function createNewSnapshots(deps: {
         pinnedMs?: number;
         isDelivered?: true;
         temporary?: TemporaryToKeep;
+        onOutline?: OnOutline;
       },
       tx: Tx,
     ): Promise<Prepared<SnapshotId>> {
@@ -83,7 +85,7 @@ export function createNewSnapshots(deps: {
       if (fault !== null && by.isDelivered !== true) throw fault;
       const cluster = await clusters.get(input.clusterId);
       const id = newSnapshotId();
-      const { temporary } = by;
+      const { temporary, onOutline } = by;
       const nowMs = temporary?.takenAtMs ?? clock.nowMs();
       const before = await store.previous(input.clusterId, input.datacenter, new Date(nowMs), tx);
       const bytesExpected = before?.archiveBytes ?? null;
@@ -113,7 +115,7 @@ export function createNewSnapshots(deps: {
         const into = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
         const taking = { ...fetching, archives: into, deletion: deps.deletion, store, outcomes, log, turns };
         const run = (job: TransferJob) =>
-          runTake(taking, { row: created, input, subject, delivery, temporary }, job);
+          runTake(taking, { row: created, input, subject, delivery, temporary, onOutline }, job);
         return jobs.start(id, { progress, run }).done;
       };
       return { id, start };

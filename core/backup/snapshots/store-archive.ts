@@ -1,4 +1,5 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { Inspection, VerifyReport } from "#core/engine/archive/index.ts";
 import { type ArchiveThread, openArchiveThread } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore, ArchiveWriter, GrowingFile } from "#core/engine/storage/index.ts";
@@ -6,6 +7,9 @@ import { freeBuffer } from "#core/kernel/free-buffer.ts";
 import { createContentsPart } from "./contents-part.ts";
 import { deliverUnstored, isStoreFault } from "./deliver-unstored.ts";
 import type { Delivery } from "./delivery.ts";
+
+/** Gets the outline of a good archive, which is then stored without an index, because a user is waiting. */
+export type OnOutline = (outline: Outline) => void;
 
 export type StoreResult = {
   report: VerifyReport;
@@ -31,6 +35,7 @@ export async function storeArchive(options: {
   onBytes: (bytes: number) => void;
   /** All bytes have arrived, but the verifier can still be working on the last ones. */
   onAllRead?: () => void;
+  onOutline?: OnOutline | undefined;
   /** For the client that requested it. */
   delivery?: Delivery | undefined;
 }): Promise<StoreResult> {
@@ -57,7 +62,9 @@ export async function storeArchive(options: {
   });
   const contents = createContentsPart(store, id);
   const thread = openArchiveThread(
-    { kind: "verify", index: { fingerprintKey } },
+    options.onOutline === undefined
+      ? { kind: "verify", index: { fingerprintKey } }
+      : { kind: "verify", outline: { fingerprintKey } },
     { onOutput: (bytes) => contents.write(bytes) },
   );
   const verifying = feed(thread, archive.growing, delivery);
@@ -70,8 +77,9 @@ export async function storeArchive(options: {
     }
     signal.throwIfAborted();
     options.onAllRead?.();
-    const [{ report, inspection, isIndexed }] = await Promise.all([thread.result, verifying.end()]);
+    const [{ report, inspection, isIndexed, outline }] = await Promise.all([thread.result, verifying.end()]);
     if (report.ok) delivery?.release();
+    if (outline !== undefined) options.onOutline?.(outline);
     if (!isIndexed) await contents.abort();
     return { report, inspection, writer: together(archive, contents) };
   } catch (error) {
@@ -138,10 +146,7 @@ function feed(
 }
 
 /** Commits the index first, so that a visible archive has one, unless the index could not be written. */
-export function together(
-  archive: ArchiveWriter,
-  contents: ReturnType<typeof createContentsPart>,
-): ArchiveWriter {
+function together(archive: ArchiveWriter, contents: ReturnType<typeof createContentsPart>): ArchiveWriter {
   return {
     write: (chunk) => archive.write(chunk),
     async commit() {

@@ -12,7 +12,7 @@ import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { startHeartbeat } from "./heartbeat.ts";
 import type { Outcomes } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
-import { commitOrRemove } from "./store-archive.ts";
+import { commitOrRemove, type OnOutline } from "./store-archive.ts";
 import { copyTemporary, type TemporaryToKeep } from "./temporary.ts";
 import type { TransferJob } from "./transfer-progress.ts";
 
@@ -32,6 +32,7 @@ export type Take = {
   subject: AuditSubject;
   /** For the client that requested the archive. undefined: it is only stored. */
   delivery: Delivery | undefined;
+  onOutline: OnOutline | undefined;
   /** Set if Consul has already sent the archive. */
   temporary: TemporaryToKeep | undefined;
 };
@@ -93,7 +94,7 @@ async function waitForTurn({ turns, store, clock }: TakeDeps, row: SnapshotRecor
 /** @returns the end of the row. The archive is already stored, so a restart would keep it. */
 async function keepSnapshot(
   deps: TakeDeps,
-  { row, input, subject, delivery }: Take,
+  { row, input, subject, delivery, onOutline }: Take,
   { signal, progress }: TransferJob,
   elapsedMs: () => number,
 ): Promise<JobEnd> {
@@ -108,6 +109,7 @@ async function keepSnapshot(
     address: input.address,
     signal,
     delivery,
+    onOutline,
     onBytes: progress.addBytes,
     onAllRead: () => progress.enter("verifying"),
     onAnswer: async (client, answer) => {

@@ -1,9 +1,8 @@
 import { createHash } from "node:crypto";
 import type { ArchiveStore, ArchiveWriter, RemovableStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { createContentsPart } from "./contents-part.ts";
 import { type FetchDeps, type Fetched, fetchSnapshot } from "./fetch.ts";
-import { together } from "./store-archive.ts";
+import type { OnOutline } from "./store-archive.ts";
 
 export type TemporaryOptions = {
   id: string;
@@ -15,6 +14,7 @@ export type TemporaryOptions = {
   store: ArchiveStore;
   signal: AbortSignal;
   onBytes: (bytes: number) => void;
+  onOutline?: OnOutline | undefined;
 };
 
 export type TemporarySnapshot = Omit<Fetched, "writer"> & { takenAtMs: number; durationMs: number };
@@ -45,7 +45,7 @@ export type TemporaryToKeep = TemporarySnapshot & {
 };
 
 /**
- * Puts a temporary snapshot and its index into another store, without decoding it again. On the same disk, the archive
+ * Puts a temporary snapshot into another store, without decoding it again. On the same disk, the archive
  * only gets a second name. It becomes visible with `commit`.
  * @throws AppError if it can't be stored. Nothing is left then.
  */
@@ -56,12 +56,9 @@ export async function copyTemporary(
   signal: AbortSignal,
 ): Promise<ArchiveWriter> {
   const linked = await into.link(id, from.store.pathOf(from.id));
-  const contents = createContentsPart(into, id);
-  const writer = together(linked ?? (await into.create(id)), contents);
+  const writer = linked ?? (await into.create(id));
   try {
     if (linked === null) await copyArchive(from, writer, signal);
-    const index = await from.store.open(from.id, undefined, "contents").catch(() => []);
-    for await (const chunk of index) await contents.write(chunk);
     return writer;
   } catch (error) {
     await writer.abort();

@@ -1,3 +1,4 @@
+import { outlineOf } from "#core/engine/archive/changes/index.ts";
 import { compareArchives } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
@@ -76,7 +77,7 @@ export async function findReplacedWorkloads(
   if (safetyFile === null) return undefined;
   try {
     const live = await indexOf({ open: () => readFile(safetyFile) });
-    return await findWorkloadImpact({ live, snapshot: index }, Date.now());
+    return findWorkloadImpact({ live: await outlineOf(live), snapshot: await outlineOf(index) }, Date.now());
   } catch {
     return workloadsIn(lines);
   }
@@ -127,9 +128,9 @@ async function compareWithLive(file: string, { archive, target }: Question, { in
   const report = await fetchSnapshot(target, file, undefined, new AbortController().signal);
   const open = () => readFile(file);
   const { summary } = await compareArchives(open, () => archive.open(), { primary });
-  const sides = { snapshot: index, live: await indexOf({ open }) };
+  const sides = { snapshot: await outlineOf(index), live: await outlineOf(await indexOf({ open })) };
   return {
-    lines: await liveLines({ ...sides, datacenter, targetVersion, nowMs: Date.now() }),
+    lines: liveLines({ ...sides, datacenter, targetVersion, nowMs: Date.now() }),
     total: summary?.total ?? null,
     liveIndex: report.meta?.index ?? null,
   };

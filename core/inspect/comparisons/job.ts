@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { Outline } from "#core/engine/archive/changes/index.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
@@ -20,14 +21,18 @@ export type JobDeps = {
   /** For the differences. */
   results: RemovableStore;
 };
-type Asked = { input: z.output<typeof startInput>; token: string | undefined };
+type Asked = {
+  input: z.output<typeof startInput>;
+  token: string | undefined;
+  onOutline: ((outline: Outline) => void) | undefined;
+};
 
 /** Gets both sides, taking a snapshot of a live one, and compares them. */
 export function createComparisonJob({ snapshots, clusters, log, live, results }: JobDeps) {
   async function archiveOf(
     { progress: entry, signal }: Job<Entry>,
     side: "a" | "b",
-    { input, token }: Asked,
+    { input, token, onOutline }: Asked,
   ): Promise<StoredArchive> {
     const wanted = input[side];
     if ("snapshotId" in wanted) return snapshots.stored(wanted.snapshotId);
@@ -35,7 +40,15 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
     const id = `live-${entry.id.slice(2)}${side}`;
     entry.liveIds.push(id);
     const onBytes = () => undefined;
-    const taken = await snapshots.takeTemporary({ ...wanted, id, token, store: live, signal, onBytes });
+    const taken = await snapshots.takeTemporary({
+      ...wanted,
+      id,
+      token,
+      store: live,
+      signal,
+      onBytes,
+      onOutline,
+    });
     const { report, takenAtMs } = taken;
     entry[side] = {
       ...entry[side],

@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -53,12 +54,14 @@ export function createComparisonService(deps: ComparisonDeps) {
     /**
      * Reuses a comparison of the same two snapshots. A live side is always read again.
      * @param token replaces the cluster's token for a live side.
+     * @param onOutline gets the outline of a live side, which then has no index until one is needed.
      * @returns `start` resolves when the comparison has ended.
      */
     async prepare(
       input: StartRequest,
       byName: string,
       token?: string,
+      onOutline?: (outline: Outline) => void,
     ): Promise<{ id: string; start: (subject: AuditSubject | null) => Promise<void> }> {
       const isLive = !("snapshotId" in input.a && "snapshotId" in input.b);
       const known = isLive ? null : register.find(input);
@@ -78,7 +81,10 @@ export function createComparisonService(deps: ComparisonDeps) {
       const [a, b] = [await sideOf(input.a), await sideOf(input.b)];
       const entry = register.add({ id: newComparisonId(), input, a, b });
       const start = (subject: AuditSubject | null) =>
-        jobs.start(entry.id, { progress: entry, run: (job) => run(job, { input, token }, subject) }).done;
+        jobs.start(entry.id, {
+          progress: entry,
+          run: (job) => run(job, { input, token, onOutline }, subject),
+        }).done;
       return { id: entry.id, start };
     },
 

@@ -52,6 +52,9 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     }),
   );
 
+  /** The snapshots that a restore has stored without an index. */
+  const postponed = new Set<string>();
+
   async function open(id: string): Promise<{ archive: StoredArchive; index: ContentsIndex }> {
     const archive = await snapshots.stored(id);
     return { archive, index: await indexes.open(archive) };
@@ -179,8 +182,13 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
         if (error instanceof ContentsIndexError) return null;
         throw error;
       });
-      return found ?? (making === null ? null : openContents(archive, fingerprintKey, { signal: making }));
+      if (found !== null || (making === null && !postponed.has(id))) return found;
+      return openContents(archive, fingerprintKey, making === null ? {} : { signal: making }).finally(() =>
+        postponed.delete(id),
+      );
     },
+    /** This snapshot is stored without an index. Its first reader creates it, usually to compare it with the one before. */
+    postponeIndex: (id: string): void => void postponed.add(id),
     /** Also for archives outside of the history. */
     valueIn,
     indexOf: (archive: StoredArchive): Promise<ContentsIndex> => indexes.open(archive),

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createConsulClient, renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
@@ -81,6 +82,22 @@ afterAll(async () => {
 beforeEach(async () => {
   archiveDisk = "same";
   await proxy.clear();
+});
+
+it("a restore indexes its snapshots only afterwards, also without an allowance for reading archives", async () => {
+  const hasIndex = (id?: string) => existsSync(snapkeep.archivePath(id ?? "").replace(/snap$/, "contents"));
+  const input = await words.input(dc);
+  await snapkeep.runtime.summarize();
+  const sending = await proxy.hold("answer", { method: "PUT", path: "/v1/snapshot" });
+  const id = await words.begin(input);
+  await sending.reached;
+  const [safety] = await snapkeep.listRows();
+  const hadIndex = hasIndex(safety?.id);
+  sending.release();
+  const [kept] = await keptBy(await words.ended(id));
+  expect({ ...safety, hadIndex }).toMatchObject({ source: "safety", state: "verified", hadIndex: false });
+  await snapkeep.runtime.summarize();
+  expect([hasIndex(safety?.id), hasIndex(kept?.id)]).toEqual([true, true]);
 });
 
 describe("workloads", () => {

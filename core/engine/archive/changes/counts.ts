@@ -1,7 +1,6 @@
 import { allKeys, type KvReader, keysBelow } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { decodeRecord } from "../contents-index/record-lines.ts";
-import type { RecordKind } from "../records/visitor.ts";
+import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import type { RecordCounts } from "./contract.ts";
 import { isLastingToken, recordsOf } from "./records.ts";
 
@@ -18,14 +17,10 @@ export async function countRecords(
   folders: readonly string[] = [],
 ): Promise<RecordCounts> {
   const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
-  const of = (...wanted: RecordKind[]) => wanted.reduce((sum, kind) => sum + (kinds.get(kind) ?? 0), 0);
-  const counts: Record<string, number> = {
-    keys: await countKeys(index.kv),
-    nodes: of("node"),
-    services: of("service"),
-    acl: of("acl-policy", "acl-role", "acl-binding-rule", "acl-auth-method") + (await lastingTokens(index)),
-    config: of("config-entry") + (await intentionTargets(index)),
-  };
+  const counter = createCounter();
+  for (const kind of ["acl-token", "intention"] as const)
+    for await (const record of recordsOf(index, kind)) counter.add(record);
+  const counts = counter.result(kinds, await countKeys(index.kv));
   for (const folder of folders)
     counts[folderName(folder)] = await countKeys(index.kv, keysBelow(Buffer.from(folder)));
   return counts;
@@ -41,22 +36,26 @@ async function countKeys(kv: KvReader, range = allKeys): Promise<number> {
   return keys;
 }
 
-async function lastingTokens(index: ContentsIndex): Promise<number> {
-  let tokens = 0;
-  for await (const { fields } of recordsOf(index, "acl-token")) if (isLastingToken(fields)) tokens += 1;
-  return tokens;
-}
-
-/**
- * Consul 1.9 merges all intentions with the same destination into one config entry. An upgrade must not look like a
- * removal.
- */
-async function intentionTargets(index: ContentsIndex): Promise<number> {
-  const targets = new Set<string>();
-  for await (const lines of index.lines("intention"))
-    for (const line of lines) {
-      const { DestinationNS, DestinationName } = decodeRecord("intention", line).fields;
-      targets.add(`${String(DestinationNS)}/${String(DestinationName)}`);
-    }
-  return targets.size;
+/** The rules of `countRecords`. It needs to see tokens and intentions, and only the number of all other records. */
+export function createCounter() {
+  let lastingTokens = 0;
+  // Consul 1.9 merges all intentions with the same destination into one config entry. That must not look like a removal.
+  const intentionTargets = new Set<string>();
+  return {
+    add({ kind, fields }: Pick<OtherRecord, "kind" | "fields">): void {
+      if (kind === "acl-token" && isLastingToken(fields)) lastingTokens += 1;
+      if (kind === "intention")
+        intentionTargets.add(`${String(fields.DestinationNS)}/${String(fields.DestinationName)}`);
+    },
+    result(kinds: ReadonlyMap<RecordKind, number>, keysWithoutLock: number): Record<string, number> {
+      const of = (...wanted: RecordKind[]) => wanted.reduce((sum, kind) => sum + (kinds.get(kind) ?? 0), 0);
+      return {
+        keys: keysWithoutLock,
+        nodes: of("node"),
+        services: of("service"),
+        acl: of("acl-policy", "acl-role", "acl-binding-rule", "acl-auth-method") + lastingTokens,
+        config: of("config-entry") + intentionTargets.size,
+      };
+    },
+  };
 }

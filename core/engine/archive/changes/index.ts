@@ -13,5 +13,6 @@ export * from "./contract.ts";
 export { countRecords, folderName } from "./counts.ts";
 export { type Earlier, type FoundMissing, findMissingKeys } from "./missing-keys.ts";
 export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
+export { type Outline, outlineOf } from "./outline.ts";
 export { isLasting, recordsOf } from "./records.ts";
 export { summarizeChanges } from "./summarize.ts";

@@ -1,4 +1,5 @@
 import type { MessagePort } from "node:worker_threads";
+import type { Outline } from "../changes/outline.ts";
 import type { CompareResult, Primary } from "../compare/contract.ts";
 import type { ArchiveLimits, VerifyReport } from "../contract.ts";
 import type { RestoreFacts } from "../identity/restore-facts.ts";
@@ -13,6 +14,8 @@ export type VerifyJob = {
   readonly kind: "verify";
   readonly limits?: Partial<ArchiveLimits>;
   readonly index?: { readonly fingerprintKey: string };
+  /** Replaces `index`: the job summarizes the records, and returns their outline. */
+  readonly outline?: { readonly fingerprintKey: string };
 };
 
 /** Compares two archives; puts out a line of JSON per difference (`DifferenceLine`), churn included. */
@@ -37,8 +40,9 @@ export type JobOrder = { readonly job: ThreadJob; readonly port: MessagePort };
 
 export type VerifyJobResult = {
   readonly report: VerifyReport;
-  /** null if no index was requested. */
+  /** null if neither an index nor an outline was requested. */
   readonly inspection: Inspection | null;
+  readonly outline?: Outline;
   /** Whether the index is complete. Also false for a bad archive. */
   readonly isIndexed: boolean;
   /** Why a good archive has no index. */

@@ -1,4 +1,5 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
+import { createOutliner } from "../changes/outline.ts";
 import {
   type ContentsFacts,
   type ContentsIndexWriter,
@@ -14,9 +15,12 @@ import type { Job } from "./job.ts";
 import type { VerifyJob, VerifyJobResult } from "./messages.ts";
 import type { ThreadOutput } from "./output.ts";
 
-/** Verifies an archive, and creates the index in the same pass if requested. */
-export function startVerifyJob({ limits, index }: VerifyJob, output: ThreadOutput): Job {
-  const indexing = index === undefined ? null : createIndexing(index.fingerprintKey, output);
+const nothing = { inspection: null, isIndexed: false, indexFault: null };
+
+/** Verifies an archive, and creates its index or outline in the same pass if requested. */
+export function startVerifyJob({ limits, index, outline }: VerifyJob, output: ThreadOutput): Job {
+  const outlining = outline === undefined ? null : createOutlining(outline.fingerprintKey);
+  const indexing = index === undefined ? outlining : createIndexing(index.fingerprintKey, output);
   const verifier = createArchiveVerifier({
     freesOutput: true,
     ...(limits !== undefined && { limits }),
@@ -32,12 +36,7 @@ export function startVerifyJob({ limits, index }: VerifyJob, output: ThreadOutpu
       await output.drained();
     },
     end: () =>
-      finish(
-        verifier.end().then((report) => {
-          const none = { inspection: null, isIndexed: false, indexFault: null };
-          return { report, ...(indexing?.finish(report) ?? none) };
-        }),
-      ),
+      finish(verifier.end().then((report) => ({ report, ...(indexing?.finish(report) ?? nothing) }))),
     result,
   };
 }
@@ -46,6 +45,28 @@ type Indexing = {
   readonly visitor: RecordVisitor;
   readonly finish: (report: VerifyReport) => Omit<VerifyJobResult, "report">;
 };
+
+function createOutlining(fingerprintKey: string): Indexing {
+  const inspector = createInspector({ kvDepth: 0 });
+  const outliner = createOutliner(createFingerprinter(fingerprintKey));
+  return {
+    visitor: {
+      kv: (record) => {
+        inspector.kv?.(record);
+        outliner.kv(record);
+      },
+      other: (record) => {
+        inspector.other?.(record);
+        outliner.other(record);
+      },
+    },
+    finish: (report) => {
+      if (!report.ok) return nothing;
+      const inspection = inspector.result(report);
+      return { ...nothing, inspection, outline: outliner.result(inspection) };
+    },
+  };
+}
 
 /** A failed index says nothing about the archive. It is dropped and can be created again later. */
 export function createIndexing(
@@ -79,7 +100,7 @@ export function createIndexing(
       },
     },
     finish: (report) => {
-      if (!report.ok) return { inspection: null, isIndexed: false, indexFault: null };
+      if (!report.ok) return nothing;
       const inspection = inspector.result(report);
       unlessFailed(() => finishIndex(writer, report, inspection));
       output.flush();

@@ -1,6 +1,6 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { type StoredArchive, verifyStored } from "#core/backup/snapshots/index.ts";
-import type { Comparison } from "#core/inspect/comparisons/contract.ts";
+import { verifyStored } from "#core/backup/snapshots/index.ts";
+import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { damagedLine, unreadableLine } from "./archive-lines.ts";
@@ -14,19 +14,28 @@ import { liveLines } from "./live-lines.ts";
 export function createArchiveChecks(deps: PreflightDeps) {
   const { snapshots, contents, comparisons, clusters } = deps;
 
-  async function compareWithLive(target: PreflightTarget, context: PreflightContext): Promise<Comparison> {
+  /** @returns `sides` null: the comparison has failed. */
+  async function compareWithLive(target: PreflightTarget, context: PreflightContext) {
     const { clusterId, datacenter, snapshotId } = target;
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
-    const { id, start } = await comparisons.prepare(input, "preflight", context.token);
+    const index = await contents.indexOf(await snapshots.stored(snapshotId));
+    let live: Outline | undefined;
+    const { id, start } = await comparisons.prepare(input, "preflight", context.token, (outline) => {
+      live = outline;
+    });
     context.onComparison(id);
-    await start(null);
-    return comparisons.get(id);
+    const [, snapshot] = await Promise.all([start(null), outlineOf(index)]);
+    const ready = comparisons.get(id);
+    return { ready, sides: ready.state === "ready" && live !== undefined ? { live, snapshot } : null };
   }
 
-  async function checkLive(target: PreflightTarget, live: StoredArchive, targetVersion: string | null) {
+  async function checkLive(
+    target: PreflightTarget,
+    sides: { live: Outline; snapshot: Outline },
+    targetVersion: string | null,
+  ) {
     return liveLines({
-      snapshot: await contents.indexOf(await snapshots.stored(target.snapshotId)),
-      live: await contents.indexOf(live),
+      ...sides,
       datacenter: target.datacenter,
       targetVersion,
       removalPercent: (await clusters.get(target.clusterId)).removalPercent,
@@ -52,14 +61,13 @@ export function createArchiveChecks(deps: PreflightDeps) {
     let liveBytes: number | null = null;
     if (current.state === "ok") {
       context.onPhase("comparing");
-      const ready = await compareWithLive(target, context);
+      const { ready, sides } = await compareWithLive(target, context);
       liveBytes = ready.a.archiveBytes;
-      if (ready.state === "ready") {
+      if (sides !== null) {
         const impact = await readImpact(comparisons, ready);
-        const [live] = comparisons.archives(ready.id);
-        impact.isTargetEmpty = await isEmpty(await contents.indexOf(live));
+        impact.isTargetEmpty = isEmpty(sides.live);
         const compared = pass("impact", "Compared with the live data");
-        const lines = [verified, compared, ...(await checkLive(target, live, current.consulVersion))];
+        const lines = [verified, compared, ...(await checkLive(target, sides, current.consulVersion))];
         return { lines, impact, liveIndex: ready.a.raftIndex, comparisonId: ready.id, liveBytes };
       }
       problem = ready.failureText;

@@ -1,7 +1,7 @@
-import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { CheckResult } from "./line.ts";
-import { findAgentNodes, isMap, records, text } from "./snapshot-facts.ts";
+import { text } from "./snapshot-facts.ts";
 
 /** Record types that hold nothing of a user. Any type that this file doesn't name counts as data. */
 const bookkeeping: readonly RecordKind[] = [
@@ -21,28 +21,21 @@ const bookkeeping: readonly RecordKind[] = [
 const builtInId = /^0{8}-0{4}-0{4}-0{4}-0{11}\d$/;
 
 /** Whether a datacenter only has what Consul writes when servers start, agents join and ACLs are bootstrapped. */
-export async function isEmpty(live: ContentsIndex): Promise<boolean> {
-  if ((await live.kv.stats("")).keys > 0) return false;
-  for (const { kind, count } of live.kinds())
-    if (count > 0 && !(await isWrittenByConsul(live, kind, count))) return false;
-  return true;
-}
+export const isEmpty = (live: Outline): boolean =>
+  [...live.kinds].every(([kind, count]) => isWrittenByConsul(live, kind, count));
 
-async function isWrittenByConsul(live: ContentsIndex, kind: RecordKind, count: number): Promise<boolean> {
+function isWrittenByConsul(live: Outline, kind: RecordKind, count: number): boolean {
   switch (kind) {
     case "acl-token":
       // These are the anonymous token and the bootstrap token.
       return count <= 2;
     case "node":
     case "check":
-      return count <= (await findAgentNodes(live)).length;
+      return count <= live.agentNodes.size;
     case "acl-policy":
-      for await (const { fields } of records(live, kind)) if (!builtInId.test(text(fields.ID))) return false;
-      return true;
+      return live.records.every((record) => record.kind !== kind || builtInId.test(text(record.fields.ID)));
     case "service":
-      for await (const { fields } of records(live, kind))
-        if (!isMap(fields.Service) || fields.Service.Service !== "consul") return false;
-      return true;
+      return count === live.instances.filter(({ name }) => name === "consul").length;
     default:
       return bookkeeping.includes(kind);
   }

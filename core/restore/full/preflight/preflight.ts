@@ -1,4 +1,5 @@
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
+import { allEnded } from "#core/kernel/all-ended.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
 import { ageLine, damagedLine } from "./archive-lines.ts";
@@ -85,10 +86,15 @@ export function createPreflightChecks(deps: PreflightDeps) {
     if (typeof facts === "string")
       return { lines: [damagedLine(facts)], impact: null, liveIndex: null, comparisonId: null };
     const { current, lines, primary } = await targetLines(target, context.token, { known: facts });
-    lines.push(...(await snapshotLines(target, { snapshot, facts, current }, context)));
-    context.onLines(inOrder(lines));
     context.signal.throwIfAborted();
-    const { liveBytes, ...found } = await archiveAndImpact(target, snapshot, current, context);
+    // The contents are checked while Consul writes its snapshot.
+    const [{ liveBytes, ...found }] = await allEnded([
+      archiveAndImpact(target, snapshot, current, context),
+      snapshotLines(target, { snapshot, facts, current }, context).then((more) => {
+        lines.push(...more);
+        context.onLines(inOrder(lines));
+      }),
+    ]);
     // Checked last, because the copy of the live state is on the disk now.
     lines.push(await checkDiskSpace(target, liveBytes, current.state === "ok"));
     const { impact, liveIndex } = found;

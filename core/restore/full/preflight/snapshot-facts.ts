@@ -85,7 +85,7 @@ async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<
   return found;
 }
 
-export async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
+async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
   const nodes = new Set<string>();
   for await (const { fields } of records(index, "check", "serfHealth")) {
     const check = fields.Check;

@@ -1,9 +1,17 @@
 import { expect, it } from "vitest";
+import { outlineOf } from "#core/engine/archive/changes/index.ts";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { makeIndex, otherRecord, sourceOf } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import {
+  makeIndex,
+  otherRecord,
+  sourceOf,
+  testFacts,
+} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { findWorkloadImpact } from "./workloads.ts";
 
 type Actions = Record<string, string>;
+
+const facts = { ...testFacts, inspection: { loadFaults: [] } };
 
 const formats = {
   "a config entry": (actions: Actions) => {
@@ -21,8 +29,12 @@ it.each<[string, Actions, boolean]>([
   ["a source was overwritten", { web: "deny", cart: "allow" }, true],
 ])("knows whether intentions come back if %s", async (_, live, hasIntentionsBack) => {
   for (const [format, toRecords] of Object.entries(formats)) {
-    const indexOf = (actions: Actions) => openContentsIndex(sourceOf(makeIndex(toRecords(actions))));
-    const sides = { live: await indexOf(live), snapshot: await indexOf({ web: "allow", cart: "allow" }) };
-    expect(await findWorkloadImpact(sides, 0), format).toMatchObject({ hasIntentionsBack });
+    const outlineWith = (actions: Actions) =>
+      openContentsIndex(sourceOf(makeIndex(toRecords(actions), { facts }))).then(outlineOf);
+    const sides = {
+      live: await outlineWith(live),
+      snapshot: await outlineWith({ web: "allow", cart: "allow" }),
+    };
+    expect(findWorkloadImpact(sides, 0), format).toMatchObject({ hasIntentionsBack });
   }
 });

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { RecordFields } from "#core/engine/archive/contract.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { findAgentNodes, hasExpired, isMap, records, text } from "./snapshot-facts.ts";
+import { hasExpired, isMap, text } from "./snapshot-facts.ts";
 
 /** A number of tokens or instances, and the names of their services. */
 const affected = z.object({ count: z.number(), names: z.array(z.string()) });
@@ -29,12 +29,12 @@ type Workloads = {
 };
 
 /** Compares the workloads of the data that a restore replaces with those of its snapshot. */
-export async function findWorkloadImpact(
-  sides: { live: ContentsIndex; snapshot: ContentsIndex },
+export function findWorkloadImpact(
+  sides: { live: Outline; snapshot: Outline },
   nowMs: number,
-): Promise<WorkloadImpact> {
-  const live = await readWorkloads(sides.live, nowMs);
-  const snapshot = await readWorkloads(sides.snapshot, nowMs);
+): WorkloadImpact {
+  const live = workloadsOf(sides.live, nowMs);
+  const snapshot = workloadsOf(sides.snapshot, nowMs);
   const tokens = onlyIn(live.tokens, snapshot.tokens);
   const tokensOf = byName(tokens);
   // An agent registers its services again, unless their token is gone.
@@ -66,41 +66,20 @@ const namesOf = (all: readonly Named[]): string[] => [...byName(all).keys()].sor
 const onlyIn = <One>(these: ReadonlyMap<string, One>, others: ReadonlyMap<string, One>): One[] =>
   [...these].filter(([id]) => !others.has(id)).map(([, one]) => one);
 
-async function readWorkloads(index: ContentsIndex, nowMs: number): Promise<Workloads> {
-  const found: Workloads = {
-    tokens: new Map(),
-    instances: new Map(),
-    intentions: await readIntentions(index),
+function workloadsOf({ records, instances, agentNodes }: Outline, nowMs: number): Workloads {
+  const tokens = records.filter((record) => isIssuedToken(record) && !hasExpired(record.fields, nowMs));
+  return {
+    tokens: new Map(tokens.map(({ identity, fields }) => [identity, { name: holderOf(fields) }])),
+    instances: new Map(instances.map(({ id, name, node }) => [id, { name, hasAgent: agentNodes.has(node) }])),
+    intentions: new Set(records.flatMap(intentionsIn)),
   };
-  for await (const token of records(index, "acl-token"))
-    if (isIssuedToken(token) && !hasExpired(token.fields, nowMs))
-      found.tokens.set(token.identity, { name: holderOf(token.fields) });
-  const agents = new Set((await findAgentNodes(index)).map((node) => node.toLowerCase()));
-  for await (const { identity, fields } of records(index, "service")) {
-    const { Service: service } = fields;
-    // A sidecar is a part of its workload, and a peer sends its services again.
-    if (!isMap(service) || service.Kind === "connect-proxy" || text(service.PeerName) !== "") continue;
-    // A pod of a StatefulSet keeps its ID, but gets a new address.
-    const id = `${identity} ${text(service.Address) || text(fields.Address)} ${service.Port}`;
-    found.instances.set(id, {
-      name: text(service.Service),
-      hasAgent: agents.has(text(fields.Node).toLowerCase()),
-    });
-  }
-  return found;
 }
 
 /** Each intention with its effect. Since Consul 1.9, one config entry has all intentions of a destination. */
-async function readIntentions(index: ContentsIndex): Promise<Set<string>> {
-  const found = new Set<string>();
-  for await (const { identity, fields } of records(index, "intention"))
-    found.add(`${identity} ${text(fields.Action)}`);
-  for await (const { identity, fields } of records(index, "config-entry", "service-intentions/")) {
-    const sources = isMap(fields.Entry) ? mapsIn(fields.Entry.Sources) : [];
-    for (const { Peer, Name, Action } of sources)
-      found.add([identity, Peer, Name, Action].map(text).join(" "));
-  }
-  return found;
+function intentionsIn({ kind, identity, fields }: Outline["records"][number]): string[] {
+  if (kind === "intention") return [`${identity} ${text(fields.Action)}`];
+  const sources = isMap(fields.Entry) ? mapsIn(fields.Entry.Sources) : [];
+  return sources.map(({ Peer, Name, Action }) => [identity, Peer, Name, Action].map(text).join(" "));
 }
 
 /** The service of a token, or else where it is from. */

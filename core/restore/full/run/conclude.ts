@@ -81,7 +81,7 @@ export function createConclusion(deps: RunDeps) {
       const { signal } = job;
       const [found, workloads] = await Promise.all([
         examine(about, { clock, signal, say: steps.log }),
-        findReplacedWorkloads(deps, row),
+        findReplacedWorkloads(deps, row, job.progress.safetyOutline),
       ]);
       const outcome = await keepFinding(restoring, found, workloads);
       say(outcome.text);

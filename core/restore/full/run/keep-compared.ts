@@ -52,7 +52,7 @@ async function keep(deps: RunDeps, restoring: Restoring, { snapshot, token }: Co
 }
 
 async function take(
-  { db, snapshots, audit }: RunDeps,
+  { db, snapshots, contents, audit }: RunDeps,
   { row, subject: ofRestore }: Restoring,
   from: { temporary?: TemporaryToKeep },
   token?: string,
@@ -69,6 +69,7 @@ async function take(
     await audit.write(subject, "intent", null, tx);
     return snapshots.prepareTake(input, { ...by, ...from, source }, tx);
   });
+  if (from.temporary !== undefined) contents.postponeIndex(id);
   start(subject);
   return snapshots.ended(id);
 }

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
 import type { CheckResult } from "../preflight/line.ts";
@@ -13,12 +14,14 @@ import type { RestoreRecord } from "../store.ts";
 export async function findReplacedWorkloads(
   { snapshots, contents, clock }: Pick<PreflightDeps, "snapshots" | "contents" | "clock">,
   { snapshotId, safetySnapshotId }: RestoreRecord,
+  /** After a restart, it is read from the index. */
+  safetyOutline: Outline | undefined,
 ): Promise<WorkloadImpact | undefined> {
   if (safetySnapshotId === null) return undefined;
-  const indexOf = async (id: string) => contents.indexOf(await snapshots.stored(id));
+  const read = async (id: string) => outlineOf(await contents.indexOf(await snapshots.stored(id)));
   try {
-    const sides = { live: await indexOf(safetySnapshotId), snapshot: await indexOf(snapshotId) };
-    return await findWorkloadImpact(sides, clock.nowMs());
+    const sides = { live: safetyOutline ?? (await read(safetySnapshotId)), snapshot: await read(snapshotId) };
+    return findWorkloadImpact(sides, clock.nowMs());
   } catch {
     return undefined;
   }

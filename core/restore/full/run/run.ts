@@ -36,13 +36,15 @@ export function createRestoreRun(deps: RunDeps) {
     const kept = await deps.keepAuthMethods(row, secrets.token);
     if (kept.length > 0) await steps.log(`Auth methods saved with the safety snapshot: ${kept.join(", ")}`);
     const unneeded = new AbortController();
-    const [checkedVersion] = await Promise.all([
+    const [checkedVersion, sample] = await Promise.all([
       checkInAdvance(deps, row.snapshotId, AbortSignal.any([job.signal, unneeded.signal])),
+      // Without a safety snapshot, the raft index must be read as late as possible.
+      row.withoutSafetyReason === null ? conclusion.keepSample(row, secrets.token) : null,
       takeSafety(deps, restoring),
     ]).finally(() => unneeded.abort());
     job.signal.throwIfAborted();
     job.progress.phase = "sending";
-    await noteLiveIndex(row.id, await conclusion.keepSample(row, secrets.token));
+    if (sample === null) await noteLiveIndex(row.id, await conclusion.keepSample(row, secrets.token));
     await assertSafetySnapshot(deps, row.id);
     return send(deps, restoring, checkedVersion);
   }

@@ -1,4 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
@@ -12,7 +13,7 @@ import { acceptedOf } from "./outcome-words.ts";
 /** A rollback after more than a month is unlikely. Until then, nothing deletes the snapshot. */
 const safetyPinnedMs = 30 * 24 * 3_600_000;
 
-type SafetyDeps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit">;
+type SafetyDeps = Pick<RunDeps, "db" | "store" | "snapshots" | "contents" | "audit">;
 
 /**
  * Takes the safety snapshot: consistent, verified, pinned. Only skipped if a user gave a reason.
@@ -54,12 +55,13 @@ async function startTake(deps: SafetyDeps, { row, job, secrets, subject }: Resto
   const reason = `safety snapshot of ${row.id}`;
   const takeSubject: AuditSubject = { ...subject, action: "snapshot.take", reason };
   const { id, start } = await deps.db.transaction(async (tx) => {
-    const prepared = await prepareTake(deps, { row, secrets }, tx);
+    const prepared = await prepareTake(deps, { row, secrets, job }, tx);
     await deps.store.update(row.id, { safetySnapshotId: prepared.id }, tx);
     await deps.audit.write(takeSubject, "intent", null, tx);
     return prepared;
   });
   job.progress.safetyId = id;
+  deps.contents.postponeIndex(id);
   start(takeSubject);
   // Cancelling may have happened before there was a snapshot to cancel.
   if (job.signal.aborted) await deps.snapshots.cancel(id, "the restore").catch(() => undefined);
@@ -68,7 +70,7 @@ async function startTake(deps: SafetyDeps, { row, job, secrets, subject }: Resto
 
 function prepareTake(
   { snapshots }: SafetyDeps,
-  { row, secrets }: Pick<Restoring, "row" | "secrets">,
+  { row, secrets, job }: Pick<Restoring, "row" | "secrets" | "job">,
   tx: Tx,
 ) {
   const input = {
@@ -87,6 +89,9 @@ function prepareTake(
     correlationId: row.correlationId,
     source: "safety" as const,
     pinnedMs: safetyPinnedMs,
+    onOutline: (outline: Outline) => {
+      job.progress.safetyOutline = outline;
+    },
   };
   return snapshots.prepareTake(input, by, tx);
 }

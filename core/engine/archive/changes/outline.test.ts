@@ -1,0 +1,32 @@
+import { createReadStream } from "node:fs";
+import { expect, it } from "vitest";
+import { sourceOf } from "../contents-index/index-for-tests.ts";
+import { openContentsIndex } from "../contents-index/open.ts";
+import { readInThread } from "../thread/index.ts";
+import { type Outline, outlineOf } from "./outline.ts";
+
+const key = { fingerprintKey: "a key for tests" };
+/** An index has its records by type, and an archive in Consul's order. */
+const sorted = (outline: Outline | undefined) => ({
+  ...outline,
+  records: outline?.records.toSorted((one, other) => one.kind.localeCompare(other.kind)),
+});
+
+it.each(["1.8.7", "1.21", "2.1"])(
+  "an archive of Consul %s has the same outline as its index, without writing one",
+  async (version) => {
+    const open = async () =>
+      createReadStream(new URL(`../../../../testing/consul-snapshots/${version}/full.snap`, import.meta.url));
+    const output: Buffer[] = [];
+    const options = { onOutput: (bytes: Buffer) => void output.push(bytes) };
+
+    const outlined = await readInThread({ kind: "verify", outline: key }, [open], options);
+    expect(output).toEqual([]);
+    expect(outlined.outline?.instances.length).toBeGreaterThan(0);
+
+    const indexed = await readInThread({ kind: "verify", index: key }, [open], options);
+    const index = await openContentsIndex(sourceOf(Buffer.concat(output)));
+    expect(sorted(outlined.outline)).toEqual(sorted(await outlineOf(index)));
+    expect(outlined.inspection).toEqual(indexed.inspection);
+  },
+);

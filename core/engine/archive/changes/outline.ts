@@ -1,0 +1,117 @@
+import type { ContentsIndex } from "../contents-index/open.ts";
+import { decodeRecord } from "../contents-index/record-lines.ts";
+import type { Inspection, LoadFault } from "../contract.ts";
+import { fieldsOf, textOf } from "../records/identity.ts";
+import type { KvRecord, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
+import { redactRecord } from "../redaction/redact-record.ts";
+import type { Fingerprinter } from "../redaction/redacted-value.ts";
+import { looksSecret } from "../redaction/secret-shapes.ts";
+import type { RecordCounts } from "./contract.ts";
+import { countRecords, createCounter } from "./counts.ts";
+
+type OutlinedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
+
+/** A service instance. Its `id` includes the address, because a pod of a StatefulSet keeps its ID at a new one. */
+type Instance = { id: string; name: string; node: string };
+
+/** What a restore must know about an archive. It has no secrets, and takes a fraction of the time of an index. */
+export type Outline = {
+  /** The number of records of each type that occurs, keys included. */
+  kinds: ReadonlyMap<RecordKind, number>;
+  counts: RecordCounts;
+  loadFaults: readonly LoadFault[];
+  /** The nodes with a Consul agent, in lower case. */
+  agentNodes: ReadonlySet<string>;
+  /** Sidecars are left out, because they belong to another instance. So are the services of peers. */
+  instances: readonly Instance[];
+  /** Tokens, policies and intentions, with only some of their fields. */
+  records: readonly OutlinedRecord[];
+};
+
+const keptFields: { readonly [kind in RecordKind]?: readonly string[] } = {
+  "acl-token": ["AuthMethod", "Description", "ExpirationTime", "ServiceIdentities", "TemplatedPolicies"],
+  "acl-policy": ["ID"],
+  intention: ["Action"],
+  "config-entry": ["Entry"],
+};
+
+/** Outlines an archive while it is read, as a visitor of its records. */
+export function createOutliner(fingerprintOf: Fingerprinter) {
+  const kinds = new Map<RecordKind, number>();
+  const count = (kind: RecordKind) => kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
+  const counter = createCounter();
+  const { add, ...collected } = createCollector((record) => redactRecord(record, fingerprintOf));
+  let keysWithoutLock = 0;
+  return {
+    kv({ lockIndex, session }: KvRecord): void {
+      count("kv");
+      if (lockIndex === 0 && session === "") keysWithoutLock += 1;
+    },
+    other(record: OtherRecord): void {
+      count(record.kind);
+      counter.add(record);
+      add(record);
+    },
+    result: ({ loadFaults }: Inspection): Outline => ({
+      ...collected,
+      kinds,
+      counts: counter.result(kinds, keysWithoutLock),
+      loadFaults,
+    }),
+  };
+}
+
+/** The same outline for an archive that has an index, whose records are redacted already. */
+export async function outlineOf(index: ContentsIndex): Promise<Outline> {
+  const { add, ...collected } = createCollector((record) => record);
+  const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
+  for (const kind of kinds.keys()) {
+    if (kind !== "service" && kind !== "check" && keptFields[kind] === undefined) continue;
+    for await (const lines of index.lines(kind))
+      for (const line of lines)
+        if (kind !== "check" || line.includes("serfHealth")) add(decodeRecord(kind, line));
+  }
+  const { loadFaults } = index.facts.inspection as unknown as Inspection;
+  return { ...collected, kinds, counts: await countRecords(index), loadFaults };
+}
+
+function createCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord, "kind">) {
+  const agentNodes = new Set<string>();
+  const instances: Instance[] = [];
+  const records: OutlinedRecord[] = [];
+
+  function add(record: OutlinedRecord): void {
+    const { kind, fields } = record;
+    if (kind === "check" && textOf(fieldsOf(fields, "Check"), "CheckID") === "serfHealth")
+      agentNodes.add(publicText(fields, "Node").toLowerCase());
+    const instance = kind === "service" ? toInstance(fields) : null;
+    if (instance !== null) instances.push(instance);
+    const names = keptFields[kind];
+    if (names === undefined || (kind === "config-entry" && !record.identity.includes("service-intentions/")))
+      return;
+    const redacted = redact(record);
+    const kept = Object.fromEntries(names.map((name) => [name, redacted.fields[name] ?? null]));
+    records.push({ kind, identity: redacted.identity, fields: kept });
+  }
+
+  return { add, agentNodes, instances, records };
+}
+
+function toInstance(fields: RecordFields): Instance | null {
+  const service = fieldsOf(fields, "Service");
+  if (service === null || service.Kind === "connect-proxy" || textOf(service, "PeerName") !== "") return null;
+  const node = publicText(fields, "Node");
+  const address = publicText(service, "Address") || publicText(fields, "Address");
+  const scope = ["Partition", "Namespace"].map((name) => publicText(service, name) || "default");
+  return {
+    id: [...scope, node, publicText(service, "ID"), address, service.Port].join(" "),
+    name: publicText(service, "Service"),
+    node: node.toLowerCase(),
+  };
+}
+
+/** An index redacts a text that looks like a secret, whatever its field. */
+function publicText(fields: RecordFields, name: string): string {
+  const text = fields[name];
+  return typeof text === "string" && !looksSecret(text) ? text : "";
+}
