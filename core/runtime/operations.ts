@@ -24,6 +24,7 @@ import { type ApprovalService, createApprovalOperations } from "#core/platform/a
 import { createAuditOperations } from "#core/platform/audit/index.ts";
 import { createClusterOperations } from "#core/platform/clusters/index.ts";
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
+import { createDifferenceOperations } from "#core/restore/differences/index.ts";
 import { createDrillOperations } from "#core/restore/drills/index.ts";
 import { createRestoreOperations } from "#core/restore/full/index.ts";
 import { createPartialRestoreOperations } from "#core/restore/partial/index.ts";
@@ -77,6 +78,7 @@ export function createOperations(deps: OperationDeps) {
     ...createLossOperations(deps),
     ...createComparisonOperations(deps),
     ...createPartialRestoreOperations(deps),
+    ...createDifferenceOperations(deps),
     ...createDrillOperations(deps),
     ...createRestoreOperations(deps),
   });

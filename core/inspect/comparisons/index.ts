@@ -1,2 +1,2 @@
-export { createComparisonOperations } from "./operations.ts";
+export { comparisonTarget, createComparisonOperations } from "./operations.ts";
 export { type ComparisonService, createComparisonService } from "./service.ts";

@@ -8,6 +8,7 @@ import type { Datacenter, Scope } from "#core/kernel/permission.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import {
+  type Comparison,
   comparison,
   comparisonRef,
   differencesInput,
@@ -28,12 +29,7 @@ export function createComparisonOperations(deps: {
   tickets: TicketService;
 }) {
   const { comparisons, snapshots, tickets } = deps;
-  const targetOf = (id: string) => {
-    const { a, b } = comparisons.get(id);
-    const label = `${nameOf(a)} and ${nameOf(b)}`;
-    const [first, second = null] = [a.snapshotId, b.snapshotId].filter((one) => one !== null);
-    return { kind: "comparison", id: first ?? null, label, snapshotId: second, scopes: [a, b].map(toScope) };
-  };
+  const targetOf = (id: string) => comparisonTarget(comparisons.get(id));
   const scopeOf = (side: Side) =>
     "snapshotId" in side ? snapshots.scopeOf(side.snapshotId) : Promise.resolve(toScope(side));
   const seenWith = "snapshot.read" as const;
@@ -148,6 +144,13 @@ export function createComparisonOperations(deps: {
       },
     }),
   };
+}
+
+/** Users need access to both sides. */
+export function comparisonTarget({ a, b }: Comparison) {
+  const label = `${nameOf(a)} and ${nameOf(b)}`;
+  const [first, second = null] = [a.snapshotId, b.snapshotId].filter((one) => one !== null);
+  return { kind: "comparison", id: first ?? null, label, snapshotId: second, scopes: [a, b].map(toScope) };
 }
 
 type Side = { snapshotId: string } | Datacenter;

@@ -50,6 +50,14 @@ export function createComparisonService(deps: ComparisonDeps) {
     throw new AppError({ code: "conflict", userMessage });
   }
 
+  /** Every difference except churn, always in the same order. */
+  async function* lines(id: string) {
+    const reader = createDifferencesReader(results, id, readyEntry(id).sections);
+    for (const kind of reader.kinds) {
+      for await (const { line } of reader.lines(kind, 0)) if (!line.churn) yield line;
+    }
+  }
+
   return {
     /**
      * Reuses a comparison of the same two snapshots. A live side is always read again.
@@ -141,12 +149,9 @@ export function createComparisonService(deps: ComparisonDeps) {
 
     /** Every difference as a row, in order, churn left out; for an export. */
     async *rows(id: string) {
-      const entry = readyEntry(id);
-      const reader = createDifferencesReader(results, entry.id, entry.sections);
-      for (const kind of reader.kinds) {
-        for await (const { line } of reader.lines(kind, 0)) if (!line.churn) yield toDifferenceRow(line);
-      }
+      for await (const line of lines(id)) yield toDifferenceRow(line);
     },
+    lines,
 
     value: async (id: string, keyId: string) => values.ofKey(readyEntry(id).archives, keyId, false),
     reveal: async (id: string, keyId: string) => values.ofKey(readyEntry(id).archives, keyId, true),

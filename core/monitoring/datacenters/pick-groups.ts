@@ -1,9 +1,10 @@
 import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
 import { type ComingBack, lossWords, type MissingPart } from "#core/inspect/changes/contract.ts";
 import { createRoutine } from "#core/inspect/changes/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
-import { selectionsMax } from "#core/restore/partial/names.ts";
-import type { PickGroup } from "./contract.ts";
+import { isConsulsOwn, selectionsMax } from "#core/restore/partial/contract.ts";
+import { groupNamesMax, type PickGroup } from "./contract.ts";
 import { named, say } from "./phrase.ts";
 
 const inside = (folder: string, names: readonly string[]): string[] =>
@@ -91,4 +92,21 @@ export function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: Ch
     isPreselected: false,
     selections: isFolder ? byPrefix : [{ keyId }],
   };
+}
+
+/** Each group fits into one plan. */
+export function changedEntryGroups(identities: readonly string[]): PickGroup[] {
+  const kind = "config-entry";
+  const restorable = identities.filter((identity) => !isConsulsOwn(kind, identity));
+  const batches = groupBy(restorable.entries(), ([at]) => Math.floor(at / selectionsMax));
+  return [...batches].map(([batch, entries]) => ({
+    id: `changed:${kind}:${batch}`,
+    title: say("Config entries"),
+    count: entries.length,
+    countText: lossWords([{ kind, count: entries.length }]),
+    note: "",
+    names: entries.slice(0, groupNamesMax).map(([, identity]) => identity),
+    isPreselected: false,
+    selections: entries.map(([, identity]) => ({ kind, identity })),
+  }));
 }

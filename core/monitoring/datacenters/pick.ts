@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type ChangedKeys, findChangedKeys } from "#core/engine/archive/changes/index.ts";
+import { type ChangedKeys, compareRecords, findChangedKeys } from "#core/engine/archive/changes/index.ts";
 import type { ComingBack } from "#core/inspect/changes/contract.ts";
 import { type Losses, routineMs } from "#core/inspect/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -13,7 +13,7 @@ import { countOf } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
 import { presenceOf } from "./key-presence.ts";
 import { named, say, sentences } from "./phrase.ts";
-import { changedGroup, missingGroups, routineAmong } from "./pick-groups.ts";
+import { changedEntryGroups, changedGroup, missingGroups, routineAmong } from "./pick-groups.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "get">;
@@ -21,6 +21,7 @@ type Deps = {
   losses: Pick<Losses, "comingBack" | "hasKey" | "history">;
   clock: Clock;
 };
+type ChangedData = ChangedKeys & { configEntries: string[] };
 type Lists = Pick<PickedSnapshot, "comesBack" | "reverted" | "note">;
 
 const revertedMax = 20;
@@ -33,17 +34,19 @@ const unreadable: Lists = {
 
 /** What a restore of one snapshot would change. Reads only indexes and the stored live check. */
 export function createPick({ snapshots, contents, losses, clock }: Deps) {
-  const pairs = new Map<string, ChangedKeys>();
+  const pairs = new Map<string, ChangedData>();
   const open = (id: string) => contents.openWhole(id, null).catch(() => null);
 
   /** Pages ask again after every change, and a million keys take a second. null: an index can't be read. */
-  async function changedBetween(id: string, latestId: string): Promise<ChangedKeys | null> {
+  async function changedBetween(id: string, latestId: string): Promise<ChangedData | null> {
     const known = pairs.get(`${id} ${latestId}`);
     if (known !== undefined) return known;
     const [before, after] = [await open(id), await open(latestId)];
     if (before === null || after === null) return null;
     const { keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
-    const found = { ...counts, keyPaths: keyPaths.slice(0, revertedMax) };
+    const configEntries: string[] = [];
+    await compareRecords("config-entry", before, after, (identity) => configEntries.push(identity));
+    const found = { ...counts, configEntries, keyPaths: keyPaths.slice(0, revertedMax) };
     if (pairs.size >= pairsKept) pairs.clear();
     pairs.set(`${id} ${latestId}`, found);
     return found;
@@ -53,7 +56,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     dc: Datacenter,
     takenAt: string,
     back: ComingBack | null,
-    changed: ChangedKeys | null,
+    changed: ChangedData | null,
   ): Promise<Lists> {
     if (back === null) return unreadable;
     const nowMs = clock.nowMs();
@@ -61,12 +64,13 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const history = hasOthers ? await losses.history(dc, new Date(nowMs - routineMs)) : [];
     const reverted = changed?.keyPaths.map(changedGroup) ?? [];
     const unlisted = (changed?.changed ?? 0) - reverted.reduce((sum, { count }) => sum + count, 0);
+    reverted.push(...changedEntryGroups(changed?.configEntries ?? []));
     const isLive = back.comparedWith === "live";
     const note = sentences(
       isLive ? "" : "It is compared with the latest snapshot, because no complete live check is newer.",
       isLive && back.count === 0 ? "The live check found nothing of it missing." : "",
-      unlisted > 0 ? `${countOf(unlisted, "more key")} changed in other folders.` : "",
-      "Compare values to see what was overwritten since the latest snapshot.",
+      unlisted > 0 ? `Keys have changed in more than ${revertedMax} folders.` : "",
+      "Compare with now to see everything that was overwritten.",
     );
     return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs)), reverted, note };
   }
@@ -126,7 +130,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
 }
 
 /** Only the live check knows how many newer keys there are now. */
-function removesWords(back: ComingBack | null, changed: ChangedKeys | null): string {
+function removesWords(back: ComingBack | null, changed: ChangedData | null): string {
   const newerKeys = back?.newerKeys ?? null;
   if (newerKeys === 0) return ". The live check found no newer keys.";
   if (newerKeys !== null) return ` and removes ${countOf(newerKeys, "newer key")}.`;

@@ -1,7 +1,7 @@
 import type { ChangeOutcome } from "./answers.ts";
 import { createChunks } from "./chunks.ts";
 import { toApplyChange } from "./key-changes.ts";
-import { type PlanItem, parsePlanItem } from "./plan-item.ts";
+import { needsWrite, type PlanItem, parsePlanItem } from "./plan-item.ts";
 import { putRecord } from "./put-record.ts";
 import { type ItemResult, type Journal, openJournal } from "./results.ts";
 import { type Ended, movedText, type RunDeps, unknownIndexText } from "./run.ts";
@@ -25,7 +25,7 @@ export async function applyPlan(
     for await (const { text } of files.lines(id, "items")) {
       if (isStopping()) return { stoppedBy: null };
       const item = parsePlanItem(text);
-      if (item.want === null) continue;
+      if (!needsWrite(item)) continue;
       if (item.kind !== "kv") {
         records.push(item);
         continue;
@@ -48,7 +48,12 @@ function toResult({ change, kind, index, text }: ChangeOutcome): ItemResult & { 
   const { n } = change;
   switch (kind) {
     case "done":
-      return { n, result: "applied", index, text: index === 0 ? unknownIndexText : text };
+      return {
+        n,
+        result: "applied",
+        index,
+        text: index === 0 && change.to !== null ? unknownIndexText : text,
+      };
     case "stale":
       return { n, result: "conflict", index: 0, text: movedText };
     case "refused":

@@ -61,6 +61,12 @@ describe("a partial restore without approval", () => {
   it.each<[string, Row, string | null]>([
     ["can write a fifth of the keys", writes(20), null],
     ["can't write more", writes(21), "more than 20% of the keys in dc1, so"],
+    ["can't delete", { countsJson: '{"delete":1,"keys":{"written":0,"all":100}}' }, "deletes keys"],
+    [
+      "can't write ACL records that differ",
+      { selectionJson: '[{"differences":"Roles","kind":"acl-role"}]' },
+      "ACL records",
+    ],
     ["can write other records", selecting("config-entry"), null],
     ["can't write an ACL policy", { ...selecting("acl-policy"), ...writes(0) }, "ACL records"],
     ["can't write an ACL token", selecting("acl-token"), "ACL records"],

@@ -8,7 +8,7 @@ import { assertReadable, parseFacts, parseSelections } from "./rows.ts";
 import { selectsAcls } from "./selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
-/** Whether a partial restore needs approval like a full one: if it changes permissions or many keys. */
+/** Whether a partial restore needs approval like a full one: if it deletes, or changes permissions or many keys. */
 export function createApprovalCheck(deps: {
   store: PartialRestoreStore;
   clusters: ClusterService;
@@ -36,7 +36,8 @@ export function createApprovalCheck(deps: {
       return null;
     if (selectsAcls(parseSelections(found)))
       return "This plan can change ACL records, so someone else must approve it.";
-    const { keys } = parseFacts(found);
+    const { keys, counts } = parseFacts(found);
+    if (counts.delete > 0) return "This plan deletes keys or records, so someone else must approve it.";
     if (keys === null) return "This plan was made by an older version, so someone else must approve it.";
     if (keys.written === 0) return null;
     const since = new Date(clock.nowMs() - dayMs);

@@ -32,6 +32,13 @@ export const selection = z.union([
   z.strictObject({ kind: z.enum(restorableKinds), onlyMissing: z.literal(true) }),
 ]);
 export type Selection = z.infer<typeof selection>;
+/** A plan from a comparison names its folders and record types, because it can have 200,000 single keys. */
+const plannedSelection = z.union([
+  ...selection.options,
+  z.object({ differences: z.string(), kind: z.enum(restorableKinds) }),
+  z.strictObject({ differences: z.string() }),
+]);
+export type PlannedSelection = z.infer<typeof plannedSelection>;
 
 const token = z.string().trim().max(4096).optional();
 export const planInput = z.object({
@@ -91,6 +98,7 @@ export type PlanWarning = z.infer<typeof planWarning>;
 const counts = z.object({
   create: z.number(),
   update: z.number(),
+  delete: z.number(),
   unchanged: z.number(),
   applied: z.number(),
   conflict: z.number(),
@@ -121,7 +129,7 @@ export const partialRestore = z.object({
   clusterId: z.string().nullable(),
   clusterName: z.string(),
   datacenter: z.string(),
-  selections: z.array(selection),
+  selections: z.array(plannedSelection),
   reason: z.string(),
   byName: z.string(),
   plannedAt: z.string(),
@@ -165,7 +173,7 @@ export type PartialRestoreListInput = z.input<typeof partialRestoreListInput>;
 
 export const partialRestoreRef = z.object({ id: z.string().min(1).max(60) });
 export const partialRestoreItemsInput = partialRestoreRef.extend({
-  /** A list with commas of create, update, unchanged, conflict, refused, applied, undone, undo_conflict, unknown. */
+  /** A list with commas of create, update, delete, unchanged, conflict, refused, applied, undone, undo_conflict, unknown. */
   show: z.string().max(120).optional(),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(500).default(100),

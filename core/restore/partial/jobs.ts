@@ -1,4 +1,3 @@
-import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -11,7 +10,7 @@ import { createJobs, type Job, type JobEnd } from "#core/platform/jobs/index.ts"
 import { readEarlierPlans } from "./acl/earlier-plans.ts";
 import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
 import { applyPlan } from "./apply.ts";
-import type { planInput } from "./contract.ts";
+import { countWrites } from "./contract.ts";
 import { endOf } from "./end.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 import {
@@ -30,6 +29,7 @@ import { createRetryingClient } from "./rate-limits.ts";
 import { firstRefusalIn, type Journal } from "./results.ts";
 import { type PartialRestoreProgress, parseFacts, parseSelections, toFactsJson } from "./rows.ts";
 import { countResults, noCounts } from "./run.ts";
+import type { Choice } from "./selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { undoPlan } from "./undo.ts";
 
@@ -86,7 +86,7 @@ export function createPartialRestoreJobs(deps: Deps) {
 
   async function plan(
     { row, token, subject }: Act,
-    selections: z.output<typeof planInput>["selections"],
+    choose: () => Promise<Choice>,
     job: PartialRestoreJob,
   ): Promise<void> {
     const facts = parseFacts(row);
@@ -100,10 +100,11 @@ export function createPartialRestoreJobs(deps: Deps) {
         readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
       };
       const about = { files, id: row.id, archive, reading, origin: { ...origin, target: row } };
-      const made = await makePlan({ ...about, ...sources }, selections);
+      const made = await makePlan({ ...about, ...sources }, await choose());
       const { create, update, unchanged } = made.counts;
       const counts = { ...noCounts, ...made.counts };
-      const text = `${create} to create, ${update} to update, ${unchanged} unchanged`;
+      const deleted = counts.delete > 0 ? `${counts.delete} to delete, ` : "";
+      const text = `${create} to create, ${update} to update, ${deleted}${unchanged} unchanged`;
       const outcome = { state: "planned", text, audit: "ok" } as const;
       return endOf(deps, { row, outcome, facts: { ...facts, ...made, counts }, subject });
     };
@@ -135,10 +136,11 @@ export function createPartialRestoreJobs(deps: Deps) {
       const reading = await readingFor(row, { token, signal, stopping, progress });
       if (!isUndo && facts.created === null) {
         const older = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
-        facts = await updateOlderPlan(older, parseSelections(row), facts);
+        const selections = parseSelections(row).flatMap((one) => ("differences" in one ? [] : [one]));
+        facts = await updateOlderPlan(older, selections, facts);
         await store.update(row.id, { countsJson: toFactsJson(facts) });
       }
-      const total = isUndo ? facts.counts.applied : facts.counts.create + facts.counts.update;
+      const total = isUndo ? facts.counts.applied : countWrites(facts.counts);
       const onProgress = (done: number) => {
         progress.progress = total === 0 ? null : Math.min(1, done / total);
       };
@@ -162,8 +164,7 @@ export function createPartialRestoreJobs(deps: Deps) {
   return {
     get: jobs.get,
     assertNotStopping: jobs.assertNotStopping,
-    plan: (act: Act, selections: z.output<typeof planInput>["selections"]) =>
-      begin(act, (job) => plan(act, selections, job)),
+    plan: (act: Act, choose: () => Promise<Choice>) => begin(act, (job) => plan(act, choose, job)),
     apply: (act: Act) => begin(act, (job) => write(act, false, job)),
     undo: (act: Act) => begin(act, (job) => write(act, true, job)),
 

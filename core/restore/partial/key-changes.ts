@@ -1,6 +1,6 @@
 import type { ValueReader } from "./files.ts";
 import type { KeyState, LiveKey } from "./kv-json.ts";
-import type { PlanItem, StoredValue } from "./plan-item.ts";
+import { needsWrite, type PlanItem, type StoredValue } from "./plan-item.ts";
 import type { KeyReading } from "./read-keys.ts";
 import type { ItemResult } from "./results.ts";
 
@@ -23,8 +23,9 @@ async function read(values: ValueReader, stored: StoredValue): Promise<KeyState>
 
 /** Returns null if the item needs no change. */
 export async function toApplyChange(item: PlanItem, values: ValueReader): Promise<KeyChange | null> {
-  if (item.want === null) return null;
-  return { n: item.n, key: keyOf(item), index: item.index, to: await read(values, item.want) };
+  if (!needsWrite(item)) return null;
+  const to = item.want === null ? null : await read(values, item.want);
+  return { n: item.n, key: keyOf(item), index: item.index, to };
 }
 
 /** Restores the previous state if the key still has our write. */

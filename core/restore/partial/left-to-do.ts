@@ -2,7 +2,7 @@ import type { NextStepName } from "#core/restore/verdict/index.ts";
 import { isAclKind } from "./contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 import { withMissing } from "./missing.ts";
-import { type PlanItem, parsePlanItem } from "./plan-item.ts";
+import { needsWrite, type PlanItem, parsePlanItem } from "./plan-item.ts";
 import { loadResults } from "./results.ts";
 import type { Facts } from "./rows.ts";
 
@@ -13,7 +13,7 @@ export async function withLeftToDo(files: PartialRestoreFiles, id: string, facts
   let { missing } = facts;
   for await (const { text } of files.lines(id, "items")) {
     const item = parsePlanItem(text);
-    if (item.want === null) continue;
+    if (!needsWrite(item)) continue;
     const result = results.of.get(item.n)?.result;
     if (result !== "applied") {
       const cause = result === "conflict" || result === "refused" ? result : "unwritten";

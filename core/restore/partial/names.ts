@@ -60,7 +60,10 @@ export const planKeptDays = 1;
 export const plannedKeysMax = 200_000;
 export const plannedBytesMax = 512 * 1024 * 1024;
 
-export const partialRestoreActions = ["create", "update", "unchanged"] as const;
+export const partialRestoreActions = ["create", "update", "unchanged", "delete"] as const;
+/** How many keys and records a plan changes. */
+export const countWrites = (counts: Record<"create" | "update" | "delete", number>): number =>
+  counts.create + counts.update + counts.delete;
 /** The result of an item. `conflict`: it was skipped, because it has changed since the plan was created. */
 export const partialRestoreResults = [
   "applied",

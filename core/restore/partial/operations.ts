@@ -8,6 +8,7 @@ import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
 import { checkAccepted } from "./accepted.ts";
 import {
   applyInput,
+  countWrites,
   onePartialRestore,
   partialRestoreItemsInput,
   partialRestoreItemsPage,
@@ -18,7 +19,7 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
-import { selectsAcls } from "./selection.ts";
+import { selectsAcls, toChoice } from "./selection.ts";
 import { labelOf } from "./selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
 
@@ -91,8 +92,13 @@ export function createPartialRestoreOperations(deps: {
       target: (context, input) =>
         createRestoreTarget({ clusters, snapshots }, (aim) => labelOf({ ...input, ...aim }))(context, input),
       before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
-      run: async (context, input) =>
-        beginAfterCommit(context, await partialRestores.preparePlan(input, startedBy(context), context.tx)),
+      run: async (context, input) => {
+        const request = { ...input, choose: async () => toChoice(input.selections) };
+        return beginAfterCommit(
+          context,
+          await partialRestores.preparePlan(request, startedBy(context), context.tx),
+        );
+      },
     }),
     "recoveries.apply": operation({
       api: ["POST /recoveries/{id}/apply", "Apply a partial restore", { status: 202 }],
@@ -130,12 +136,13 @@ export function createPartialRestoreOperations(deps: {
         if (clusterId === null || !found.canApply)
           throw conflict("This plan can no longer be applied. Create a new one.");
         checkAccepted(found.warnings, input);
-        const written = counts.create + counts.update;
+        const written = countWrites(counts);
         const changes = written === 1 ? "1 key or record" : `${written} keys and records`;
         // The approver may only see this sentence.
         const acls = selectsAcls(found.selections) ? ", including ACL records" : "";
+        const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
         const titles = found.warnings.map(({ title }) => `"${title}"`).join(" and ");
-        const text = `restore ${changes} from ${snapshotId}${acls}${titles === "" ? "" : `, despite ${titles}`}`;
+        const text = `restore ${changes} from ${snapshotId}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
         const waiting = await approvals.hold(context, {
           operation: "recoveries.apply",
           input,

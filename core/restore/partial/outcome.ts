@@ -1,6 +1,7 @@
 import { sentence } from "#core/kernel/sentence.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { PartialRestoreCounts, PartialRestoreState } from "./contract.ts";
+import { countWrites } from "./names.ts";
 import type { Ended } from "./run.ts";
 
 export type Outcome = { state: PartialRestoreState; text: string; audit: "ok" | "failed" | "unknown" };
@@ -15,7 +16,7 @@ const stoppedWords = "Interrupted because Snapkeep stopped.";
  */
 export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: number): Outcome {
   const { stoppedBy, stopped } = how;
-  const total = counts.create + counts.update + leftOut;
+  const total = countWrites(counts) + leftOut;
   const words = [
     `${formatCount(counts.applied)} of ${formatCount(total)} restored.`,
     leftOut > 0 ? `${formatCount(leftOut)} left out of the plan.` : "",

@@ -33,8 +33,8 @@ const planItem = z.object({
   /** The ModifyIndex in the datacenter at the time of the plan. 0: it didn't exist. */
   index: z.number(),
   liveBytes: z.number().nullable(),
-  snapshotBytes: z.number(),
-  /** null if the item needs no change. */
+  snapshotBytes: z.number().nullable(),
+  /** null if the item needs no change, or is deleted. */
   want: storedValue.nullable(),
   /** null if it didn't exist. */
   before: storedValue.nullable(),
@@ -45,6 +45,8 @@ const planItem = z.object({
 });
 export type PlanItem = z.infer<typeof planItem>;
 export type NewItem = Omit<PlanItem, "n">;
+
+export const needsWrite = ({ want, action }: PlanItem): boolean => want !== null || action === "delete";
 
 export const parsePlanItem = storedJson("the plan of a partial restore", planItem).read;
 export const parseStoredRecord = storedJson("the plan of a partial restore", storedRecord).read;

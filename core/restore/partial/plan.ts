@@ -2,11 +2,12 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { isAclKind, type Missing, type PlanWarning, type Selection } from "./contract.ts";
+import { countWrites, isAclKind, type Missing, type PlanWarning } from "./contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "./keys.ts";
-import { toMissing } from "./missing.ts";
+import { toMissing, withMissing } from "./missing.ts";
 import { readWanted, type Wanted } from "./plan-archive.ts";
+import { planDeletions } from "./plan-deletions.ts";
 import type { NewItem } from "./plan-item.ts";
 import { type LiveKeys, readLive } from "./plan-live.ts";
 import { type PlanNotes, toNotes } from "./plan-notes.ts";
@@ -14,7 +15,7 @@ import { type PlannedRecords, planRecords, type RecordSources } from "./plan-rec
 import { findWarnings, type Origin } from "./plan-warnings.ts";
 import type { Reading } from "./read-keys.ts";
 import type { Facts } from "./rows.ts";
-import { type Choice, keyOfName, listedName, toChoice } from "./selection.ts";
+import { type Choice, keyOfName, listedName } from "./selection.ts";
 
 type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created"> & {
   counts: Record<NewItem["action"], number>;
@@ -34,20 +35,20 @@ type PlanDeps = RecordSources & {
  * separate file. Writes nothing to Consul.
  * @throws AppError with the reason. There is no plan then.
  */
-export async function makePlan(deps: PlanDeps, selections: readonly Selection[]): Promise<Planned> {
+export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned> {
   const { files, id, archive, reading } = deps;
-  const choice = toChoice(selections);
   const plan = await files.append(id, "plan");
   const items = await files.append(id, "items");
-  const counts = { create: 0, update: 0, unchanged: 0 };
+  const counts = { create: 0, update: 0, delete: 0, unchanged: 0 };
   const add = async (item: NewItem): Promise<void> => {
-    items.addLine({ n: counts.create + counts.update + counts.unchanged, ...item });
+    items.addLine({ n: countWrites(counts) + counts.unchanged, ...item });
     counts[item.action] += 1;
     if (items.isFull()) await items.flush();
   };
   try {
     const wanted = await readWanted(archive, choice, plan, reading.signal);
     const keys = await planKeys(choice, wanted, await readLive(reading, choice, wanted, plan), add);
+    const kept = await planDeletions(reading, choice.deletions, plan, add);
     const records = await planRecords(deps, choice, wanted, plan);
     for (const item of records.items) await add(item);
     const warnings = await findWarnings({ ...deps, choice, wanted, keys, records });
@@ -58,8 +59,8 @@ export async function makePlan(deps: PlanDeps, selections: readonly Selection[])
     const withoutCas = written.filter(({ kind }) => kind !== "config-entry").length;
     return {
       counts,
-      notes: toNotes({ ...keys.notes, withoutCas, records: records.notes }),
-      missing: missingOf(keys.notes, records, wanted),
+      notes: toNotes({ ...keys.notes, withoutCas, records: [...records.notes, ...kept.notes] }),
+      missing: withMissing(missingOf(keys.notes, records, wanted), "leftOut", kept.labels),
       warnings,
       keys: { written: keys.written.length, all: wanted.allKeys },
       created: {

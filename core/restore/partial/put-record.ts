@@ -25,9 +25,11 @@ export type RecordResult = ItemResult & {
 };
 
 async function open(reading: Reading, item: PlanItem, values: ValueReader) {
-  if (item.kind === "kv" || item.want === null) throw new Error("Not a record to write.");
+  // A record to delete is looked up by its previous contents.
+  const stored = item.want ?? item.before;
+  if (item.kind === "kv" || stored === null) throw new Error("Not a record to write.");
   const endpoint = endpointOf(item.kind);
-  const wanted = await values.readRecord(item.want.at);
+  const wanted = await values.readRecord(stored.at);
   return {
     endpoint,
     wanted,
@@ -58,6 +60,8 @@ export async function putRecord(
   values: ValueReader,
 ): Promise<RecordResult> {
   const { endpoint, wanted, find, guarded } = await open(reading, item, values);
+  if (item.action === "delete")
+    return guarded(() => deleteAt(item.index, find, (live) => endpoint.remove(reading, live)));
   return guarded(async () => {
     const body = { ...wanted.body, ...wanted.atCreation };
     const found = await writeAt(item.index, find, (live) => endpoint.put(reading, body, live));
@@ -80,6 +84,18 @@ export async function putRecord(
       ref: now?.ref ?? wanted.ref,
     };
   });
+}
+
+const deleted: ItemResult = { result: "applied", index: 0, text: "" };
+
+async function deleteAt(
+  stand: number,
+  find: () => Promise<LiveRecord | null>,
+  remove: (live: LiveRecord) => Promise<Said>,
+): Promise<ItemResult> {
+  const found = await writeAt(stand, find, async (live) => (live === null ? accepted : remove(live)));
+  if (found === null) return { result: "conflict", index: 0, text: movedText };
+  return found.said.status === 200 ? deleted : refusedOr(found.said, "unknown");
 }
 
 /** Undoes a record: deletes a new one, and restores the previous contents of a changed one. */
@@ -138,7 +154,8 @@ export async function settleRecord(
     const isUndone = before === null ? now === null : isWritten(now, before, applied.index);
     return isUndone ? undone(applied, now) : { result: "undo_conflict", index: 0, text: movedSinceText };
   }
-  if (isWritten(now, wanted, item.index))
+  if (item.action === "delete" && now === null) return deleted;
+  if (item.action !== "delete" && isWritten(now, wanted, item.index))
     return { result: "applied", index: 0, text: unknownIndexText, ref: now?.ref ?? wanted.ref };
   if (standsAt(now, item.index)) return null;
   return { result: "conflict", index: 0, text: movedText };

@@ -6,9 +6,9 @@ import { nextStepNames, toNextSteps } from "#core/restore/verdict/index.ts";
 import {
   type PartialRestore,
   type PartialRestoreCounts,
+  type PlannedSelection,
   partialRestore,
   planKeptDays,
-  type Selection,
   valuesKeptDays,
 } from "./contract.ts";
 import { nothingMissing } from "./missing.ts";
@@ -123,6 +123,6 @@ export function toPartialRestore(
   });
 }
 
-export function parseSelections(row: Pick<PartialRestoreRecord, "selectionJson">): Selection[] {
+export function parseSelections(row: Pick<PartialRestoreRecord, "selectionJson">): PlannedSelection[] {
   return storedSelections.readOr(row.selectionJson, []);
 }

@@ -20,7 +20,7 @@ export const movedSinceText = "Skipped. Changed since it was restored.";
 export const unknownIndexText =
   "It is unknown whether Snapkeep wrote the current value, so it can't be undone safely.";
 
-type Counted = Exclude<keyof PartialRestoreCounts, "create" | "update" | "unchanged">;
+type Counted = Exclude<keyof PartialRestoreCounts, "create" | "update" | "delete" | "unchanged">;
 const countOf: Record<ResultName, Counted> = {
   applied: "applied",
   conflict: "conflict",
@@ -33,6 +33,7 @@ const countOf: Record<ResultName, Counted> = {
 export const noCounts: PartialRestoreCounts = {
   create: 0,
   update: 0,
+  delete: 0,
   unchanged: 0,
   applied: 0,
   conflict: 0,
@@ -48,7 +49,7 @@ export function countResults(
   results: Iterable<{ result: ResultName }>,
 ): PartialRestoreCounts {
   const { create, update, unchanged } = planned;
-  const counts = { ...noCounts, create, update, unchanged };
+  const counts = { ...noCounts, create, update, delete: planned.delete, unchanged };
   for (const { result } of results) counts[countOf[result]] += 1;
   return counts;
 }

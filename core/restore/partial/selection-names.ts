@@ -1,17 +1,23 @@
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { someOf } from "#core/kernel/words.ts";
-import type { Selection } from "./contract.ts";
+import type { PlannedSelection } from "./contract.ts";
 
 /** What was selected, for the audit log and reports. */
-export function selectionNames(selections: readonly Selection[]): string[] {
+export function selectionNames(selections: readonly PlannedSelection[]): string[] {
   return selections.map((one) => {
+    if ("differences" in one) return cleanText(one.differences);
     if ("keyId" in one) return cleanText(Buffer.from(one.keyId, "base64url").toString("utf8"));
     if ("prefix" in one) return one.prefix === "" ? "all keys" : `${cleanText(one.prefix)}*`;
     return "identity" in one ? `${one.kind} ${cleanText(one.identity)}` : `every missing ${one.kind}`;
   });
 }
 
-type Aim = { snapshotId: string; datacenter: string; clusterName: string; selections: readonly Selection[] };
+type Aim = {
+  snapshotId: string;
+  datacenter: string;
+  clusterName: string;
+  selections: readonly PlannedSelection[];
+};
 
 /** The target of the audit entries of a partial restore. */
 export function labelOf({ snapshotId, datacenter, clusterName, selections }: Aim): string {

@@ -1,7 +1,7 @@
 import { isLongKey, keyBytesOfId, shortKey } from "#core/engine/archive/contents-index/index.ts";
 import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { isAclKind, type Selection } from "./contract.ts";
+import { isAclKind, type PlannedSelection, type Selection } from "./contract.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const nameOfKey = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
@@ -28,11 +28,15 @@ export type Choice = {
   records: ReadonlySet<string>;
   /** The kinds of which all missing records are selected. */
   kinds: ReadonlySet<string>;
+  deletions: Deletions;
 };
+
+/** What the snapshot doesn't have, and the user has chosen to delete. */
+export type Deletions = { keys: readonly Buffer[]; configEntries: readonly string[] };
 
 export const recordKey = (kind: string, identity: string): string => `${kind}:${identity}`;
 
-export const selectsAcls = (selections: readonly Selection[]): boolean =>
+export const selectsAcls = (selections: readonly PlannedSelection[]): boolean =>
   selections.some((one) => "kind" in one && isAclKind(one.kind));
 
 /** Combines the selections, with each key once. @throws AppError `invalid_input` for an invalid key ID. */
@@ -52,7 +56,13 @@ export function toChoice(selections: readonly Selection[]): Choice {
     mayChangeRecord: (kind, identity) => changingRecords.has(recordKey(kind, identity)),
     records,
     kinds,
+    deletions: { keys: [], configEntries: [] },
   };
+}
+
+/** Nobody has named these keys and records one by one, so the plan leaves out locks and management tokens. */
+export function toBulkChoice(selections: readonly Selection[], deletions: Deletions): Choice {
+  return { ...toChoice(selections), isNamed: () => false, records: new Set(), deletions };
 }
 
 const toRecords = (selections: readonly Selection[]): Set<string> =>

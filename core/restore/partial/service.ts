@@ -21,6 +21,7 @@ import type {
   PartialRestoreItemsPage,
   PartialRestorePage,
   PartialRestoreState,
+  PlannedSelection,
   partialRestoreItemsInput,
   partialRestoreListInput,
   planInput,
@@ -41,6 +42,7 @@ import {
   undoableStates,
 } from "./rows.ts";
 import { noCounts } from "./run.ts";
+import type { Choice } from "./selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
 export type PartialRestoreServiceDeps = {
@@ -57,6 +59,12 @@ export type PartialRestoreServiceDeps = {
   /** The folder for plans. */
   folder: string;
   restores: RestoresThere;
+};
+type PlanRequest = Omit<z.output<typeof planInput>, "selections"> & {
+  /** For pages, approvals and the audit log. */
+  selections: readonly PlannedSelection[];
+  /** Runs in the job, outside of the transaction. */
+  choose: () => Promise<Choice>;
 };
 export type PartialRestoreService = ReturnType<typeof createPartialRestoreService>;
 /** Partial restores of snapshots: plan, apply, undo. Only one at a time writes to a datacenter. */
@@ -119,7 +127,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       readItems(files, input),
 
     /** Writes the row. Call `start` after the commit. */
-    async preparePlan(input: z.output<typeof planInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
+    async preparePlan(input: PlanRequest, by: StartedBy, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
       const cluster = await clusters.get(input.clusterId);
       const archive = await snapshots.openArchive(input.snapshotId);
@@ -159,7 +167,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         tx,
       );
       const start = (subject: AuditSubject) =>
-        jobs.plan({ row: created, token: input.token, subject }, input.selections);
+        jobs.plan({ row: created, token: input.token, subject }, input.choose);
       return { id: created.id, start };
     },
 

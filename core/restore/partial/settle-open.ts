@@ -96,14 +96,18 @@ async function tellApplied(
     if (change !== null) changes.push(change);
   }
   const settled = await askTogether(reading, changes);
-  return items.map(({ n }): KnownResult => {
+  return items.map(({ n, want }): KnownResult => {
     const found = settled.get(n);
     switch (found?.kind) {
       case undefined:
       case "untouched":
         return null;
       case "done":
-        return { result: "applied", index: found.index, text: found.index === 0 ? unknownIndexText : "" };
+        return {
+          result: "applied",
+          index: found.index,
+          text: found.index === 0 && want !== null ? unknownIndexText : "",
+        };
       case "moved":
         return { result: "conflict", index: 0, text: movedText };
       case "hidden":

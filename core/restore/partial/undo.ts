@@ -31,7 +31,8 @@ export async function undoPlan(
       const item = parsePlanItem(text);
       const applied = journal.results.of.get(item.n);
       if (applied?.result !== "applied") continue;
-      if (applied.index === 0) {
+      // After a deletion, the index 0 means that the item must still be absent.
+      if (applied.index === 0 && item.action !== "delete") {
         await journal.result([{ n: item.n, result: "undo_conflict", index: 0, text: unknownIndexText }]);
       } else if (item.kind === "kv") {
         const stoppedBy = await writing.keys(chunks.add(await toUndoChange(item, applied, values)));

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { createDifferenceService } from "#core/restore/differences/index.ts";
 import { createDrillService } from "#core/restore/drills/index.ts";
 import { createPreflightChecks, createPreflights, createRestoreService } from "#core/restore/full/index.ts";
 import { createPartialRestoreService } from "#core/restore/partial/index.ts";
@@ -47,5 +48,5 @@ export function wireRestores(deps: SnapshotServices & InspectionServices) {
     where: env,
     timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS,
   });
-  return { preflights, restores, partialRestores, drills };
+  return { preflights, restores, partialRestores, differences: createDifferenceService(deps), drills };
 }

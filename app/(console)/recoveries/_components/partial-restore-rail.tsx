@@ -15,6 +15,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { reasonCharsMax, reasonCharsMin } from "#core/restore/full/names.ts";
 import type { OnePartialRestore } from "#core/restore/partial/contract.ts";
+import { countWrites } from "#core/restore/partial/names.ts";
 import { partialRestoreSentence } from "../_lib/partial-restore-words.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
@@ -91,7 +92,10 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
           Back to the snapshot
         </Button>
         <p className="fs12 t3">
-          A partial restore never deletes anything. It leaves out locks unless you select them by name.
+          {row.counts.delete === 0
+            ? "This plan deletes nothing."
+            : "This plan saves what it deletes, for an undo."}{" "}
+          It leaves out locks unless you select them by name.
         </p>
       </div>
     </Panel>
@@ -99,7 +103,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
 }
 
 function missingFor(row: OnePartialRestore, reason: string, accepted: readonly string[]): string | null {
-  if (row.counts.create + row.counts.update === 0) return "Nothing to restore";
+  if (countWrites(row.counts) === 0) return "Nothing to restore";
   if (!row.canApply) return "This plan has expired. Create a new one";
   if (accepted.length < row.warnings.length) return "Accept the warnings";
   return reason.trim().length < reasonCharsMin ? "Enter a reason" : null;

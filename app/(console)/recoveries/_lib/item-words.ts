@@ -8,6 +8,7 @@ type Result = NonNullable<PartialRestoreItem["result"]>;
 export const actionWords = {
   create: { word: "Create", sign: "+", tone: "good" },
   update: { word: "Update", sign: "~", tone: "warn" },
+  delete: { word: "Delete", sign: "−", tone: "warn" },
   unchanged: { word: "Unchanged", sign: "=", tone: "idle" },
 } as const satisfies Record<Action, { word: string; sign: string; tone: "good" | "warn" | "idle" }>;
 
@@ -22,7 +23,7 @@ export const resultStates = {
 
 /** `812 B`, `812 B to 846 B`, `0 B`: the size of the live value and of the restored one. */
 export function sizeWords({ action, liveBytes, snapshotBytes }: PartialRestoreItem): string {
-  if (action !== "update" || liveBytes === null) return formatBytes(snapshotBytes);
+  if (action !== "update" || liveBytes === null) return formatBytes(snapshotBytes ?? liveBytes);
   if (liveBytes === snapshotBytes) return `${formatBytes(liveBytes)}, same size`;
   return `${formatBytes(liveBytes)} to ${formatBytes(snapshotBytes)}`;
 }
@@ -42,10 +43,11 @@ export function filtersOf(counts: PartialRestoreCounts): Filter[] {
     { show: "refused", word: "Rejected", count: counts.refused },
     { show: "unknown", word: "Unknown", count: counts.unknown },
     { show: "undo_conflict", word: "Not undone", count: counts.undoConflict },
-    { show: "applied", word: "Restored", count: counts.applied },
+    { show: "applied", word: counts.delete > 0 ? "Done" : "Restored", count: counts.applied },
     { show: "undone", word: "Undone", count: counts.undone },
     { show: "create", word: "Create", count: counts.create },
     { show: "update", word: "Update", count: counts.update },
+    { show: "delete", word: "Delete", count: counts.delete },
     { show: "unchanged", word: "Unchanged", count: counts.unchanged },
   ];
   return all.filter(({ count }) => count > 0);

@@ -29,6 +29,7 @@ const none: PartialRestoreCounts = {
   unknown: 0,
   undone: 0,
   undoConflict: 0,
+  delete: 0,
 };
 const prefix: Selection = { prefix: "checkout/" };
 const policy: Selection = { kind: "acl-policy", identity: "operators" };

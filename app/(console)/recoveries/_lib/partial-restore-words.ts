@@ -7,8 +7,9 @@ import type {
   PartialRestore,
   PartialRestoreCounts,
   PartialRestoreState,
-  Selection,
+  PlannedSelection,
 } from "#core/restore/partial/contract.ts";
+import { countWrites } from "#core/restore/partial/names.ts";
 import { kindWords } from "./restorable.ts";
 
 const stateNames = {
@@ -36,13 +37,13 @@ export function isMoving(row: Pick<PartialRestore, "state">): boolean {
 }
 
 /** "Keys" if only keys are selected, "records" if there are none. */
-function nounOf(selections: readonly Selection[]): readonly [one: string, many: string] {
+function nounOf(selections: readonly PlannedSelection[]): readonly [one: string, many: string] {
   const records = selections.filter((one) => "kind" in one).length;
   if (records === 0) return ["key", "keys"];
   return records === selections.length ? ["record", "records"] : ["key or record", "keys and records"];
 }
 
-type Chosen = { counts: PartialRestoreCounts; selections: readonly Selection[] };
+type Chosen = { counts: PartialRestoreCounts; selections: readonly PlannedSelection[] };
 
 /** The count with its noun: `15 keys`. */
 export function countOf({ selections }: Pick<Chosen, "selections">, count: number): string {
@@ -56,6 +57,7 @@ export function planWords({ counts, selections }: Chosen): string {
   const parts = [
     { count: create, words: "to create" },
     { count: update, words: "to update" },
+    { count: counts.delete, words: "to delete" },
     { count: unchanged, words: "unchanged" },
   ].filter(({ count }) => count > 0);
   if (parts.length === 0) return "Nothing to restore";
@@ -70,7 +72,13 @@ export function planWords({ counts, selections }: Chosen): string {
 export function partialRestoreSentence(
   row: Pick<PartialRestore, "counts" | "selections" | "datacenter">,
 ): string {
-  return `Restore ${countOf(row, row.counts.create + row.counts.update)} in ${row.datacenter}`;
+  const { create, update, delete: deleted } = row.counts;
+  if (deleted > 0 && create + update === 0) return `Delete ${countOf(row, deleted)} in ${row.datacenter}`;
+  const what =
+    deleted > 0
+      ? `${formatNumber(create + update)} and delete ${formatNumber(deleted)}`
+      : countOf(row, create + update);
+  return `Restore ${what} in ${row.datacenter}`;
 }
 
 export function undoSentence(row: Pick<PartialRestore, "counts" | "selections" | "datacenter">): string {
@@ -107,7 +115,9 @@ function stateVerdict(row: Row): string {
     case "applying":
       return `Restoring to ${datacenter}`;
     case "applied":
-      return counts.create + counts.update === 0
+      if (counts.delete > 0)
+        return `${countOf(row, counts.applied - counts.delete)} restored and ${formatNumber(counts.delete)} deleted in ${datacenter}`;
+      return countWrites(counts) === 0
         ? `Nothing to restore${counts.unchanged > 0 ? ": everything already matched" : ""}`
         : `${countOf(row, counts.applied)} restored in ${datacenter}`;
     case "partial":
@@ -140,7 +150,7 @@ function stateMeaning({ state, counts, datacenter }: Row): string {
     case "planning":
       return `Comparing the archive with ${datacenter}. Nothing is written yet.`;
     case "planned":
-      if (counts.create + counts.update > 0)
+      if (countWrites(counts) > 0)
         return "Nothing is written yet. Anything that changes before you confirm is skipped.";
       return counts.unchanged > 0
         ? `${datacenter} already has this data.`
@@ -169,7 +179,8 @@ function stateMeaning({ state, counts, datacenter }: Row): string {
 }
 
 /** The label of a selected item. */
-export function selectionWords(selection: Selection, keyText: (keyId: string) => string): string {
+export function selectionWords(selection: PlannedSelection, keyText: (keyId: string) => string): string {
+  if ("differences" in selection) return selection.differences;
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
   if ("keyId" in selection) return keyText(selection.keyId);
   return `${kindWords[selection.kind]}${"identity" in selection ? ` ${selection.identity}` : ": all missing"}`;

@@ -16,6 +16,7 @@ export async function compareRecords(
   kind: RecordKind,
   before: ContentsIndex,
   after: ContentsIndex,
+  onChanged?: (identity: string) => void,
 ): Promise<ChangeCounts> {
   const [gone, made]: [Waiting, Waiting] = [new Map(), new Map()];
   const counts = { added: 0, changed: 0, removed: 0, churn: 0 };
@@ -32,6 +33,7 @@ export async function compareRecords(
     if (counterpart.length === 0) other.delete(identity);
     const change = found === undefined ? null : changeOf(kind, found, line);
     if (change !== null) counts[change] += 1;
+    if (change === "changed") onChanged?.(decodeRecord(kind, line).identity);
   };
   const [olds, news] = [before.lines(kind), after.lines(kind)];
   let [old, now] = [await olds.next(), await news.next()];

@@ -1,0 +1,43 @@
+import { z } from "zod";
+import { comparisonRef } from "#core/inspect/comparisons/contract.ts";
+import { planInput, restorableKinds } from "#core/restore/partial/contract.ts";
+
+/** The differences in one folder or of one record type. IDs are only valid for their comparison. */
+const differenceGroup = z.object({
+  id: z.number(),
+  /** A plan restores what was removed or changed, and deletes what was added. */
+  action: z.enum(["restore", "delete"]),
+  kind: z.enum(["kv", ...restorableKinds]),
+  title: z.string(),
+  removed: z.number(),
+  changed: z.number(),
+  added: z.number(),
+  /** The first keys or records. */
+  items: z.array(z.object({ id: z.number(), label: z.string() })),
+});
+export type DifferenceGroup = z.infer<typeof differenceGroup>;
+
+export const differenceList = z.object({
+  groups: z.array(differenceGroup),
+  /** The differences that no group has. */
+  leftOut: z.array(
+    z.object({
+      reason: z.enum(["locks", "vault", "catalog", "issuedTokens", "replicated", "added", "unsupported"]),
+      count: z.number(),
+    }),
+  ),
+});
+export type DifferenceList = z.infer<typeof differenceList>;
+export type LeftOutReason = DifferenceList["leftOut"][number]["reason"];
+
+const ids = z.array(z.number().int().min(0)).max(10_000);
+export const planDifferencesInput = planInput.omit({ snapshotId: true, selections: true }).extend({
+  ...comparisonRef.shape,
+  /** Without `groups` and `items`, the plan has all groups whose action is `restore`. */
+  groups: ids.optional(),
+  /** Single items of other groups. */
+  items: ids.optional(),
+  /** Items to leave out. */
+  except: ids.optional(),
+});
+export type DifferenceSelection = Pick<z.output<typeof planDifferencesInput>, "groups" | "items" | "except">;

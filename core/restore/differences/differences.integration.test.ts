@@ -1,0 +1,132 @@
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { aclWords } from "#testing/consul/consul-acls.ts";
+import { holdLock } from "#testing/consul/rebuilt-cluster.ts";
+import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import {
+  deleteTree,
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  readTree,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
+import { clusterId } from "#testing/runtime.ts";
+import { waitFor } from "#testing/wait-for.ts";
+import type { DifferenceSelection } from "./contract.ts";
+
+const keyCount = 260;
+const dc = { clusterId, datacenter: "dc1" };
+let fixture: PartialRestoreFixture;
+
+const writeEntry = (target: ConsulTarget, Name: string, Protocol: string) =>
+  callConsul(target, "PUT", "/v1/config", { Kind: "service-defaults", Name, Protocol });
+const readEntries = () => callConsul(fixture.target, "GET", "/v1/config/service-defaults");
+const readValues = async () => [
+  ...new Set([...(await readTree(fixture.target, "shop/config/")).values()].map(({ value }) => `${value}`)),
+];
+
+async function deploy(target: ConsulTarget, value: string, protocol: string): Promise<void> {
+  await writeKeys(
+    target,
+    Array.from({ length: keyCount }, (_, n) => ({ key: `shop/config/${n}`, value })),
+  );
+  await writeKey(target, "safe/logical/1", value);
+  await writeEntry(target, "shop", protocol);
+}
+
+async function compare() {
+  const { execute } = fixture.snapkeep();
+  const ref = await execute("comparisons.start", { a: { snapshotId: fixture.snapshotId }, b: dc });
+  await waitFor("the comparison", async () => (await execute("comparisons.get", ref)).summary);
+  const plan = async (selection: DifferenceSelection = {}) =>
+    fixture.settled((await execute("recoveries.planDifferences", { ...ref, ...dc, ...selection })).id);
+  return { ...(await execute("comparisons.restorable", ref)), plan };
+}
+
+beforeAll(async () => {
+  let issuedId = "";
+  fixture = await openPartialRestoreFixture(async (target) => {
+    await deploy(target, "good", "http");
+    for (const key of ["safe/core/keyring", "shop/größe", "shop/owner"]) await writeKey(target, key, "old");
+    await holdLock(target, "dc1-server-1", "shop/leader");
+    issuedId = (await aclWords(target).token([], [], { Description: "_nomad_si web" })).AccessorID;
+  });
+  const { target } = fixture;
+  await deploy(target, "bad", "tcp");
+  for (const key of ["shop/größe", "shop/leader"]) await deleteTree(target, key);
+  for (const key of ["new/a", "new/b", "new/c", "second/core/keyring"]) await writeKey(target, key, "new");
+  await writeEntry(target, "added", "grpc");
+  await aclWords(target).remove(`token/${issuedId}`);
+});
+afterAll(() => fixture?.close());
+
+it("restores exactly the listed differences in one plan, and undoes them", async () => {
+  const { groups, leftOut, plan } = await compare();
+  expect(groups.filter(({ action }) => action === "restore")).toMatchObject([
+    { title: "shop/config/", changed: keyCount },
+    { title: "shop/", removed: 1, items: [{ label: "shop/größe" }] },
+    { title: "Config entries", changed: 1 },
+  ]);
+  expect(Object.fromEntries(leftOut.map(({ reason, count }) => [reason, count]))).toMatchObject({
+    locks: 1,
+    vault: 2,
+    issuedTokens: 1,
+  });
+  await writeKey(fixture.target, "shop/owner", "later");
+
+  const { id } = await plan();
+  expect(await fixture.apply(id)).toMatchObject({
+    state: "applied",
+    warnings: [],
+    counts: { create: 1, update: keyCount + 1, delete: 0 },
+  });
+  expect(await readValues()).toEqual(["good"]);
+  expect(await readEntries()).toMatchObject([{ Name: "added" }, { Protocol: "http" }]);
+  const others = ["shop/owner", "new/a", "safe/logical/1", "shop/leader"];
+  expect(await Promise.all(others.map((key) => readKey(fixture.target, key)))).toEqual([
+    "later",
+    "new",
+    "bad",
+    null,
+  ]);
+
+  expect(await fixture.undo(id)).toMatchObject({ state: "undone" });
+  expect(await readValues()).toEqual(["bad"]);
+});
+
+it("deletes additions on request, and neither that nor its undo overwrites a later write", async () => {
+  const { groups, plan } = await compare();
+  const { id } = await plan({ groups: groups.filter(({ added }) => added > 0).map((group) => group.id) });
+  await writeKey(fixture.target, "new/b", "later");
+  expect(await fixture.apply(id)).toMatchObject({
+    state: "partial",
+    counts: { delete: 4, applied: 3 },
+    missing: { names: ["new/b"] },
+  });
+  expect([...(await readTree(fixture.target, "new/")).keys()]).toEqual(["new/b"]);
+  expect(await readEntries()).toMatchObject([{ Name: "shop" }]);
+
+  await writeKey(fixture.target, "new/c", "later");
+  expect(await fixture.undo(id)).toMatchObject({ counts: { undone: 2, undoConflict: 1 } });
+  expect(await readKey(fixture.target, "new/a")).toBe("new");
+  expect(await readKey(fixture.target, "new/c")).toBe("later");
+  expect(await readEntries()).toMatchObject([{ Name: "added", Protocol: "grpc" }, { Name: "shop" }]);
+});
+
+it("leaves out keys that have become locks since the comparison", async () => {
+  const { groups, plan } = await compare();
+  const locks = ["shop/größe", "new/a"];
+  for (const key of locks) await holdLock(fixture.target, "dc1-server-1", key);
+  const items = groups.flatMap((group) => group.items).filter(({ label }) => locks.includes(label));
+  expect(await plan({ items: items.map(({ id }) => id) })).toMatchObject({
+    counts: { create: 0, update: 0, delete: 0 },
+    missing: { names: ["new/a"] },
+  });
+});
+
+it("offers changed config entries for the picked snapshot", async () => {
+  await fixture.snapkeep().take();
+  const { reverted } = await fixture
+    .snapkeep()
+    .execute("datacenters.pick", { ...dc, snapshotId: fixture.snapshotId });
+  expect(reverted.at(-1)?.selections).toEqual([{ kind: "config-entry", identity: "service-defaults/shop" }]);
+});

@@ -1,0 +1,2 @@
+export { createDifferenceOperations } from "./operations.ts";
+export { createDifferenceService } from "./service.ts";

@@ -1,0 +1,77 @@
+import { kindWords } from "#core/engine/archive/names.ts";
+import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import { cleanText } from "#core/kernel/clean-text.ts";
+import type { DifferenceGroup, DifferenceList, LeftOutReason } from "./contract.ts";
+import { keyTextOf, restorableKindOf, whyLeftOut } from "./left-out.ts";
+import type { DifferenceSurvey } from "./survey.ts";
+
+type GroupHead = Pick<DifferenceGroup, "id" | "action" | "kind" | "title">;
+export type SortedDifference =
+  | { reason: LeftOutReason }
+  | { id: number; line: DifferenceLine; group: GroupHead };
+
+const labelCharsMax = 200;
+const itemsPerGroupMax = 100;
+const itemsMax = 3_000;
+
+/** Gives each difference its group. The list and the plan both use it, so a plan has exactly what the list has shown. */
+export async function* sortDifferences(
+  lines: AsyncIterable<DifferenceLine>,
+  survey: DifferenceSurvey,
+): AsyncGenerator<SortedDifference> {
+  const groups = new Map<string, GroupHead>();
+  let id = 0;
+  for await (const line of lines) {
+    const reason = whyLeftOut(line, survey);
+    const kind = restorableKindOf(line);
+    if (reason !== null || kind === undefined) {
+      yield { reason: reason ?? "unsupported" };
+      continue;
+    }
+    const action = line.change === "added" ? "delete" : "restore";
+    const title =
+      kind === "kv" ? survey.folders.titleOf(keyTextOf(line)) : kindWords(kind, line.typeName).title;
+    const name = `${action} ${title}`;
+    const group = groups.get(name) ?? {
+      id: groups.size,
+      action,
+      kind,
+      title: cleanText(title, labelCharsMax),
+    };
+    groups.set(name, group);
+    id += 1;
+    yield { id, line, group };
+  }
+}
+
+export async function toDifferenceList(
+  sorted: AsyncIterable<SortedDifference>,
+  { names }: DifferenceSurvey,
+): Promise<DifferenceList> {
+  const groups: DifferenceGroup[] = [];
+  const leftOut = new Map<LeftOutReason, number>();
+  for await (const one of sorted) {
+    if ("reason" in one) {
+      leftOut.set(one.reason, (leftOut.get(one.reason) ?? 0) + 1);
+      continue;
+    }
+    const { id, line } = one;
+    const group: DifferenceGroup = groups[one.group.id] ?? {
+      ...one.group,
+      removed: 0,
+      changed: 0,
+      added: 0,
+      items: [],
+    };
+    groups[group.id] = group;
+    group[line.change === "touched" ? "changed" : line.change] += 1;
+    if (group.items.length === itemsPerGroupMax) continue;
+    const label = line.kind === "kv" ? keyTextOf(line) : (names.get(line.id) ?? line.id);
+    group.items.push({ id, label: cleanText(label, labelCharsMax) });
+  }
+  const share = Math.ceil(itemsMax / groups.length);
+  return {
+    groups: groups.map((group) => ({ ...group, items: group.items.slice(0, share) })),
+    leftOut: [...leftOut].map(([reason, count]) => ({ reason, count })),
+  };
+}

@@ -1,0 +1,84 @@
+import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { comparisonRef } from "#core/inspect/comparisons/contract.ts";
+import { type ComparisonService, comparisonTarget } from "#core/inspect/comparisons/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import { evaluate } from "#core/platform/access/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { partialRestoreRef } from "#core/restore/partial/contract.ts";
+import { labelOf, type PartialRestoreService } from "#core/restore/partial/index.ts";
+import { differenceList, planDifferencesInput } from "./contract.ts";
+import type { DifferenceService } from "./service.ts";
+
+export function createDifferenceOperations(deps: {
+  differences: DifferenceService;
+  comparisons: ComparisonService;
+  partialRestores: PartialRestoreService;
+  clusters: ClusterService;
+  snapshots: SnapshotService;
+}) {
+  const { differences, comparisons, partialRestores, snapshots } = deps;
+  const restoreTarget = createRestoreTarget(deps, (aim) =>
+    labelOf({ ...aim, selections: [{ differences: "what differs" }] }),
+  );
+
+  function snapshotOf(id: string): string {
+    const { snapshotId } = comparisons.get(id).a;
+    if (snapshotId === null)
+      throw conflict("A plan restores side A. Compare again with a snapshot on that side.");
+    return snapshotId;
+  }
+
+  return {
+    "comparisons.restorable": operation({
+      api: ["GET /comparisons/{id}/restorable", "List what differs, by folder and record type"],
+      uses: "contents",
+      input: comparisonRef,
+      output: differenceList,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "snapshot.compare",
+      seenWith: "snapshot.read",
+      target: (_, input) => comparisonTarget(comparisons.get(input.id)),
+      run: (_, input) => differences.list(input.id),
+    }),
+    "recoveries.planDifferences": operation({
+      api: [
+        "POST /comparisons/{id}/plan",
+        "Plan a partial restore of what differs; nothing is written",
+        { status: 202 },
+      ],
+      uses: "restore",
+      input: planDifferencesInput,
+      output: partialRestoreRef,
+      permission: "restore.run",
+      audit: "long-act",
+      auditAction: "recovery.plan",
+      seenWith: "cluster.read",
+      target: async (context, input) => {
+        const { caller } = context;
+        const compared = comparisonTarget(comparisons.get(input.id));
+        // A comparison that the caller can't see must get the same error as an unknown one.
+        if (caller.kind !== "system" && !evaluate(caller, "snapshot.read", compared.scopes).allowed)
+          return compared;
+        const target = await restoreTarget(context, { ...input, snapshotId: snapshotOf(input.id) });
+        // The plan also reveals what side B contains.
+        return { ...target, scopes: [...target.scopes, ...compared.scopes] };
+      },
+      before: async ({ id }) => {
+        await snapshots.checkArchive(snapshotOf(id));
+        // Creating the list inside the transaction would block other writers.
+        await differences.list(id);
+      },
+      run: async (context, input) => {
+        const selected = await differences.select(input.id, input);
+        const request = { ...input, ...selected, snapshotId: snapshotOf(input.id) };
+        return beginAfterCommit(
+          context,
+          await partialRestores.preparePlan(request, startedBy(context), context.tx),
+        );
+      },
+    }),
+  };
+}

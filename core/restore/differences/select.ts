@@ -1,0 +1,59 @@
+import { AppError } from "#core/kernel/errors.ts";
+import { type PlannedSelection, plannedKeysMax, type Selection } from "#core/restore/partial/contract.ts";
+import { toBulkChoice, tooMuch } from "#core/restore/partial/index.ts";
+import type { DifferenceGroup, DifferenceList, DifferenceSelection } from "./contract.ts";
+import type { SortedDifference } from "./list.ts";
+
+type IsSelected = (groupId: number, itemId: number) => boolean;
+
+const invalid = (userMessage: string) =>
+  new AppError({ code: "invalid_input", field: "groups", userMessage });
+
+/**
+ * Checks a selection against its list.
+ * @param isOwnDatacenter whether both sides are from the target. Elsewhere, "added" says nothing about its data.
+ * @throws AppError `invalid_input`
+ */
+export function selectFrom(list: DifferenceList, input: DifferenceSelection, isOwnDatacenter: boolean) {
+  const all = list.groups.filter(({ action }) => action === "restore").map(({ id }) => id);
+  const groups = new Set(input.groups ?? (input.items === undefined ? all : []));
+  const items = new Set(input.items);
+  const except = new Set(input.except);
+  const listed = new Set(list.groups.flatMap((group) => group.items.map(({ id }) => id)));
+  if (
+    [...groups].some((id) => id >= list.groups.length) ||
+    [...items, ...except].some((id) => !listed.has(id))
+  )
+    throw invalid("This comparison doesn't list such a group or item. Load its list again.");
+  const selected = list.groups.filter(
+    (group) => groups.has(group.id) || group.items.some(({ id }) => items.has(id)),
+  );
+  if (!isOwnDatacenter && selected.some(({ action }) => action === "delete"))
+    throw invalid(
+      "To delete what was added, both sides of the comparison must be from the target datacenter.",
+    );
+  const isSelected: IsSelected = (group, item) => (groups.has(group) || items.has(item)) && !except.has(item);
+  return { selections: selected.map(toPlannedSelection), isSelected };
+}
+
+function toPlannedSelection({ action, kind, title }: DifferenceGroup): PlannedSelection {
+  const differences = `${title}: ${action === "delete" ? "additions" : "differences"}`;
+  return kind === "kv" ? { differences } : { differences, kind };
+}
+
+/** Names each selected key and record, so that the plan leaves the rest of their folders alone. */
+export async function collectChoice(sorted: AsyncIterable<SortedDifference>, isSelected: IsSelected) {
+  const restored: Selection[] = [];
+  const keys: Buffer[] = [];
+  const configEntries: string[] = [];
+  for await (const one of sorted) {
+    if ("reason" in one || !isSelected(one.group.id, one.id)) continue;
+    if (restored.length + keys.length >= plannedKeysMax) throw tooMuch();
+    const { kind, action } = one.group;
+    const { id } = one.line;
+    if (action === "restore") restored.push(kind === "kv" ? { keyId: id } : { kind, identity: id });
+    else if (kind === "kv") keys.push(Buffer.from(id, "base64url"));
+    else configEntries.push(id);
+  }
+  return toBulkChoice(restored, { keys, configEntries });
+}
