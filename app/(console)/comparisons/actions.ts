@@ -14,3 +14,4 @@ export const startComparison = followedAction("comparisons.start", {
 });
 export const revealDifference = action("comparisons.reveal");
 export const exportComparison = action("comparisons.export");
+export const planDifferences = action("recoveries.planDifferences");

@@ -9,7 +9,7 @@ import type {
   RecordDifference,
   ValueDifference,
 } from "#core/inspect/comparisons/contract.ts";
-import { selectionsMax } from "#core/restore/partial/names.ts";
+import type { DifferenceList } from "#core/restore/differences/contract.ts";
 
 const watchMs = 500;
 const keepMs = 5 * 60_000;
@@ -39,12 +39,10 @@ export const differencesQuery = ({ id, ...input }: DifferencesInput) => ({
   ...neverRefetch,
 });
 
-/** All removed records of a kind, up to the number that can be selected at once. */
-export const removedQuery = (id: string, kind: DifferencesInput["kind"]) =>
-  apiQuery<DifferencesPage>("comparisons", apiPath`/comparisons/${id}/differences`, {
-    input: { kind, changes: "removed", limit: selectionsMax },
-    every: false,
-  });
+export const restorableQuery = (id: string) => ({
+  ...apiQuery<DifferenceList>("comparisons", apiPath`/comparisons/${id}/restorable`, { every: false }),
+  ...neverRefetch,
+});
 
 export const valueQuery = (id: string, keyId: string) => ({
   ...apiQuery<ValueDifference>("comparisons", apiPath`/comparisons/${id}/value`, {

@@ -1,11 +1,8 @@
-export { selectionsMax } from "#core/restore/partial/names.ts";
 export { PartialRestoreBar, PartialRestoreButton } from "./_components/later.tsx";
 export type { InView } from "./_components/partial-restore-bar.tsx";
 export { PartialRestoreSummary } from "./_components/partial-restore-summary.tsx";
 export { Tray } from "./_components/tray.tsx";
 export { keyChoice, prefixOfPattern, recordChoice } from "./_lib/choices.ts";
-export { chooseAll } from "./_lib/chosen-store.ts";
-export { missingRecords } from "./_lib/missing-records.ts";
 export { partialRestoreState } from "./_lib/partial-restore-words.ts";
 export { isRestorable } from "./_lib/restorable.ts";
 export { partialRestoreListQuery } from "./queries.ts";

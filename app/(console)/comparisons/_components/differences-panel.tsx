@@ -2,6 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { type UseInfiniteQueryResult, useQueryClient } from "@tanstack/react-query";
+import type { ReactNode } from "react";
 import { useEffect, useMemo } from "react";
 import chip from "#app/_ui/controls/chip.module.css";
 import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
@@ -17,9 +18,9 @@ import { toItems } from "../_lib/rows.ts";
 import { comparisonQuery } from "../queries.ts";
 import classes from "./differences.module.css";
 import { DifferencesList } from "./differences-list.tsx";
-import { RestoreRemoved } from "./restore-difference.tsx";
 
 type Props = {
+  actions?: ReactNode;
   comparison: Comparison;
   kind: KindDifference;
   list: UseInfiniteQueryResult;
@@ -32,7 +33,17 @@ type Props = {
 };
 
 /** The differences of one kind: keys grouped by folder, other records by identity. */
-export function DifferencesPanel({ comparison, kind, list, rows, hidden, params, chosen, onChange }: Props) {
+export function DifferencesPanel({
+  comparison,
+  kind,
+  list,
+  rows,
+  hidden,
+  params,
+  chosen,
+  actions,
+  onChange,
+}: Props) {
   const words = kindWords(kind.kind, kind.typeName);
   const isKeys = kind.kind === "kv";
   const count = differing(kind) + (params.churn ? kind.churn : 0);
@@ -45,7 +56,7 @@ export function DifferencesPanel({ comparison, kind, list, rows, hidden, params,
             {formatNumber(count)} {count === 1 ? "differs" : "differ"}
           </span>
         }
-        actions={<RestoreRemoved comparison={comparison} kind={kind} />}
+        actions={actions}
       />
       {!hidden && (
         <div className={classes.filters}>

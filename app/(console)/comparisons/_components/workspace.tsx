@@ -1,7 +1,8 @@
 "use client";
 
+import { Button } from "@mantine/core";
 import { useInfiniteQuery } from "@tanstack/react-query";
-import { lazy, Suspense, useMemo } from "react";
+import { lazy, Suspense, useMemo, useState } from "react";
 import { useWide } from "#app/_client/use-wide.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -16,6 +17,9 @@ import { DifferencesPanel } from "./differences-panel.tsx";
 import { KindsPanel } from "./kinds-panel.tsx";
 import { NothingDiffers } from "./nothing-differs.tsx";
 
+const RestorePanel = lazy(() =>
+  import("./restore/restore-panel.tsx").then((module) => ({ default: module.RestorePanel })),
+);
 const Reader = lazy(() => import("./reader.tsx").then((module) => ({ default: module.Reader })));
 const ReaderSheet = lazy(() =>
   import("./reader-sheet.tsx").then((module) => ({ default: module.ReaderSheet })),
@@ -37,6 +41,7 @@ type ColumnsProps = Props & { kinds: readonly KindDifference[]; kind: KindDiffer
 
 function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
   const wide = useWide();
+  const [isRestoring, setRestoring] = useState(false);
   const query = listQuery(comparison, kind, params);
   const hidden = isHidden(kind, params);
   const list = useInfiniteQuery(query);
@@ -51,11 +56,21 @@ function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
   return (
     <>
       {comparison.a.snapshotId !== null && <Tray id={comparison.a.snapshotId} />}
+      {isRestoring && (
+        <Suspense>
+          <RestorePanel comparison={comparison} onClose={() => setRestoring(false)} />
+        </Suspense>
+      )}
       <div className={classes.columns}>
         <KindsPanel kinds={kinds} chosen={kind} params={params} onChange={onChange} />
         <DifferencesPanel
           comparison={comparison}
           kind={kind}
+          actions={
+            <Button size="xs" aria-expanded={isRestoring} onClick={() => setRestoring(!isRestoring)}>
+              Restore what differs…
+            </Button>
+          }
           list={list}
           rows={rows}
           hidden={hidden}

@@ -66,7 +66,13 @@ export function Picked({ health, dc, id, keyName, onKeep, onSteps }: Props) {
       {data !== undefined && (
         <>
           <About row={data.snapshot} health={health} />
-          <RestoreChoices key={`${data.snapshot.id} ${keyName}`} picked={data} dc={dc} onChoose={onKeep} />
+          <RestoreChoices
+            key={`${data.snapshot.id} ${keyName}`}
+            picked={data}
+            dc={dc}
+            isKeySearch={keyName !== ""}
+            onChoose={onKeep}
+          />
         </>
       )}
     </section>

@@ -1,68 +1,59 @@
 "use client";
 
-import { IconArrowBackUp, IconRestore } from "@tabler/icons-react";
-import { useState } from "react";
+import { IconGitCompare, IconRestore } from "@tabler/icons-react";
+import { useMutation } from "@tanstack/react-query";
+import { Suspense } from "react";
+import { unwrapped } from "#app/_client/action-result.ts";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { DifferencesFromNow } from "#app/(console)/comparisons/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
-import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
-import { usePlan } from "../_lib/use-plan.ts";
-import { Groups } from "./pick-groups.tsx";
+import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
+import { compareWithNow } from "../actions.ts";
+import { KnownParts } from "./known-parts.tsx";
 import css from "./picked.module.css";
-import split from "./split.module.css";
 
-type Props = { picked: PickedSnapshot; dc: Datacenter; onChoose: () => void };
+type Props = { picked: PickedSnapshot; dc: Datacenter; isKeySearch: boolean; onChoose: () => void };
 
-/** What would come back or be reverted, and the two ways to restore it. */
-export function RestoreChoices({
-  picked: { snapshot, comesBack, reverted, note, everythingText },
-  dc,
-  onChoose,
-}: Props) {
-  const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
-  const [token, setToken] = useState("");
-  const plan = usePlan();
-  const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? isPreselected;
-  const toggle = (group: PickGroup) => {
-    setChoices(new Map(choices).set(group.id, !isChosen(group)));
-    onChoose();
-  };
-  const selections = [...comesBack, ...reverted].filter(isChosen).flatMap((group) => group.selections);
+/** The ways to restore the picked snapshot. A comparison makes Consul take a snapshot, so only the user starts it. */
+export function RestoreChoices({ picked, dc, isKeySearch, onChoose }: Props) {
+  const { snapshot, everythingText } = picked;
+  const compare = useMutation({
+    mutationFn: () => unwrapped(compareWithNow({ a: { snapshotId: snapshot.id }, b: dc })),
+    onSuccess: onChoose,
+  });
   const unusable = whyNotRestorable(snapshot);
-  const common = { permission: "restore.run", scopes: [dc], fullWidth: true } as const;
   return (
     <>
-      <Groups title="Would come back" groups={comesBack} isChosen={isChosen} onToggle={toggle} />
-      <Groups title="Would be reverted" groups={reverted} isChosen={isChosen} onToggle={toggle} />
-      {note !== "" && <p className={split.note}>{note}</p>}
+      {compare.isSuccess ? (
+        <Suspense>
+          <DifferencesFromNow key={compare.data.id} id={compare.data.id} dc={dc} />
+        </Suspense>
+      ) : (
+        <KnownParts picked={isKeySearch ? picked : { ...picked, reverted: [] }} dc={dc} onChoose={onChoose} />
+      )}
       <div className={css.way}>
-        <p>Writes only what is selected. You see a plan first, and can undo it.</p>
+        <p>Lists what was removed or changed since, so that you can restore any of it.</p>
         <GuardedButton
-          {...common}
-          reason={unusable ?? whyNoPlan(selections.length)}
-          leftSection={<IconArrowBackUp aria-hidden />}
-          loading={plan.isPending}
-          onClick={() =>
-            plan.mutate({ ...dc, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
-          }
+          permission="snapshot.take"
+          scopes={[dc]}
+          fullWidth
+          reason={unusable}
+          leftSection={<IconGitCompare aria-hidden />}
+          loading={compare.isPending}
+          onClick={() => compare.mutate()}
         >
-          Restore part…
+          {compare.isSuccess ? "Compare again" : "Compare with now"}
         </GuardedButton>
-        {/* The saved token may have lost its permissions with the ACL records. */}
-        {(token !== "" || selections.some((one) => "kind" in one && isAclKind(one.kind))) && (
-          <div>
-            <OwnToken value={token} onChange={setToken} purpose="this plan" />
-          </div>
-        )}
-        {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+        {compare.isError && <ErrorNote title="Could not start the comparison." error={compare.error} />}
       </div>
       <div className={css.way}>
         <p>{everythingText}</p>
         <GuardedButton
-          {...common}
+          permission="restore.run"
+          scopes={[dc]}
+          fullWidth
           reason={unusable}
           leftSection={<IconRestore aria-hidden />}
           href={`/restores/new?snapshot=${snapshot.id}`}
@@ -72,11 +63,4 @@ export function RestoreChoices({
       </div>
     </>
   );
-}
-
-function whyNoPlan(count: number): string | null {
-  if (count === 0) return "Select something above, or choose keys and records under Details";
-  return count > selectionsMax
-    ? `A plan can have up to ${selectionsMax} keys, folders and records. Select fewer`
-    : null;
 }

@@ -117,6 +117,7 @@ function Items({ id, show }: { id: string; show: Show | null }) {
 function Item({ item }: { item: PartialRestoreItem }) {
   const result = item.result === null ? null : resultStates[item.result];
   const parts = partsWords(item);
+  const isDeleted = item.action === "delete" && item.result === "applied";
   return (
     <li>
       <ChangeSymbol {...actionWords[item.action]} />
@@ -131,7 +132,9 @@ function Item({ item }: { item: PartialRestoreItem }) {
       </span>
       <span className="t3 fs12 tn nowrap">{sizeWords(item)}</span>
       <span data-result>
-        {result !== null && <StateText small state={result.state} word={result.word} />}
+        {result !== null && (
+          <StateText small state={result.state} word={isDeleted ? "Deleted" : result.word} />
+        )}
       </span>
       {item.detail !== "" && <span className={classes.said}>{item.detail}</span>}
       {item.resultText !== "" && <span className={classes.said}>{item.resultText}</span>}

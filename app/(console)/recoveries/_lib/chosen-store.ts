@@ -24,10 +24,6 @@ export function choose(snapshotId: string, one: Chosen): void {
   store.set({ snapshotId, chosen: [...before, one] });
 }
 
-export function chooseAll(snapshotId: string, all: readonly Chosen[]): void {
-  for (const one of all) choose(snapshotId, one);
-}
-
 export function unchoose(snapshotId: string, id: string): void {
   store.set({ snapshotId, chosen: chosenOf(snapshotId).filter((one) => one.id !== id) });
 }

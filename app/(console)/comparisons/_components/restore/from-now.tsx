@@ -1,0 +1,39 @@
+"use client";
+
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { utcTime } from "#app/_ui/text/format-time.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { comparisonQuery } from "../../queries.ts";
+import css from "./restore.module.css";
+import { RestoreList } from "./restore-list.tsx";
+
+/** Follows a comparison with the live datacenter, and then shows its list. */
+export function DifferencesFromNow({ id, dc }: { id: string; dc: Datacenter }) {
+  const { data, error } = useQuery(comparisonQuery(id));
+  const failure = error ?? (data?.state === "failed" ? new Error(data.failureText ?? "") : null);
+  if (failure !== null)
+    return (
+      <div className={css.part}>
+        <ErrorNote title="Could not compare." error={failure} />
+      </div>
+    );
+  if (data?.state !== "ready")
+    return (
+      <p className={css.note} role="status">
+        Comparing the snapshot with {dc.datacenter}…
+      </p>
+    );
+  return (
+    <>
+      <p className={css.note}>
+        Compared with {dc.datacenter} at {utcTime(data.startedAt)}.{" "}
+        <Link className={css.link} href={`/comparisons?a=${data.a.snapshotId}&b=live&id=${id}`}>
+          Show the values
+        </Link>
+      </p>
+      <RestoreList comparison={data} target={dc} />
+    </>
+  );
+}

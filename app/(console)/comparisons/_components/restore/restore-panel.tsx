@@ -1,0 +1,34 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { useState } from "react";
+import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
+import css from "./restore.module.css";
+import { RestoreList } from "./restore-list.tsx";
+
+/** The list on the page of a comparison, where the user also chooses the target. */
+export function RestorePanel({ comparison, onClose }: { comparison: Comparison; onClose: () => void }) {
+  const { clusterId, datacenter } = comparison.a;
+  const [target, setTarget] = useState<DatacenterChoice | null>(
+    clusterId === null || datacenter === null ? null : { clusterId, datacenter },
+  );
+  return (
+    <Panel aria-label="Restore what differs" className={css.panel}>
+      <PanelHeader
+        title="Restore what differs"
+        sub="from A"
+        actions={
+          <Button size="xs" variant="ghost" autoFocus onClick={onClose}>
+            Close
+          </Button>
+        }
+      />
+      <div className={css.part}>
+        <DatacenterSelect label="Target datacenter" value={target} onChange={setTarget} />
+      </div>
+      <RestoreList comparison={comparison} target={target} />
+    </Panel>
+  );
+}

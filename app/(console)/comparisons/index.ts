@@ -1,0 +1,1 @@
+export { DifferencesFromNow } from "./_components/restore/later.tsx";

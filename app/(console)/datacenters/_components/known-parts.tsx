@@ -1,0 +1,70 @@
+"use client";
+
+import { IconArrowBackUp } from "@tabler/icons-react";
+import { useState } from "react";
+import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
+import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
+import { usePlan } from "../_lib/use-plan.ts";
+import { Groups } from "./pick-groups.tsx";
+import css from "./picked.module.css";
+import split from "./split.module.css";
+
+type Props = { picked: PickedSnapshot; dc: Datacenter; onChoose: () => void };
+
+/** What Snapkeep knows without a comparison: the missing names, or the key that the user has searched. */
+export function KnownParts({ picked: { snapshot, comesBack, reverted, note }, dc, onChoose }: Props) {
+  const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [token, setToken] = useState("");
+  const plan = usePlan();
+  const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? isPreselected;
+  const toggle = (group: PickGroup) => {
+    setChoices(new Map(choices).set(group.id, !isChosen(group)));
+    onChoose();
+  };
+  const selections = [...comesBack, ...reverted].filter(isChosen).flatMap((group) => group.selections);
+  const unusable = whyNotRestorable(snapshot);
+  return (
+    <>
+      <Groups title="Would come back" groups={comesBack} isChosen={isChosen} onToggle={toggle} />
+      <Groups title="Old values" groups={reverted} isChosen={isChosen} onToggle={toggle} />
+      {note !== "" && <p className={split.note}>{note}</p>}
+      {comesBack.length + reverted.length > 0 && (
+        <div className={css.way}>
+          <p>Writes only what is selected. You see a plan first, and can undo it.</p>
+          <GuardedButton
+            permission="restore.run"
+            scopes={[dc]}
+            fullWidth
+            reason={unusable ?? whyNoPlan(selections.length)}
+            leftSection={<IconArrowBackUp aria-hidden />}
+            loading={plan.isPending}
+            onClick={() =>
+              plan.mutate({ ...dc, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
+            }
+          >
+            Restore part…
+          </GuardedButton>
+          {/* The saved token may have lost its permissions with the ACL records. */}
+          {(token !== "" || selections.some((one) => "kind" in one && isAclKind(one.kind))) && (
+            <div>
+              <OwnToken value={token} onChange={setToken} purpose="this plan" />
+            </div>
+          )}
+          {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+        </div>
+      )}
+    </>
+  );
+}
+
+function whyNoPlan(count: number): string | null {
+  if (count === 0) return "Select something above, or choose keys and records under Details";
+  return count > selectionsMax
+    ? `A plan can have up to ${selectionsMax} keys, folders and records. Select fewer`
+    : null;
+}
