@@ -202,7 +202,7 @@ const partialWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
 
 export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
   const what = named(someOf(selectionNames(parseSelections(one)), namedMax));
-  const { applied } = parseFacts(one).counts;
+  const { applied, delete: deleted } = parseFacts(one).counts;
   return row({
     ...{
       id: one.id,
@@ -211,7 +211,7 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
       href: `/recoveries/${one.id}`,
     },
     title:
-      one.state === "applied"
+      one.state === "applied" && deleted === 0
         ? say(`${one.byName} restored ${countOf(applied, "record")}: `, what)
         : say(`Partial restore by ${one.byName}: `, what),
     detail: listed(partialWords[one.state] ?? "", one.reason),
