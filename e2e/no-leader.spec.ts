@@ -23,7 +23,7 @@ async function expectStepsForLeader(page: Page, staleId: string): Promise<void> 
     `/snapshots/${staleId}`,
   );
   await press(picked.getByRole("button", { name: "Next steps" }));
-  await expect(steps).toContainText("Restart Snapkeep with their address in CONSUL_HTTP_ADDR");
+  await expect(steps).toContainText("restart Snapkeep with it in CONSUL_HTTP_ADDR");
 }
 
 test("without a leader, Consul's message and the next steps are shown, and a stale snapshot is stored and marked", async ({

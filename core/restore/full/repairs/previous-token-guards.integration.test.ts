@@ -62,3 +62,13 @@ it.each([
 ])("decides whether a restore by %s saves that token", (_, caller, isSaved) => {
   expect(whyNotSaveToken(caller, { clusterId: "c-1" }) === null).toBe(isSaved);
 });
+
+it.each([
+  ["itself", "r-1", 0],
+  ["another restore", "r-2", 1],
+])("counts whether a running restore keeps %s from saving the token", async (_, savingId, others) => {
+  const { clusterId } = await fixture.prisma.restore.create({
+    data: restoreRow("r-1", { state: "running" }),
+  });
+  expect(await fixture.services.store.busyInCluster(clusterId ?? "", savingId)).toBe(others);
+});
