@@ -12,7 +12,6 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSentence } from "#app/_ui/text/format.ts";
 import { draftOf, toInput } from "#app/(console)/clusters/index.ts";
-import { tidyAddress } from "#core/kernel/typed-text.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import classes from "./restores.module.css";
 import { useMoveCluster } from "./use-move-cluster.ts";
@@ -58,7 +57,7 @@ function Fields({
   const whyFixed = useWhyFixed(cluster);
   const move = useMoveCluster(health.datacenter, onConnected);
   const input = toInput({ ...draftOf(cluster), addresses: addresses.replace(/\s+/g, "\n") });
-  const hasMoved = input.addresses.some((address) => !cluster.addresses.includes(tidyAddress(address)));
+  const hasMoved = input.addresses.some((address) => !cluster.addresses.includes(address));
   const startsAtAddresses = health.state !== "ok" && whyFixed === null;
   function connect(event: FormEvent) {
     event.preventDefault();
