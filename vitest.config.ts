@@ -27,6 +27,8 @@ const onBoth = [
 /** The integration tests of `npm test`: the guards and the main job. They need no program but Consul. */
 const quick = [
   "core/**/*guards",
+  // These use Consul and no database, so they run only once.
+  "core/**/*guards.consul",
   "core/backup/snapshots/{take,take-under-way}",
   "server/{download,upload}",
   "core/restore/full/restore",

@@ -49,7 +49,7 @@ async function readSome(api: TempConsulApi, keys: readonly SampledKey[]): Promis
   }
   if (status !== 200 && status !== 409)
     throw new DrillFailed(`Consul responded with ${status} when Snapkeep read keys back: ${oneLine(text)}`);
-  const { Results, Errors } = answer.parse(JSON.parse(text.replace(/"Flags":(\d+)/g, '"Flags":"$1"')));
+  const { Results, Errors } = answer.parse(JSON.parse(text.replace(/"Flags": *(\d+)/g, '"Flags":"$1"')));
   // A single missing key fails the whole transaction, so the others are requested again.
   const missing = new Set((Errors ?? []).map((one) => one.OpIndex));
   if (missing.size > 0) {

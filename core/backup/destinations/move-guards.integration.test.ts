@@ -1,0 +1,45 @@
+import { mkdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { ago, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
+import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { assertNothingLeftBehind } from "./move.ts";
+import { assertNoOverlap } from "./no-overlap.ts";
+
+const newFixture = prepareDeletionFixtures();
+
+it.each<[string, boolean, { moved: string[]; lost?: string[]; isLocal?: true }]>([
+  ["has all archives", true, { moved: ["s@a", "t@a"] }],
+  ["lacks one", false, { moved: ["s@a"] }],
+  ["lacks one that the old one has lost, too", true, { moved: ["s@a"], lost: ["t@a"] }],
+  ["is empty, like the old one without its disk", false, { moved: [], lost: ["s@a", "t@a"] }],
+  ["is empty, but the archives are local", true, { moved: [], isLocal: true }],
+])("a destination can move to a location that %s: %s", async (_, canMove, { moved, lost = [], isLocal }) => {
+  const fixture = withRetention(await newFixture());
+  const snapshot = { awayAt: isLocal ? null : ago(0) };
+  await fixture.addDestinations({ a: {}, b: {} });
+  await fixture.addSnapshots({ s: snapshot, t: snapshot });
+  await fixture.addCopies({ "s@a": {}, "t@a": {} });
+  for (const name of moved)
+    renameSync(fixture.copyFile(name), path.join(fixture.folder, "copies", "b", name));
+  for (const name of lost) rmSync(fixture.copyFile(name));
+  const deps = { store: fixture.copies, drivers: { open: ({ id }: { id: string }) => fixture.open(id) } };
+  const check = assertNothingLeftBehind(deps, await fixture.destination("a"), await fixture.destination("b"));
+  expect(await refusal(check)).toMatch(canMove ? /^ok$/ : "stored only at this destination");
+});
+
+it.each([
+  ["beside it", true, "archives-2"],
+  ["the same", false, "archives"],
+  ["inside it", false, "archives/copies"],
+  ["around it", false, "."],
+  ["a link to it", false, "link"],
+])("compared with the archive folder, a destination can be %s: %s", async (_, isAllowed, name) => {
+  const { folder } = await newFixture();
+  const archives = path.join(folder, "archives");
+  mkdirSync(path.join(archives, "copies"));
+  symlinkSync(archives, path.join(folder, "link"));
+  const check = assertNoOverlap({ kind: "folder", path: path.join(folder, name) }, archives);
+  expect(await refusal(check)).toMatch(isAllowed ? /^ok$/ : "overlap");
+});

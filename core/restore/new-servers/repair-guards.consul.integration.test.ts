@@ -1,0 +1,59 @@
+import { randomUUID } from "node:crypto";
+import { beforeAll, expect, it } from "vitest";
+import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { waitFor } from "#testing/wait-for.ts";
+import { createArchived } from "./archived.ts";
+import { readCatalog, readSessions } from "./consul-nodes.ts";
+import { repairNodes } from "./repair.ts";
+
+/** By default, the snapshot has a session without a TTL on the server's node, which had another ID then. */
+type Situation = {
+  isSameHost?: true;
+  isOnOtherNode?: true;
+  archivedSession?: Record<string, string>;
+  endSessions?: false;
+  rules?: string;
+};
+
+const consul = prepareConsul();
+const rules = (node: string, session: string) =>
+  `node_prefix "" { policy = "${node}" } session_prefix "" { policy = "${session}" }`;
+let server: { ID: string; Node: string };
+
+beforeAll(async () => {
+  server = await waitFor(
+    "the server's node",
+    async () => (await readCatalog(consul.connection()))[0] ?? null,
+  );
+  await consul.call("PUT", "/v1/catalog/register", { Node: "living", Address: "192.0.2.1" });
+});
+
+it.each<[string, string, Situation, RegExp?]>([
+  ["ends", "its host was replaced", {}],
+  ["keeps", "its host is still the same", { isSameHost: true }],
+  ["keeps", "only another host was replaced", { isOnOtherNode: true }],
+  ["keeps", "the new host has created it", { archivedSession: { ID: randomUUID() } }],
+  ["keeps", "it has a TTL", { archivedSession: { TTL: "15s" } }],
+  ["keeps", "the user didn't ask for that", { endSessions: false }],
+  ["keeps", "the token can't read nodes", { rules: rules("deny", "write") }, /can't read the nodes/],
+  ["keeps", "the token can't write sessions", { rules: rules("write", "read") }, /^consul_denied/],
+])("a repair %s a session if %s", async (...[verb, , situation, outcome = /^ok$/]) => {
+  const { isSameHost, isOnOtherNode, archivedSession, endSessions = true } = situation;
+  const session = { Node: isOnOtherNode ? "living" : server.Node, Checks: [], NodeChecks: [] };
+  const { ID } = await consul.call<{ ID: string }>("PUT", "/v1/session/create", session);
+  const archived = createArchived();
+  archived.take("node", {
+    identity: server.Node,
+    fields: { Node: server.Node, ID: isSameHost ? server.ID : randomUUID() },
+  });
+  archived.take("session", { identity: ID, fields: { ID, ...archivedSession } });
+  const where = consul.connection();
+  if (situation.rules !== undefined) where.token = await consul.tokenWith(situation.rules);
+
+  expect(
+    await refusal(repairNodes(where, { archived: archived.result(), replaced: [] }, { endSessions })),
+  ).toMatch(outcome);
+  const left = await readSessions(consul.connection());
+  expect(left.some((one) => one.ID === ID)).toBe(verb === "keeps");
+});
