@@ -2,6 +2,7 @@ import { mkdirSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
+import { backupPrefix } from "#core/backup/deletion/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import {
   content,
@@ -86,10 +87,12 @@ it.each<[string, Step<Fixture>]>([
   const fixture = await openFixture();
   const destination = await fixture.destination("a");
   expect(fixture.ownership.mayDelete(destination)).toBe(true);
+  expect(fixture.ownership.mayHaveOriginal(destination)).toBe(false);
   await change(fixture);
   expect(await fixture.list()).toBeNull();
   expect(await fixture.copy(copyId)).toMatchObject({ state: "good" });
   expect(fixture.ownership.mayDelete(destination)).toBe(false);
+  expect(fixture.ownership.mayHaveOriginal(destination)).toBe(true);
 });
 
 it.each<[string, boolean, Step<Fixture>]>([
@@ -111,6 +114,7 @@ it.each<[string, string, { adopts?: true; isRead?: true; holds?: true }]>([
   ["an encrypted copy without its key", `${nameOf(other, 2020)}.age`, {}],
   ["another program's file", "backup.snap", {}],
   ["another program's file, if those are wanted", "backup.snap", { adopts: true, isRead: true }],
+  ["a backup of the database", `${backupPrefix}part`, { adopts: true }],
   ["an unfinished upload", "backup.snap.partial", { adopts: true }],
   ["a copy of a destination in a subfolder", `inner/${name}`, { adopts: true }],
 ])(
@@ -125,9 +129,9 @@ it.each<[string, string, { adopts?: true; isRead?: true; holds?: true }]>([
 );
 
 it.each([
-  ["is still there", "backup.snap", []],
-  ["was removed", "other.snap", ["a/file"]],
-])("the row of another program's file that %s", async (_, file, removed) => {
+  ["was rewritten", "backup.snap", []],
+  ["was renamed", "other.snap", ["a/file"]],
+])("another program's file that %s is read again", async (_, file, removed) => {
   const fixture = await openFixture();
   const data = {
     ...(await fixture.copy(copyId)),
@@ -137,6 +141,7 @@ it.each([
     isFound: true,
   };
   await fixture.db.prisma.copy.create({ data });
+  await fixture.setDestination("a", { adopts: true });
   await fixture.put(file);
-  expect(await fixture.list()).toMatchObject({ removed });
+  expect(await fixture.list()).toMatchObject({ removed, unknown: [{ name: file }] });
 });

@@ -73,6 +73,12 @@ it.each<[string, string, Action]>([
     "invalid_input",
     async (r) => r.addPasskey(r.ada, await r.access.beginPasskeySignIn()),
   ],
+  [
+    "keeping the password as the new one",
+    "invalid_input",
+    (r) => run(r, "account.changePassword", { currentPassword: password, newPassword: password }),
+  ],
+  ["creating a user with a taken name", "conflict", (r) => r.addUser("bob")],
   ["replacing an app", "conflict", (r) => r.addApp().then(() => r.beginApp())],
   [
     "finishing a setup with a wrong code",

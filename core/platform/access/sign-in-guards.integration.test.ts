@@ -164,3 +164,10 @@ describe("a session from a password", () => {
     expect(caller === null ? "ended" : standing).toBe(state);
   });
 });
+
+it("of two sign-ins with one one-time password, only one sets its password", async () => {
+  const r = await newFixture();
+  await r.resetPassword("ada");
+  const choose = (text: string) => r.transaction((tx) => r.access.own.passwords.choose(r.ada, text, tx));
+  expect([await choose("the first password"), await choose("the second password")]).toEqual([true, false]);
+});

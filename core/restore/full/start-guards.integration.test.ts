@@ -15,6 +15,8 @@ import type { SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createKeptMethods } from "./auth-methods/kept.ts";
 import { preflightValidMs, startRestoreInput } from "./contract.ts";
+import { storedLines } from "./preflight/line.ts";
+import { createPreflightBinding } from "./preflight-binding.ts";
 import { createRepairs } from "./repairs/service.ts";
 import { assertSafetySnapshot } from "./run/final-checks.ts";
 
@@ -223,4 +225,39 @@ it.each<[string, string, RestoreChange, RestoreChange]>([
   const repairs = createRepairs(fixture.services);
   expect(await refusal(repairs.repairNodes(row, undefined, true))).toMatch(reason);
   expect(await refusal(repairs.usePreviousToken(row))).toMatch(reason);
+});
+
+it.each<[string, string | RegExp, RestoreChange, RestoreChange]>([
+  ["its outcome is unknown", ok, {}, {}],
+  ["it has sent nothing", "nothing to compare", { state: "failed", firstByteSentAt: null }, {}],
+  ["a later restore has sent data", "has run since", {}, { sendNumber: 2 }],
+  ["another one is running", "is running", {}, { state: "running" }],
+  ["the cluster is another Consul now", "All addresses", { addressesJson: '["http://old.invalid"]' }, {}],
+  ["it is more than a week old", "a week old", { firstByteSentAt: at(-7 * dayMs - 1) }, {}],
+])("if %s, comparing a restore again gets %s", async (_, outcome, own, other) => {
+  await addRestore({ state: "unknown", firstByteSentAt: at(0), sendNumber: 1, ...own });
+  await addRestore(other, "r-2");
+  const comparing = fixture.db.transaction((tx) =>
+    fixture.services.restores.prepareCheck("r-1", undefined, tx),
+  );
+  expect(await refusal(comparing)).toMatch(outcome);
+});
+
+it.each([
+  ["a passed check", "restore", 0, check("servers", "pass")],
+  ["the accepted warning", "restore", 0, check("token", "warning")],
+  ["a new warning", "restore", 1, check("servers", "warning")],
+  ["a blocker", "restore", 1, check("token", "block")],
+  ["a new warning", "rollback", 0, check("servers", "warning")],
+  ["a blocker", "rollback", 1, check("servers", "block")],
+])("%s right before a %s gives %i reasons to stop", async (_, kind, count, now) => {
+  await start({ preflight: check("token", "warning") });
+  const binding = createPreflightBinding({
+    ...fixture.services,
+    checks: { ...fixture.services.preflightChecks, repeatQuickChecks: async () => storedLines(now) },
+    row: (id) => fixture.prisma.restorePreflight.findUniqueOrThrow({ where: { id } }),
+  });
+  expect(
+    await binding.recheck({ ...dc1, snapshotId: "s-1" }, kind === "restore" ? "p-1" : null, undefined),
+  ).toHaveLength(count);
 });

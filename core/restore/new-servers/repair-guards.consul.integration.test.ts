@@ -37,7 +37,7 @@ it.each<[string, string, Situation, RegExp?]>([
   ["keeps", "it has a TTL", { archivedSession: { TTL: "15s" } }],
   ["keeps", "the user didn't ask for that", { endSessions: false }],
   ["keeps", "the token can't read nodes", { rules: rules("deny", "write") }, /can't read the nodes/],
-  ["keeps", "the token can't write sessions", { rules: rules("write", "read") }, /^consul_denied/],
+  ["keeps", "the token can't write sessions", { rules: rules("write", "read") }, /lacks session:write/],
 ])("a repair %s a session if %s", async (...[verb, , situation, outcome = /^ok$/]) => {
   const { isSameHost, isOnOtherNode, archivedSession, endSessions = true } = situation;
   const session = { Node: isOnOtherNode ? "living" : server.Node, Checks: [], NodeChecks: [] };

@@ -10,6 +10,7 @@ import type { PlanItem } from "./plan-item.ts";
 import { readKeys } from "./read-keys.ts";
 import { endpointOf } from "./records/index.ts";
 import { loadResults, openJournal } from "./results.ts";
+import { settleOpen } from "./settle-open.ts";
 import { undoPlan } from "./undo.ts";
 
 /** A key or a record with one text. null: it doesn't exist. */
@@ -42,7 +43,9 @@ function newKey(paddingBytes: number): Subject {
     write: (body) =>
       client.change(
         `/v1/kv/${key}`,
-        body === null ? { method: "DELETE", token } : { method: "PUT", token, body },
+        body === null
+          ? { method: "DELETE", token }
+          : { method: "PUT", token, body: body.padEnd(paddingBytes) },
       ),
     async read() {
       const [live] = await readKeys(consul.connection(), [key]);
@@ -114,6 +117,33 @@ const forgetIndex: Step<Fixture> = async ({ id }) => {
   await journal.result([{ n: 0, result: "applied", index: 0, text: "" }]).finally(journal.close);
 };
 
+const readOnly =
+  (step: Step<Fixture>): Step<Fixture> =>
+  async (r) => {
+    const token = await consul.tokenWith('acl = "read" key_prefix "" { policy = "read" }');
+    await step({ ...r, reading: { ...r.reading, token } });
+  };
+/** Someone else writes before Snapkeep has read its own write back. */
+const overtakenApply: Step<Fixture> = (r) => {
+  const { client } = r.reading;
+  let theirs: Promise<unknown> | undefined;
+  const change: typeof client.change = async (...request) => {
+    const answer = await client.change(...request);
+    theirs ??= r.write("theirs");
+    await theirs;
+    return answer;
+  };
+  return apply({ ...r, reading: { ...r.reading, client: { ...client, change } } });
+};
+/** The next start finds a request without a response. */
+const crashIn =
+  (action: "apply" | "undo"): Step<Fixture> =>
+  async (r) => {
+    const journal = await openJournal(files, r.id, action === "undo");
+    await journal.sent([0]).finally(journal.close);
+    await settleOpen(r);
+  };
+
 describe.each([
   ["a key", () => newKey(0)],
   ["a key that is too large for a transaction", () => newKey(450_000)],
@@ -126,6 +156,26 @@ describe.each([
     ["stays if it was changed after the plan", "old", [write("theirs"), apply, undo], "theirs", "conflict"],
     ["stays deleted if that happened after the plan", "old", [write(null), apply], null, "conflict"],
     ["stays while Snapkeep stops", "old", [whileStopping(apply)], "old", null],
+    ["isn't called restored if Consul refuses", "old", [readOnly(apply)], "old", "refused"],
+    ["isn't called undone if Consul refuses", "old", [apply, readOnly(undo)], "restored", "applied"],
+    ["isn't undone while Snapkeep stops", "old", [apply, whileStopping(undo)], "restored", "applied"],
+    ["isn't undone if it was changed right away", "old", [overtakenApply, undo], "theirs", "undo_conflict"],
+    ["isn't called restored after an early crash", "old", [crashIn("apply")], "old", null],
+    [
+      "isn't called restored with another value",
+      "old",
+      [write("theirs"), crashIn("apply")],
+      "theirs",
+      "conflict",
+    ],
+    [
+      "isn't undone if a crash hides its writer",
+      "old",
+      [write("restored"), crashIn("apply"), undo],
+      "restored",
+      "undo_conflict",
+    ],
+    ["isn't called undone after an early crash", "old", [apply, crashIn("undo")], "restored", "applied"],
     ["is deleted by an undo", null, [apply, undo], null, "undone"],
     ["gets its previous value from an undo", "old", [apply, undo], "old", "undone"],
     [

@@ -1,0 +1,82 @@
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import type { Prisma } from "#core/engine/db/generated/client.ts";
+import {
+  type ApprovalFixture,
+  at,
+  dc1,
+  openApprovalFixture,
+  user,
+} from "#testing/fixtures/approval-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { createLossHolds } from "./holds.ts";
+import { createMarkOperations } from "./mark-operations.ts";
+import { createLossStore } from "./store.ts";
+
+let fixture: ApprovalFixture;
+beforeAll(async () => {
+  fixture = await openApprovalFixture();
+});
+beforeEach(async () => {
+  await fixture.reset();
+  await fixture.prisma.loss.deleteMany();
+});
+afterAll(() => fixture.close());
+
+type LossChange = Partial<Prisma.LossCreateInput>;
+const lacking = (count: number) => ({
+  partsJson: JSON.stringify([{ kind: "node", place: null, count, of: 99, names: [], selections: [] }]),
+});
+const addLoss = (change: LossChange) =>
+  fixture.prisma.loss.create({
+    data: {
+      ...dc1,
+      id: "m-1",
+      clusterName: "prod",
+      level: "critical",
+      isSeenTwice: true,
+      snapshotId: "s-1",
+      startedAt: at(0),
+      grewAt: at(0),
+      seenAt: at(0),
+      ...lacking(20),
+      ...change,
+    },
+  });
+
+it.each<[string, string | null, LossChange, "none" | "second-person"]>([
+  ["is what ada has seen", "ada", {}, "none"],
+  ["has grown since", null, lacking(21), "none"],
+  ["is over", null, { endedAt: at(0) }, "none"],
+  ["is marked already", "bob", { markedBy: "bob" }, "none"],
+  ["is in a cluster that requires approval", null, {}, "second-person"],
+])("a loss that %s is marked as intended by %s", async (_, markedBy, change, restoreApproval) => {
+  await fixture.changeCluster({ restoreApproval });
+  await addLoss(change);
+  const bob = { id: "bob", grants: [...user("bob").grants], disabledAt: null, mustChangePassword: false };
+  const approvals = fixture.createApprovals({
+    users: async () => [bob],
+    permissionOf: () => "schedule.manage",
+    perform: async () => null,
+  });
+  const operations = createMarkOperations({
+    ...fixture.services,
+    approvals,
+    store: createLossStore(fixture.db),
+  });
+  const input = { id: "m-1", reason: "a cleanup", count: 20 };
+  await refusal(fixture.act(user("ada"), async (act) => operations["losses.markIntended"].run(act, input)));
+  expect(await fixture.prisma.loss.findFirst()).toMatchObject({ markedBy });
+});
+
+it.each<[string, boolean, LossChange]>([
+  ["is critical", true, {}],
+  ["has unreadable details", true, { partsJson: "{", fallsJson: "{", countsJson: "{" }],
+  ["is a warning", false, { level: "warning" }],
+  ["is over", false, { endedAt: at(0) }],
+  ["has another snapshot", false, { snapshotId: "s-2" }],
+  ["is of a removed cluster", false, { clusterId: "c-removed" }],
+])("a loss that %s keeps users from deleting a snapshot: %s", async (_, isNeeded, change) => {
+  await addLoss(change);
+  const holds = createLossHolds({ ...fixture.services, store: createLossStore(fixture.db) });
+  expect((await holds.whyNeeded("s-1")) !== null).toBe(isNeeded);
+});

@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { conditionOf } from "./names.ts";
+
+it.each<[string, string, Partial<Parameters<typeof conditionOf>[0]>, number | null]>([
+  ["recoverable", "its snapshot is within the margin of the objective", {}, 66 * minuteMs - 1],
+  ["overdue", "its snapshot is older", {}, 66 * minuteMs + 1],
+  [
+    "overdue",
+    "a long objective is missed by more than 90 minutes",
+    { objectiveMinutes: 1_440 },
+    1_531 * minuteMs,
+  ],
+  ["none", "it has no good snapshot", {}, null],
+  ["no_leader", "it has no leader", { state: "no_leader" }, 0],
+  ["unreachable", "no server responds", { state: "unreachable" }, 0],
+  ["unknown", "Consul wasn't asked yet", { state: "unknown" }, 0],
+  ["removal", "a large part of its records is gone", { removal: {} }, 0],
+])("a datacenter is %s if %s", (kind, _, change, ageMs) => {
+  const lastGoodAt = ageMs === null ? null : new Date(-ageMs).toISOString();
+  expect(
+    conditionOf({ state: "ok", objectiveMinutes: 60, removal: null, ...change }, lastGoodAt, 0).kind,
+  ).toBe(kind);
+});
