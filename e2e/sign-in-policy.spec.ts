@@ -199,7 +199,7 @@ test("an administrator states that the provider enforces two factors, and is tol
   await button("Change policy…").click();
   await statement.uncheck();
   await button("Save").click();
-  await expect(tab.getByText("This would lock out grace")).toBeVisible();
+  await expect(tab.getByText("This policy can lock out grace")).toBeVisible();
   await tab.getByLabel("Save it although it locks out users").check();
   await button("Save").click();
   await expect(fact).toHaveCount(0);

@@ -1,4 +1,3 @@
-import { conflict, isAppError } from "#core/kernel/errors.ts";
 import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/platform/access/names.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { user } from "../commands/records.ts";
@@ -22,10 +21,10 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
       recentMinutes: parseMinutes("recent", values.recent, before.recentMinutes),
       idleMinutes: parseMinutes("idle", values.idle, before.idleMinutes),
     };
-    if ((values["two-factor"] ?? stated ?? values.recent ?? values.idle) !== undefined)
-      await local
-        .execute("people.setSignInPolicy", { ...policy, force: values.force === true })
-        .catch(withFlags);
+    if ((values["two-factor"] ?? stated ?? values.recent ?? values.idle) !== undefined) {
+      const { warning } = await local.execute("people.setSignInPolicy", policy);
+      if (warning !== null) await io.errors.write(`Warning: ${warning} Use --provider-enforces yes.\n`);
+    }
     const statement = policy.providerEnforcesTwoFactor
       ? "\nThe identity provider enforces two-factor authentication."
       : "";
@@ -33,11 +32,6 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
     await io.out.write(`${format === "json" ? JSON.stringify(policy) : text}\n`);
     return exitCodes.fine;
   });
-}
-
-function withFlags(error: unknown): never {
-  if (!isAppError(error) || error.field !== "force") throw error;
-  throw conflict(`${error.userMessage} Add --provider-enforces yes for that, or --force to save it anyway.`);
 }
 
 function parseMinutes(flag: string, value: string | undefined, otherwise: number | null): number | null {

@@ -85,7 +85,6 @@ export const user = {
       flags: {
         "two-factor": choice(twoFactorScopes, "who needs two-factor authentication"),
         "provider-enforces": choice(["yes", "no"], "whether the identity provider enforces two factors"),
-        force: toggle("save the policy even if it locks out users"),
         recent: valued("MINUTES|off", "when sensitive actions ask for a sign-in again"),
         idle: valued("MINUTES|off", "when idle sessions expire"),
         ...textOrJson("the policy as a JSON object"),

@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
+import { conflict } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { someOf } from "#core/kernel/words.ts";
@@ -48,25 +48,21 @@ export async function assertCallerStaysIn(
   );
 }
 
-/** @throws AppError `conflict` with the field `force`, and the users who can work now but couldn't afterwards. */
-export async function assertOthersStayIn({
+/** Names the users who can work now but perhaps can't afterwards. null if there are none. */
+export async function lockoutWarning({
   store,
   tx,
   provider,
   before,
   after,
-}: PolicyChange): Promise<void> {
+}: PolicyChange): Promise<string | null> {
   const names: string[] = [];
   for (const user of await store.listUsers(tx)) {
     if (!startsNeedingReport(user, before, after)) continue;
     if (!(await wasReported(store, user.id, tx))) names.push(shownName(user));
   }
-  if (names.length === 0) return;
-  throw new AppError({
-    code: "conflict",
-    field: "force",
-    userMessage: `This would lock out ${someOf(names, 20)}. ${provider} isn't known to have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`,
-  });
+  if (names.length === 0) return null;
+  return `This policy can lock out ${someOf(names, 20)}. ${provider} isn't known to have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;
 }
 
 /** Earlier versions only recorded it in the session. */

@@ -1,7 +1,8 @@
 import { operation } from "#core/engine/db/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import { assertCallerStaysIn, assertOthersStayIn } from "./policy-lockout.ts";
-import { setSignInPolicyInput, signInPolicy } from "./policy-shapes.ts";
+import { assertCallerStaysIn, lockoutWarning } from "./policy-lockout.ts";
+import { savedSignInPolicy, setSignInPolicyInput, signInPolicy } from "./policy-shapes.ts";
 import type { AccessService } from "./service.ts";
 
 const target = () => ({ kind: "policy", id: null, label: "sign-in policy", scopes: [everywhere] });
@@ -19,7 +20,7 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
     }),
     "people.setSignInPolicy": operation({
       input: setSignInPolicyInput,
-      output: signInPolicy,
+      output: savedSignInPolicy,
       permission: "access.manage",
       signIn: "recent",
       audit: "change",
@@ -31,9 +32,11 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
         const provider = offer.provider ?? "The identity provider";
         const change = { store: own.store, tx, provider, before: await policy.read(tx), after };
         if (caller.kind === "person") await assertCallerStaysIn(change, caller);
-        if (!force) await assertOthersStayIn(change);
+        const warning = await lockoutWarning(change);
+        if (warning !== null && !force)
+          throw new AppError({ code: "conflict", field: "force", userMessage: warning });
         changed(await policy.save(after, tx), after);
-        return after;
+        return { ...after, warning };
       },
     }),
   };

@@ -15,8 +15,13 @@ export const signInPolicy = z.object({
 });
 
 export const setSignInPolicyInput = signInPolicy.extend({
-  /** Saves the policy although it locks out other users. */
-  force: z.boolean().default(false),
+  /** false: refuses a policy that can lock out other users, so that a page can ask first. */
+  force: z.boolean().default(true),
+});
+
+export const savedSignInPolicy = signInPolicy.extend({
+  /** Names the users whom the policy can lock out. */
+  warning: z.string().nullable(),
 });
 
 /** What this session still needs, and how its user can prove their identity. */

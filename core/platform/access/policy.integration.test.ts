@@ -237,6 +237,7 @@ describe("users of the identity provider", () => {
     expect(await read(await signIn({ acr: "gold" }))).toBe("ok");
     const asked = okta.seen.findLast((url) => url.searchParams.has("code_challenge"));
     expect(asked?.searchParams.get("acr_values")).toBe("gold platinum");
+    expect(asked?.searchParams.get("claims")).toContain("amr");
   });
 
   it("can't require it if the provider didn't report it for themselves", async () => {
@@ -249,14 +250,16 @@ describe("users of the identity provider", () => {
   it("are named before a policy locks them out, and can work once the provider is said to enforce it", async () => {
     const cookies = await signIn({});
     const policy = { twoFactor: "secrets" } as const;
-    expect(await verdict(setPolicy(policy))).toMatch(/^conflict: This would lock out grace/i);
+    expect(await verdict(setPolicy({ ...policy, force: false }))).toMatch(
+      /^conflict: This policy can lock out grace/i,
+    );
     expect(await read(cookies)).toBe("ok");
-    await setPolicy({ ...policy, force: true });
+    expect((await setPolicy(policy)).warning).toMatch(/lock out grace/i);
     expect(await read(cookies)).toMatch(/Okta didn't report it.*that Okta enforces it/);
-    expect(await verdict(setPolicy({ ...policy, idleMinutes: 60 }))).toBe("ok");
+    expect((await setPolicy({ ...policy, idleMinutes: 60 })).warning).toBeNull();
     await setPolicy({ ...policy, providerEnforcesTwoFactor: true });
     expect(await read(cookies)).toBe("ok");
-    expect(await verdict(setPolicy(policy))).toMatch(/^conflict/);
+    expect((await setPolicy(policy)).warning).toMatch(/lock out grace/i);
   });
 
   it("confirm by signing in again at a provider that has never sent a time", async () => {

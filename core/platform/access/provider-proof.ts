@@ -9,6 +9,8 @@ const factors = [
   ["otp", "hwk", "swk", "pop", "sc", "sms", "tel"],
   ["fpt", "face", "iris", "retina", "vbm"],
 ];
+/** Google only sends `amr` on request. By the standard, a claim that a provider lacks is no error. */
+const methodsRequest = JSON.stringify({ id_token: { amr: { essential: true } } });
 const sendsTimeKey = "sign-in.providerSendsTime";
 
 /** Whether the provider reports two-factor authentication: by its methods (`amr`) or by a configured level (`acr`). */
@@ -33,7 +35,9 @@ export function demandsOf(
   again: boolean,
 ): Record<string, string> {
   const asksLevel = policy.twoFactor !== "off" && settings.twoFactorAcr.length > 0;
+  const asksMethods = policy.twoFactor !== "off" && !policy.providerEnforcesTwoFactor;
   return {
+    ...(asksMethods ? { claims: methodsRequest } : {}),
     ...(asksLevel ? { acr_values: settings.twoFactorAcr.join(" ") } : {}),
     ...(again ? { prompt: "login", max_age: "0" } : {}),
   };
