@@ -25,6 +25,7 @@ import { createOpenActs } from "./open-acts.ts";
 import { createOpenApi } from "./open-api.ts";
 import { databaseOf } from "./open-records.ts";
 import { createOperations, type ExecuteByName, type Operations } from "./operations.ts";
+import { noteProviderChange } from "./provider-change.ts";
 import { createReadiness } from "./readiness.ts";
 import { forRehearsal } from "./rehearsal.ts";
 import { createRepeatedRefusals } from "./repeated-refusals.ts";
@@ -96,6 +97,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
         ),
       ),
   });
+  await noteProviderChange(base, execute);
   await scheduler.cleanUpAfterCrash();
   const workers = createWorkers({ ...services, scheduler, reserve, openActs, chainWatch, repeats });
   workers.start();
