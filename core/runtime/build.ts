@@ -33,6 +33,7 @@ import { createScheduler } from "./scheduler.ts";
 import { createServices } from "./services.ts";
 import { createSessions } from "./sessions.ts";
 import { applySettingsFile } from "./settings-file/apply.ts";
+import { readSavedConfigs } from "./settings-file/empty-files.ts";
 import { createStreams } from "./streams.ts";
 import { createWorkers } from "./workers.ts";
 
@@ -90,6 +91,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const scheduler = createScheduler(services, execute, options);
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
     ...base,
+    savedConfigs: () => readSavedConfigs(services),
     together: (work) =>
       allOrNone(executing, (run) =>
         work((name, input) =>

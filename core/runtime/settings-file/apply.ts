@@ -9,7 +9,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
 import { type Entry, subjectOf } from "./doubts.ts";
-import { withoutEmptyFiles } from "./empty-files.ts";
+import { type SavedConfigs, withoutEmptyFiles, withSavedSecrets } from "./empty-files.ts";
 import { fileFieldsOf, invalidSettings, readSettings, type Settings } from "./form.ts";
 import { readLastApplied, writeLastApplied } from "./last-applied.ts";
 import { followCredentials } from "./renewed-credentials.ts";
@@ -40,6 +40,7 @@ export async function applySettingsFile(
     managed: Managed;
     box: Keyring;
     log: Logger;
+    savedConfigs: () => Promise<SavedConfigs>;
     /** Runs all of the changes or none. */
     together: (work: (execute: Execute) => Promise<void>) => Promise<void>;
   },
@@ -78,12 +79,22 @@ export async function applySettingsFile(
     !isEmptied(kind, at) &&
     all.findLastIndex((one) => subjectOf(one) === subjectOf(entry)) === at;
   const saved = await clusters.list();
+  const configs = emptyFields.length === 0 ? null : await deps.savedConfigs();
+  const newWithSecrets = <Configured extends Settings["destinations" | "channels"][number]>(
+    kind: keyof SavedConfigs,
+    all: Configured[],
+  ) =>
+    all.flatMap((one, at) =>
+      isNew(kind)(one, at, all)
+        ? [withSavedSecrets(one, fileFieldsOf(emptyFields, kind, at), configs?.[kind].get(one.name))]
+        : [],
+    );
   const changed: Settings = {
     clusters: settings.clusters.filter(isNew("clusters")).map((one) => withoutEmptyFiles(one, read, saved)),
     schedules: settings.schedules.filter(isNew("schedules")),
     retention: settings.retention.filter(isNew("retention")),
-    destinations: settings.destinations.filter(isNew("destinations")),
-    channels: settings.channels.filter(isNew("channels")),
+    destinations: newWithSecrets("destinations", settings.destinations),
+    channels: newWithSecrets("channels", settings.channels),
   };
   await deps.together(async (execute) => {
     await applySettings(changed, { clusters, execute });

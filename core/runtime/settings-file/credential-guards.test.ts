@@ -5,7 +5,7 @@ import { renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { followSecret, readEnv } from "#core/kernel/env.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
-import { withoutEmptyFiles } from "./empty-files.ts";
+import { withoutEmptyFiles, withSavedSecrets } from "./empty-files.ts";
 import { readSettings } from "./form.ts";
 import { followCredentials } from "./renewed-credentials.ts";
 
@@ -89,4 +89,19 @@ it.each([
   const connection = renewedConnectionFromEnv(env);
   renew(next);
   expect([secret(), connection?.read().httpAuth]).toEqual([used, used]);
+});
+
+it.each([
+  ["prefix", "saved"],
+  ["kind", ""],
+  ["endpoint", ""],
+  ["account", ""],
+  ["url", ""],
+  ["host", ""],
+  ["port", ""],
+  ["address", ""],
+])("with an empty file and a new %s, the secret of a destination or channel is %j", (field, token) => {
+  const entry = { config: { [field]: "new", token: "" } };
+  const saved = { [field]: "old", token: "saved" };
+  expect(withSavedSecrets(entry, [{ field: "token" }], saved).config).toEqual({ [field]: "new", token });
 });

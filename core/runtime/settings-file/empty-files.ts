@@ -1,5 +1,7 @@
+import { knownChannelConfig } from "#core/monitoring/alerts/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { fileFieldsOf, type Settings, type SettingsFile } from "./form.ts";
+import type { Services } from "../services.ts";
+import { type FileField, fileFieldsOf, type Settings, type SettingsFile } from "./form.ts";
 
 type ClusterEntry = Settings["clusters"][number];
 
@@ -18,4 +20,36 @@ export function withoutEmptyFiles(
     ({ isEmpty }) => isEmpty,
   );
   return { ...cluster, ...Object.fromEntries(empty.map(({ field }) => [field, undefined])) };
+}
+
+type EntryConfig = Readonly<Record<string, unknown>>;
+/** By the name of the entry. null: it can't be decrypted. */
+export type SavedConfigs = Record<"destinations" | "channels", ReadonlyMap<string, EntryConfig | null>>;
+
+/** The fields that decide who receives a secret. */
+const addressFields = ["kind", "endpoint", "account", "url", "host", "port", "address"];
+
+export async function readSavedConfigs({
+  box,
+  drivers,
+  stores,
+}: Pick<Services, "box" | "drivers" | "stores">): Promise<SavedConfigs> {
+  const destinations = await stores.copies.destinations();
+  const channels = await stores.alerts.channels();
+  return {
+    destinations: new Map(destinations.map((one) => [one.name, drivers.knownConfigOf(one)])),
+    channels: new Map(channels.map((one) => [one.name, knownChannelConfig(box, one)])),
+  };
+}
+
+/** Destinations and channels are saved whole, so their empty fields get the saved values, unless the address is new. */
+export function withSavedSecrets<Configured extends { config?: EntryConfig | undefined }>(
+  entry: Configured,
+  empty: readonly Pick<FileField, "field">[],
+  saved: EntryConfig | null = null,
+): Configured {
+  const { config } = entry;
+  if (saved === null || addressFields.some((field) => config?.[field] !== saved[field])) return entry;
+  const kept = Object.fromEntries(empty.map(({ field }) => [field, saved[field]]));
+  return { ...entry, config: { ...config, ...kept } };
 }

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
+import http from "node:http";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
@@ -111,4 +112,27 @@ it("a destination works again once the file of its expired key is renewed", asyn
   await expect(test()).rejects.toThrow("expired");
   write("sas", sas(3_600_000));
   await waitFor("the renewed key", test);
+});
+
+it("a channel keeps its token if its file is empty after an edit of the settings", async () => {
+  const seen = new Set<string | undefined>();
+  const receiver = http.createServer((request, response) => {
+    seen.add(request.headers.authorization);
+    response.end("{}");
+  });
+  await once(receiver.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void receiver.close());
+  const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}/ops`;
+  const channels = [{ name: "ops", config: { kind: "ntfy", url, tokenFile: write("token", "tk_saved") } }];
+  const options = { consulAddress: "", env: { SNAPKEEP_SETTINGS: write("settings", { channels }) } };
+  let snapkeep = await startRuntime(options);
+  onTestFinished(() => snapkeep.remove());
+  await snapkeep.stop();
+
+  write("token", "");
+  write("settings", { channels, schedules: [] });
+  snapkeep = await startRuntime({ ...options, dataFolder: snapkeep.dataFolder });
+  const [channel] = (await snapkeep.execute("alerts.channels", {})).channels;
+  await snapkeep.execute("alerts.test", { id: channel?.id ?? "" });
+  expect([...seen]).toEqual(["Bearer tk_saved"]);
 });
