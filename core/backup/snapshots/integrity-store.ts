@@ -15,7 +15,7 @@ export function createIntegrityStore(db: Database) {
 
   return {
     /**
-     * The local archive that was verified longest ago; null: all were verified since `before`. Times in the
+     * The local archive that was verified longest ago, or never; null: all were verified since `before`. Times in the
      * future are invalid, because the clock was wrong. Missing archives can't be verified, so they don't hold up others.
      */
     longestUnread: (before: Date, now: Date) =>
@@ -23,23 +23,20 @@ export function createIntegrityStore(db: Database) {
         where: {
           ...here,
           NOT: missing,
-          OR: [
-            // The verification on arrival counts, too.
-            {
-              checkedAt: null,
-              OR: [{ verifiedAt: null }, { verifiedAt: { lt: before } }, { verifiedAt: { gt: now } }],
-            },
-            { checkedAt: { lt: before } },
-            { checkedAt: { gt: now } },
-          ],
+          OR: [{ checkedAt: null }, { checkedAt: { lt: before } }, { checkedAt: { gt: now } }],
         },
         orderBy: { checkedAt: { sort: "asc", nulls: "first" } },
         select: { id: true, archiveBytes: true },
       }),
     /** Local archives that are missing or damaged. */
     unusable: () => inPages((page) => prisma.snapshot.findMany(page({ state: "corrupt", awayAt: null }))),
+    /** The first verification doesn't count, or many new snapshots would leave nothing of the daily limit. */
     async bytesReadSince(time: Date, now: Date): Promise<number> {
-      const where = { ...kept, checkedAt: { gte: time, lte: now } };
+      const readAgain = [
+        { verifiedAt: null },
+        { NOT: { checkedAt: { equals: prisma.snapshot.fields.verifiedAt } } },
+      ];
+      const where = { ...kept, checkedAt: { gte: time, lte: now }, OR: readAgain };
       const { _sum } = await prisma.snapshot.aggregate({ where, _sum: { archiveBytes: true } });
       return Number(_sum.archiveBytes ?? 0n);
     },

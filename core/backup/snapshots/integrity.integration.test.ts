@@ -1,7 +1,6 @@
 import { readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -36,21 +35,18 @@ async function startAgain(between: () => unknown, env: Record<string, string> = 
   await between();
   snapkeep = await start({ dataFolder, env });
 }
-/** Takes a snapshot, and dates its verification back, so that the next check is due. */
-async function takeDue() {
-  const row = await snapkeep.take();
-  await askRecords(
+const forgetCheck = (id: string) =>
+  askRecords(
     snapkeep.dataFolder,
-    `UPDATE "Snapshot" SET "verifiedAt" = ? WHERE "id" = ?`,
-    new Date(Date.now() - 8 * dayMs).toISOString(),
-    row.id,
+    'UPDATE "Snapshot" SET "checkedAt" = NULL WHERE "id" = ? RETURNING "id"',
+    id,
   );
-  return row;
-}
-/** An archive that was just checked isn't due again, so the test must change it before its first check. */
+/** Takes a snapshot that is due for a check after the next start. */
 async function takeUnchecked() {
   await startAgain(() => undefined, { SNAPKEEP_CHECK_GB_PER_DAY: "0" });
-  return takeDue();
+  const taken = await snapkeep.take();
+  await forgetCheck(taken.id);
+  return taken;
 }
 const stateOf = (id: string, wanted: string) =>
   waitFor(`${id} to be ${wanted}`, async () => {
@@ -81,22 +77,13 @@ it("a truncated archive is shown as corrupt when first used, and as good again o
   expect(await stateOf(id, "verified")).toMatchObject({ failureText: null });
 });
 
-it("the background check finds a single changed byte, and skips an archive that has just arrived", async () => {
-  const recent = await snapkeep.take();
-  const { id } = await takeDue();
-  expect(
-    (
-      await waitFor("it to be read", async () => {
-        const row = await snapkeep.execute("snapshots.get", { id });
-        return row.checkedAt === null ? null : row;
-      })
-    ).state,
-  ).toBe("verified");
+it("the background check finds a single changed byte, and doesn't read a new archive again", async () => {
+  const { id, verifiedAt } = await snapkeep.take();
   const other = await takeUnchecked();
   await startAgain(() => changeByte(snapkeep.archivePath(other.id)));
   const row = await stateOf(other.id, "corrupt");
   expect(row.failureText).toMatch(/^The archive no longer verifies: /);
-  expect(await snapkeep.snapshotRow(recent.id)).toMatchObject({ checkedAt: null });
+  expect(await snapkeep.snapshotRow(id)).toMatchObject({ state: "verified", checkedAt: verifiedAt });
 });
 
 it("a missing archive holds up no checks, can't be restored, and is good again once it is back", async () => {
@@ -109,7 +96,8 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
   expect(await refusal(snapkeep.execute("restores.startPreflight", target))).toBe(
     `not_found: ${id}.snap is missing in the archive folder. If you put it back, Snapkeep verifies it and uses it again.`,
   );
-  const { id: later } = await takeDue();
+  const { id: later } = await snapkeep.take();
+  await forgetCheck(later);
   await waitFor("the later one to be read", async () => {
     const { checkedAt } = await snapkeep.execute("snapshots.get", { id: later });
     return checkedAt;

@@ -60,6 +60,8 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
     const archiveBytes = BigInt(report.archiveBytes);
     const datacenter = facts.datacenter ?? row.datacenter;
     const scope = { clusterId: row.clusterId, datacenter };
+    // If the clock was set back in the meantime, the verification must not come before the start.
+    const verifiedAt = new Date(Math.max(clock.nowMs(), row.startedAt.getTime()));
     await store.update(
       row.id,
       {
@@ -79,8 +81,8 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
         bytesDone: archiveBytes,
         changeBytes: await changeBytes(scope, takenAt, archiveBytes, tx),
         fileName: fileNameOf(datacenter, meta.index, takenAt),
-        // If the clock was set back in the meantime, the verification must not come before the start.
-        verifiedAt: new Date(Math.max(clock.nowMs(), row.startedAt.getTime())),
+        verifiedAt,
+        checkedAt: verifiedAt,
         ...facts,
         runner: null,
       },
