@@ -96,7 +96,7 @@ export async function openLocal({
     mayBeNew: env.SNAPKEEP_NEW_ARCHIVES === true,
     runner: `command-${process.pid}`,
   });
-  const { snapshots, stores } = services;
+  const { contents, snapshots, stores } = services;
   const lossDeps = { store: stores.lossRows, clusters: records.clusters, clock };
   if (mayMigrate) await upgradeLosses(lossDeps);
   const losses = createLossReports({ ...lossDeps, datacenters: () => snapshotDatacenters(db) });
@@ -112,6 +112,7 @@ export async function openLocal({
         store: stores.changes,
         losses,
         archives: deletion.archives,
+        contents,
         clock,
       }),
       snapshots,

@@ -20,7 +20,7 @@ export type TemporaryOptions = {
 export type TemporarySnapshot = Omit<Fetched, "writer"> & { takenAtMs: number; durationMs: number };
 
 /**
- * Takes a temporary snapshot from the leader, without an entry in the history.
+ * Takes a temporary snapshot from the leader, without an entry in the history. It has no index until one is needed.
  * @throws AppError in Consul's words, or why it is invalid. Nothing is stored then.
  */
 export async function takeTemporary(deps: FetchDeps, options: TemporaryOptions): Promise<TemporarySnapshot> {
@@ -29,6 +29,7 @@ export async function takeTemporary(deps: FetchDeps, options: TemporaryOptions):
   const { writer, ...fetched } = await fetchSnapshot(deps, {
     ...options,
     token: options.token,
+    onOutline: (outline) => options.onOutline?.(outline),
     stale: false,
     address: undefined,
   });

@@ -1,7 +1,7 @@
 import { type Earlier, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import { openStored } from "#core/inspect/contents/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { toPaths } from "./rows.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
@@ -24,19 +24,22 @@ export type Looked = {
   uncompared: Earlier<Good> | null;
 };
 
+export type IndexAccess = { archives: ArchiveStore; contents: Pick<ContentsService, "openExisting"> };
+
 /** Returns null if the index can't be read. */
 export const openIndexOf = (
-  archives: ArchiveStore,
+  { archives, contents }: IndexAccess,
   { id, stateSha256 }: Good,
 ): Promise<ContentsIndex | null> =>
-  openStored({ id, store: archives, stateSha256: stateSha256 ?? "" }).catch(() => null);
+  contents.openExisting({ id, store: archives, stateSha256: stateSha256 ?? "" });
 
 /**
  * Finds the snapshots that may have keys that are missing in the latest one. Returns null if a datacenter has no
  * snapshot.
  */
-export function createEarlierSnapshots({ store, archives }: { store: ChangeStore; archives: ArchiveStore }) {
-  const open = (snapshot: Good) => () => openIndexOf(archives, snapshot);
+export function createEarlierSnapshots(deps: IndexAccess & { store: ChangeStore }) {
+  const { store } = deps;
+  const open = (snapshot: Good) => () => openIndexOf(deps, snapshot);
 
   return async (filter: ChangeFilter & Datacenter): Promise<Looked | null> => {
     const removals = await store.removals(filter, removalsMax);

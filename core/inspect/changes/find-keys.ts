@@ -7,12 +7,11 @@ import {
   parseKeyId,
   toKeyName,
 } from "#core/engine/archive/contents-index/index.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "./contract.ts";
-import { createEarlierSnapshots, type Looked, toHeldBy } from "./earlier-snapshots.ts";
+import { createEarlierSnapshots, type IndexAccess, type Looked, toHeldBy } from "./earlier-snapshots.ts";
 import { bestKeysFirst } from "./names.ts";
 import type { ChangeStore } from "./store.ts";
 
@@ -30,7 +29,7 @@ const searchMs = 100;
 type Search = { q: string; limit: number; untilMs: number };
 
 /** Finds keys by a part of their name in the latest snapshot of each datacenter, and removed keys in earlier ones. */
-export function createKeyFinder(deps: { store: ChangeStore; archives: ArchiveStore; clock: Clock }) {
+export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
   const { store, clock } = deps;
   const earlierOf = createEarlierSnapshots(deps);
 

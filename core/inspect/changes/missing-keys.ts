@@ -1,9 +1,14 @@
 import { type FoundMissing, findMissingKeys } from "#core/engine/archive/changes/index.ts";
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { MissingKeys } from "./contract.ts";
-import { createEarlierSnapshots, type Good, type Looked, toHeldBy } from "./earlier-snapshots.ts";
+import {
+  createEarlierSnapshots,
+  type Good,
+  type IndexAccess,
+  type Looked,
+  toHeldBy,
+} from "./earlier-snapshots.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
 
 const pathsMax = 100;
@@ -13,9 +18,9 @@ const answersMax = 20;
 type Found = FoundMissing<Good>;
 
 /** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
-export function createMissingKeys({ store, archives }: { store: ChangeStore; archives: ArchiveStore }) {
+export function createMissingKeys(deps: IndexAccess & { store: ChangeStore }) {
   const answers = new Map<string, Promise<Found | null>>();
-  const earlierOf = createEarlierSnapshots({ store, archives });
+  const earlierOf = createEarlierSnapshots(deps);
 
   /** Null: the index of the latest snapshot can't be read. */
   async function find({ openLatest, earlier }: Looked): Promise<Found | null> {

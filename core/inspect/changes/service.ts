@@ -1,9 +1,9 @@
 import type { z } from "zod";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
+import type { IndexAccess } from "./earlier-snapshots.ts";
 import { createKeyFinder } from "./find-keys.ts";
 import type { LossReports } from "./losses/reports.ts";
 import { createMissingKeys } from "./missing-keys.ts";
@@ -16,12 +16,13 @@ export type ChangeService = ReturnType<typeof createChangeService>;
 const unitMs = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_000 } as const;
 
 /** Returns the changes between snapshots that `summaries.ts` found. */
-export function createChangeService(deps: {
-  store: ChangeStore;
-  losses: Pick<LossReports, "openRemoval">;
-  archives: ArchiveStore;
-  clock: Clock;
-}) {
+export function createChangeService(
+  deps: IndexAccess & {
+    store: ChangeStore;
+    losses: Pick<LossReports, "openRemoval">;
+    clock: Clock;
+  },
+) {
   const { store, losses, clock } = deps;
   const findMissing = createMissingKeys(deps);
   const findKeys = createKeyFinder(deps);

@@ -1,10 +1,9 @@
 import type { ContentsIndex, KvChild } from "#core/engine/archive/contents-index/index.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { SuggestedFolders } from "./contract.ts";
-import { openIndexOf } from "./earlier-snapshots.ts";
+import { type IndexAccess, openIndexOf } from "./earlier-snapshots.ts";
 import { foldersBelow } from "./folders.ts";
 import { toPaths } from "./rows.ts";
 import { fewerLeast } from "./rule.ts";
@@ -21,8 +20,8 @@ const turnoversLeast = 3;
  * Suggests folders to watch. If one folder has more than half of the keys, all others can be deleted without an alert:
  * Vault's leases hide its secrets in this way.
  */
-export function createFolderSuggestions(deps: { store: ChangeStore; archives: ArchiveStore; clock: Clock }) {
-  const { store, archives, clock } = deps;
+export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
+  const { store, clock } = deps;
 
   return async (clusterId: string, reach: Reach): Promise<SuggestedFolders> => {
     const since = new Date(clock.nowMs() - 7 * dayMs);
@@ -30,7 +29,7 @@ export function createFolderSuggestions(deps: { store: ChangeStore; archives: Ar
     for (const datacenter of await store.datacenters(reach, datacentersMax, clusterId)) {
       const filter = { ...datacenter, reach, since };
       const [latest] = await store.goodOf(datacenter, 1);
-      const index = latest === undefined ? null : await openIndexOf(archives, latest);
+      const index = latest === undefined ? null : await openIndexOf(deps, latest);
       if (index === null) continue;
       const removals = (await store.removals(filter, 200)).map((row) => toPaths(row.removedFromJson));
       const turnsOver = ({ folder }: Suggestion): boolean =>

@@ -30,7 +30,7 @@ const unknown: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
 export type SummariesDeps = {
   db: Database;
   store: ChangeStore;
-  contents: Pick<ContentsService, "openWhole">;
+  contents: Pick<ContentsService, "openWhole" | "isIndexPostponed">;
   snapshots: Pick<SnapshotService, "get" | "setRecordChanges">;
   clusters: Pick<ClusterService, "get" | "list">;
   /** Searches the new snapshots of a datacenter for losses. */
@@ -39,8 +39,7 @@ export type SummariesDeps = {
   onNew: (id: string) => Promise<void>;
   /** How much can be read per day to create missing indexes. */
   bytesPerDay: number;
-  /** Whether a restore is running, which needs the processor and the disk. */
-  isRestoring: () => Promise<boolean>;
+  restoringDatacenters: () => Promise<ReadonlySet<string>>;
   clock: SeenClock;
   log: Logger;
 };
@@ -58,6 +57,7 @@ export function createSummaries(deps: SummariesDeps) {
 
   /** null: the index is missing, and it can't be created yet. */
   async function open(id: string) {
+    if (contents.isIndexPostponed(id)) return contents.openWhole(id, stopping.signal);
     const found = await contents.openWhole(id, null);
     if (found !== null || bytesPerDay <= 0 || clock.monotonicMs() < nextMakingMs) return found;
     const snapshot = await snapshots.get(id);
@@ -120,13 +120,22 @@ export function createSummaries(deps: SummariesDeps) {
       if (watchedFolders.length > 0) await store.countAlso(id, watchedFolders.map(folderName), since);
   }
 
+  /** The snapshots of a running restore wait, because their indexes would slow it down. Losses elsewhere can't wait. */
+  async function findDue(): Promise<Waiting[]> {
+    const all = await store.due(atOnce + unreadable.size);
+    const restoring = await deps.restoringDatacenters();
+    const mustWait = (one: Waiting) => contents.isIndexPostponed(one.id) && restoring.has(keyOf(one));
+    if (all.some(mustWait)) isNews = true;
+    return all.filter((one) => !unreadable.has(one.id) && !mustWait(one));
+  }
+
   async function compareAll(): Promise<void> {
     await store.forgetDamaged();
     await countWatched();
     for (;;) {
       const nowMs = clock.monotonicMs();
       for (const [id, untilMs] of unreadable) if (untilMs <= nowMs) unreadable.delete(id);
-      const due = (await store.due(atOnce + unreadable.size)).filter(({ id }) => !unreadable.has(id));
+      const due = await findDue();
       if (due.length === 0 || stopping.signal.aborted) return;
       for (const snapshot of due.slice(0, atOnce)) {
         if (stopping.signal.aborted) return;
@@ -149,7 +158,6 @@ export function createSummaries(deps: SummariesDeps) {
 
   async function runRound(): Promise<void> {
     if (!isNews && unreadable.size === 0) return;
-    if (await deps.isRestoring()) return;
     isNews = false;
     await work();
     await store.removeBefore(longAgo(clock, keptMs));

@@ -62,7 +62,7 @@ export function createComparisonService(deps: ComparisonDeps) {
     /**
      * Reuses a comparison of the same two snapshots. A live side is always read again.
      * @param token replaces the cluster's token for a live side.
-     * @param onOutline gets the outline of a live side, which then has no index until one is needed.
+     * @param onOutline gets the outline of a live side.
      * @returns `start` resolves when the comparison has ended.
      */
     async prepare(

@@ -1,4 +1,3 @@
-export { openStored } from "./archive-contents.ts";
 export { createContentsOperations, judgeValues } from "./operations.ts";
 export { keyLabel } from "./rows.ts";
 export { type ContentsService, createContentsService, findRecord } from "./service.ts";

@@ -101,6 +101,19 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, isRevealed);
   }
 
+  /** After a failure, the index counts as missing like any other. */
+  async function createPostponed(archive: StoredArchive, signal: AbortSignal | null): Promise<void> {
+    if (!postponed.has(archive.id)) return;
+    await openContents(archive, fingerprintKey, signal === null ? {} : { signal }).catch(() => null);
+    postponed.delete(archive.id);
+  }
+
+  /** null if the index can't be read. Only creates a postponed one, because that takes as long as reading the archive. */
+  async function openExisting(archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> {
+    await createPostponed(archive, null);
+    return openStored(archive, cacheBytes).catch(() => null);
+  }
+
   return {
     async summary(id: string): Promise<ContentsSummary> {
       return toSummary(id, (await open(id)).index);
@@ -124,8 +137,7 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
         kept.map(({ archive, takenAt }) => ({
           id: archive.id,
           takenAt,
-          // Never creates a missing index, because that takes as long as reading the archive.
-          open: () => openStored(archive, historyCacheBytes).catch(() => null),
+          open: () => openExisting(archive, historyCacheBytes),
         })),
       );
     },
@@ -174,21 +186,21 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
 
     /**
      * Opens an index for a single pass, with little memory.
-     * @param making aborts the creation of a missing or damaged index; null: don't create it and return null
+     * @param making aborts the creation of a missing or damaged index; null: only create a postponed one
      */
     async openWhole(id: string, making: AbortSignal | null): Promise<ContentsIndex | null> {
       const archive = await snapshots.storedUnseen(id);
+      await createPostponed(archive, making);
       const found = await openStored(archive, 0).catch((error: unknown) => {
         if (error instanceof ContentsIndexError) return null;
         throw error;
       });
-      if (found !== null || (making === null && !postponed.has(id))) return found;
-      return openContents(archive, fingerprintKey, making === null ? {} : { signal: making }).finally(() =>
-        postponed.delete(id),
-      );
+      return found ?? (making === null ? null : openContents(archive, fingerprintKey, { signal: making }));
     },
     /** This snapshot is stored without an index. Its first reader creates it, usually to compare it with the one before. */
     postponeIndex: (id: string): void => void postponed.add(id),
+    isIndexPostponed: (id: string): boolean => postponed.has(id),
+    openExisting,
     /** Also for archives outside of the history. */
     valueIn,
     indexOf: (archive: StoredArchive): Promise<ContentsIndex> => indexes.open(archive),

@@ -61,8 +61,17 @@ export function createOutliner(fingerprintOf: Fingerprinter) {
   };
 }
 
+/** The preflight and the verdict both need the outline of the chosen snapshot. It stays while its index is open. */
+const outlines = new WeakMap<ContentsIndex, Outline>();
+
 /** The same outline for an archive that has an index, whose records are redacted already. */
 export async function outlineOf(index: ContentsIndex): Promise<Outline> {
+  const outline = outlines.get(index) ?? (await readOutline(index));
+  outlines.set(index, outline);
+  return outline;
+}
+
+async function readOutline(index: ContentsIndex): Promise<Outline> {
   const { add, ...collected } = createCollector((record) => record);
   const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
   for (const kind of kinds.keys()) {

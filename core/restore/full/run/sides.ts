@@ -56,8 +56,6 @@ export function createFresh(
         token,
         signal,
         onBytes: () => undefined,
-        // The comparison needs no index.
-        onOutline: () => undefined,
       });
       last = { snapshot: { ...taken, ...file }, token };
     },

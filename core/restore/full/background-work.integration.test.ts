@@ -1,0 +1,60 @@
+import { existsSync } from "node:fs";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { createHold } from "#testing/faults/hold.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
+import { waitFor } from "#testing/wait-for.ts";
+
+let consul: SingleServer;
+let snapkeep: TestRuntime;
+const hold = createHold();
+let beforeKeeping = async (): Promise<void> => undefined;
+
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true });
+  await seedKeys({ client: consul.target(), count: 20 });
+  snapkeep = await startRuntime({
+    consulAddress: consul.server.httpAddress,
+    archiveChecksEveryMs: 20,
+    env: { ...quickRestores, SNAPKEEP_CHECK_GB_PER_DAY: "50" },
+    aroundStore: (store) => ({
+      ...hold.around(store),
+      link: (id, file) => beforeKeeping().then(() => store.link(id, file)),
+    }),
+  });
+});
+afterAll(async () => {
+  hold.release();
+  await snapkeep?.remove();
+  await consul?.stop();
+});
+
+const hasIndex = (id: string) => existsSync(snapkeep.archivePath(id).replace(/snap$/, "contents"));
+const indexedIds = async () => (await snapkeep.listRows()).map(({ id }) => id).filter(hasIndex);
+
+it("indexes and archive checks wait for the end of a restore", async () => {
+  const { id } = await snapkeep.take();
+  // Otherwise, its search for losses would need the index of the safety snapshot.
+  await snapkeep.runtime.summarize();
+  const checkedAt = async () => (await snapkeep.execute("snapshots.get", { id })).checkedAt;
+  const words = restoreWords(() => snapkeep, id);
+  let during: unknown;
+  beforeKeeping = async () => {
+    await snapkeep.runtime.summarize();
+    during = { indexed: await indexedIds(), checkedAt: await checkedAt() };
+  };
+  const safety = hold.next("commit:before");
+  const restoreId = await words.begin();
+  await safety.reached;
+  await askRecords(snapkeep.dataFolder, 'UPDATE "Snapshot" SET "checkedAt" = NULL WHERE "id" = ?', id);
+  hold.release();
+
+  expect(await words.ended(restoreId)).toMatchObject({ state: "succeeded" });
+  expect(during).toEqual({ indexed: [id], checkedAt: null });
+  await snapkeep.execute("contents.history", { clusterId, datacenter: "dc1", name: "any" });
+  expect(await indexedIds()).toHaveLength(3);
+  await waitFor("the archive to be read again", checkedAt);
+});
