@@ -1,11 +1,12 @@
 // npm run bench: measures the figures of docs/benchmarks.md on this host, each against a named alternative.
 // --runs N           rounds per figure (5)
-// --only a,b         of take, save, verify, download, upload, restore, preflight, recover, memory, inspect, compare,
+// --only a,b         of usual, tenfold, take, save, verify, download, upload, restore, preflight, recover, memory, inspect, compare,
 // keys, answers, audit, history, take-over, schedules, copies, crowd, pages, years, live, fleet
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
+// BENCH_STATES names a folder that keeps Consul's states for the next run.
 import { statfsSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
@@ -36,6 +37,7 @@ import { measureSchedules } from "./bench/schedule-figures.mjs";
 import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
+import { measureUsual } from "./bench/usual-figures.mjs";
 import { measureYears } from "./bench/year-figures.mjs";
 import { appFolder, ensureBuilt } from "./build.mjs";
 import { checkNode } from "./lib/bootstrap.mjs";
@@ -48,6 +50,8 @@ import { runMain, Trouble } from "./lib/trouble.mjs";
 const findPostgresql = async () => (await findProgram("postgresql", { fetch: true, say })).path;
 
 const names = [
+  "usual",
+  "tenfold",
   "take",
   "save",
   "verify",
@@ -74,11 +78,13 @@ const names = [
 ];
 
 /**
- * Values of 500 kB per key. Times are measured with text, which gzip reduces to a third, and memory with random data,
+ * `usualKeys` are small.
+ * The other states have 500 kB per key. Times are measured with text, which gzip reduces to a third, and memory with random data,
  * which can't be compressed. `diskBytes` is the maximum for Consul and Snapkeep together.
  */
 const sizes = {
   full: {
+    usualKeys: { usual: 30_000, tenfold: 300_000 },
     small: 200,
     figures: 2_100,
     large: 4_200,
@@ -92,6 +98,7 @@ const sizes = {
     diskBytes: 24e9,
   },
   quick: {
+    usualKeys: { usual: 3_000, tenfold: 30_000 },
     small: 60,
     figures: 200,
     large: 400,
@@ -154,9 +161,12 @@ async function checkMachine(size) {
   );
 }
 
+/** Consul collects its garbage as it does in production, not as in the tests. */
+const environmentOf = (sandbox) => ({ ...sandbox.environment(), GOGC: undefined });
+
 /** Opens a stage, runs `work` on it, and removes it. */
 async function onStage(sandbox, options, title, work) {
-  const environment = { ...sandbox.environment(), NODE_ENV: undefined };
+  const environment = { ...environmentOf(sandbox), NODE_ENV: undefined };
   const stage = await withStep(title, () => openStage({ ...options, folder: sandbox.folder, environment }));
   try {
     return await work(stage);
@@ -192,6 +202,16 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
     }
   };
 
+  for (const [label, keys] of Object.entries(size.usualKeys)) {
+    if (!wanted(label)) continue;
+    const kit = { label, runs, consulBinary, folder: sandbox.folder };
+    await onStage(
+      sandbox,
+      { name: label, kind: "usual", keys },
+      `A Consul with ${keys} small keys`,
+      (stage) => add("Restoring a deleted folder", (step) => measureUsual({ ...kit, stage }, step)),
+    );
+  }
   if (wanted("memory")) {
     const options = { name: "small", kind: "noise", keys: size.small };
     await onStage(sandbox, options, "A Consul with the small state", async (stage) => {
@@ -217,18 +237,18 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
     const options = {
       entries: size.auditEntries,
       folder: sandbox.folder,
-      environment: sandbox.environment(),
+      environment: environmentOf(sandbox),
     };
     await add("The audit log", (step) => measureAudit(options, step));
   }
   if (wanted("history")) {
     const postgresql = { POSTGRESQL_BIN: await findPostgresql() };
-    const environment = { ...sandbox.environment(), ...postgresql };
+    const environment = { ...environmentOf(sandbox), ...postgresql };
     const options = { snapshots: size.snapshots, folder: sandbox.folder, environment };
     await add("A long history", () => measureHistory(options));
   }
   if (wanted("fleet")) {
-    const environment = { ...sandbox.environment(), CONSUL_BIN: consulBinary, NODE_ENV: undefined };
+    const environment = { ...environmentOf(sandbox), CONSUL_BIN: consulBinary, NODE_ENV: undefined };
     const options = {
       ...fleet,
       programs: fleet.databases.includes("postgresql") ? await findPostgresql() : null,
@@ -239,20 +259,20 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
   }
   if (wanted("take-over")) {
     const programs = await findPostgresql();
-    const options = { runs, folder: sandbox.folder, environment: sandbox.environment(), programs };
+    const options = { runs, folder: sandbox.folder, environment: environmentOf(sandbox), programs };
     await add("Taking over", () => measureTakeOver(options));
   }
   if (wanted("schedules")) {
-    const options = { ...size, environment: sandbox.environment() };
+    const options = { ...size, environment: environmentOf(sandbox) };
     await add("A thousand schedules", () => measureSchedules(options));
   }
   if (wanted("years")) await add("Made-up years", measureYears);
   if (wanted("live"))
     await add("The live check", () =>
-      measureLive({ runs, sizes: size.liveKeys, environment: sandbox.environment() }),
+      measureLive({ runs, sizes: size.liveKeys, environment: environmentOf(sandbox) }),
     );
   if (wanted("copies")) {
-    const options = { runs, megabytes: size.copied, environment: sandbox.environment() };
+    const options = { runs, megabytes: size.copied, environment: environmentOf(sandbox) };
     await add("Copies in a bucket", () => measureCopies(options));
   }
   if (wanted("keys")) {
@@ -294,7 +314,7 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
     });
   }
   if (wanted("recover")) {
-    const environment = sandbox.environment();
+    const environment = environmentOf(sandbox);
     await add("Partial restore", () => measurePartialRestore({ runs, keys: size.recovered, environment }));
   }
   if (wanted("memory", "download")) {

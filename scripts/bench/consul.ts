@@ -3,10 +3,15 @@
  * of scripts/bench.mjs, sends it its address, and ends with it.
  */
 
+import { execFile } from "node:child_process";
+import { existsSync, renameSync } from "node:fs";
+import path from "node:path";
+import { promisify } from "node:util";
 import { inParallel, seedBigValues } from "../../testing/consul/consul-seed.ts";
 import { startConsulServer } from "../../testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "../../testing/consul-http.ts";
 import { seedBytes } from "../../testing/data/seed-bytes.ts";
+import { seedUsualState } from "./usual-state.ts";
 
 const [kind = "text", keyCount = "200"] = process.argv.slice(2);
 const valueBytes = 500_000;
@@ -19,11 +24,28 @@ async function seedNoise(client: ConsulTarget, keys: number): Promise<void> {
   );
 }
 
+async function seed(client: ConsulTarget): Promise<void> {
+  const keys = Number(keyCount);
+  if (kind === "usual") await seedUsualState(client, keys);
+  else if (kind === "noise") await seedNoise(client, keys);
+  else await seedBigValues({ client, keys, valueBytes });
+}
+
+/** Loading the snapshot of an earlier run is faster than writing each record again. */
+async function loadOrSeed(client: ConsulTarget, address: string, folder: string): Promise<void> {
+  const file = path.join(folder, `${kind}-${keyCount}.snap`);
+  const curl = (...args: string[]) =>
+    promisify(execFile)("curl", ["-fsS", ...args, `${address}/v1/snapshot`]);
+  if (existsSync(file)) return void (await curl("--upload-file", file));
+  await seed(client);
+  await curl("--create-dirs", "--output", `${file}.partial`);
+  renameSync(`${file}.partial`, file);
+}
+
 async function main(): Promise<void> {
   const { server, target } = await startConsulServer();
-  const keys = Number(keyCount);
-  if (kind === "noise") await seedNoise(target(), keys);
-  else await seedBigValues({ client: target(), keys, valueBytes });
+  const folder = process.env.BENCH_STATES;
+  await (folder ? loadOrSeed(target(), server.httpAddress, folder) : seed(target()));
   process.send?.({ kind: "ready", address: server.httpAddress, version: server.version });
 }
 

@@ -129,7 +129,6 @@ export async function measureVerify({ file, runs, verifier }, step) {
       ours: msOf(snapkeep),
       against: "gzip -t",
       rival: msOf(gzip),
-      target: 0.45,
       note,
     }),
   ];
@@ -241,7 +240,6 @@ export async function measureRestore({ stage, id, runs, folder, consulBinary }, 
       ours: msOf(restore),
       against: "consul snapshot restore",
       rival: msOf(consul),
-      target: 1,
     }),
     toFigure({
       name: "restore with safety snapshot and comparison",

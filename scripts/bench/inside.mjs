@@ -10,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
  * from Snapkeep and Consul.
  */
 const lookEveryMs = { streaming: 200, ending: 50 };
-const underWay = new Set(["taking", "uploading", "running", "interrupted", "planning"]);
+const underWay = new Set(["taking", "uploading", "running", "interrupted", "planning", "applying"]);
 
 const consul = { firstByteAt: 0, lastByteAt: 0 };
 /** @param {any} message */

@@ -60,6 +60,8 @@ export async function openStage({ name, kind, keys, folder, environment }) {
       ...environment,
       SNAPKEEP_DATA: data,
       SNAPKEEP_LOG_LEVEL: "error",
+      // The monitoring after a restore would slow down the rival's turn.
+      SNAPKEEP_RESTORE_WATCH_MS: "1",
       CONSUL_HTTP_ADDR: consul.address,
     },
     preload: [inRepo("scripts/bench/inside.mjs")],
@@ -158,12 +160,42 @@ export class Stage {
     const { row } = await this.preflight(snapshotId);
     // The data written by the preflight must not slow down the restore.
     await settleDisk();
+    const done = await this.restoreAfter(snapshotId, row);
+    await this.finishBackgroundWork();
+    return done;
+  }
+
+  /** Creates the indexes and summaries now that would otherwise slow down the rival's turn. */
+  finishBackgroundWork() {
+    return this.ask("job", { job: "summarize" });
+  }
+
+  /** Compares a snapshot with the live data, and plans and applies a partial restore of the differences. */
+  async restoreDifferences(snapshotId) {
+    const dc = { clusterId: this.#clusterId, datacenter: "dc1" };
+    const run = async (name, read, input, state) => {
+      const done = await this.ask("runToEnd", { name, read, input, everyMs: 50 });
+      if (done.row.state !== state) throw new Trouble(`${name} ended as ${done.row.state}.`);
+      return { id: done.row.id, ms: done.ms };
+    };
+    const compared = await run("comparisons.start", "comparisons.get", { a: { snapshotId }, b: dc }, "ready");
+    const { id } = await run(
+      "recoveries.planDifferences",
+      "recoveries.get",
+      { ...dc, id: compared.id },
+      "planned",
+    );
+    await run("recoveries.apply", "recoveries.get", { id, reason: "bench" }, "applied");
+    return { comparedMs: compared.ms };
+  }
+
+  async restoreAfter(snapshotId, preflight) {
     const input = {
       snapshotId,
       clusterId: this.#clusterId,
       datacenter: "dc1",
-      preflightId: row.id,
-      accepted: row.lines.filter(({ result }) => result === "warning").map(({ name }) => name),
+      preflightId: preflight.id,
+      accepted: preflight.lines.filter(({ result }) => result === "warning").map(({ name }) => name),
       confirmDatacenter: "dc1",
       reason: "bench",
     };

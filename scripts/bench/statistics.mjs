@@ -21,8 +21,8 @@ export function compare(ours, rival) {
   return { ratio: median(ratios), low: Math.min(...ratios), high: Math.max(...ratios) };
 }
 
-/** The line of a figure: its name, both sides, the ratio of the times and its target. */
-export function toFigure({ name, ours, against, rival, target, note = "" }) {
+/** The line of a figure: its name, both sides, the ratio of the times and its target, if it has one. */
+export function toFigure({ name, ours, against, rival, target = Number.POSITIVE_INFINITY, note = "" }) {
   const { ratio, low, high } = compare(ours, rival);
   return {
     name,
@@ -31,8 +31,7 @@ export function toFigure({ name, ours, against, rival, target, note = "" }) {
       formatSeconds(ours),
       `${against} ${formatSeconds(rival)}`,
       `${ratio.toFixed(2)} (${low.toFixed(2)}-${high.toFixed(2)})`,
-      `≤ ${target.toFixed(2)}`,
-      ratio <= target ? "pass" : "miss",
+      ...(Number.isFinite(target) ? [`≤ ${target.toFixed(2)}`, ratio <= target ? "pass" : "miss"] : ["", ""]),
     ],
     isMet: ratio <= target,
     note,
