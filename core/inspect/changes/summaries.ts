@@ -120,22 +120,13 @@ export function createSummaries(deps: SummariesDeps) {
       if (watchedFolders.length > 0) await store.countAlso(id, watchedFolders.map(folderName), since);
   }
 
-  /** The snapshots of a running restore wait, because their indexes would slow it down. Losses elsewhere can't wait. */
-  async function findDue(): Promise<Waiting[]> {
-    const all = await store.due(atOnce + unreadable.size);
-    const restoring = await deps.restoringDatacenters();
-    const mustWait = (one: Waiting) => contents.isIndexPostponed(one.id) && restoring.has(keyOf(one));
-    if (all.some(mustWait)) isNews = true;
-    return all.filter((one) => !unreadable.has(one.id) && !mustWait(one));
-  }
-
   async function compareAll(): Promise<void> {
     await store.forgetDamaged();
     await countWatched();
     for (;;) {
       const nowMs = clock.monotonicMs();
       for (const [id, untilMs] of unreadable) if (untilMs <= nowMs) unreadable.delete(id);
-      const due = await findDue();
+      const due = (await store.due(atOnce + unreadable.size)).filter(({ id }) => !unreadable.has(id));
       if (due.length === 0 || stopping.signal.aborted) return;
       for (const snapshot of due.slice(0, atOnce)) {
         if (stopping.signal.aborted) return;
@@ -156,8 +147,17 @@ export function createSummaries(deps: SummariesDeps) {
     }
   }
 
+  /** New indexes would slow down a running restore. But a loss in another datacenter can't wait for its end. */
+  async function isAllRestoring(): Promise<boolean> {
+    const restoring = await deps.restoringDatacenters();
+    if (restoring.size === 0) return false;
+    const due = await store.due(atOnce + unreadable.size);
+    return due.every((one) => unreadable.has(one.id) || restoring.has(keyOf(one)));
+  }
+
   async function runRound(): Promise<void> {
     if (!isNews && unreadable.size === 0) return;
+    if (await isAllRestoring()) return;
     isNews = false;
     await work();
     await store.removeBefore(longAgo(clock, keptMs));

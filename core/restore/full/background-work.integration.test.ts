@@ -43,7 +43,6 @@ it("indexes and archive checks wait for the end of a restore", async () => {
   const words = restoreWords(() => snapkeep, id);
   let during: unknown;
   beforeKeeping = async () => {
-    await snapkeep.runtime.summarize();
     during = { indexed: await indexedIds(), checkedAt: await checkedAt() };
   };
   const safety = hold.next("commit:before");
