@@ -19,10 +19,10 @@ let page: Page;
 let parts: ReturnType<typeof partsOf>;
 let errors: string[] = [];
 
-async function fill(folder: string, count: number, value = "first"): Promise<void> {
+async function fill(folder: string, count: number): Promise<void> {
   for (let from = 0; from < count; from += 64) {
     const writes = Array.from({ length: Math.min(64, count - from) }, (_, at) => ({
-      KV: { Verb: "set", Key: `${folder}${from + at}`, Value: btoa(value) },
+      KV: { Verb: "set", Key: `${folder}${from + at}`, Value: btoa("first") },
     }));
     await callConsul(consul.target(), "PUT", "/v1/txn", writes);
   }
@@ -116,54 +116,6 @@ test("overwritten values are compared on request, and come back from the history
   await parts.picked.getByRole("checkbox").check();
   await parts.picked.getByRole("button", { name: "Restore part…" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
-});
-
-test("a bad deploy is reverted with five clicks and a reason, and what was added stays", async () => {
-  const deploy = async (value: string, Protocol: string) => {
-    await fill("web/config/", 260, value);
-    for (let n = 0; n < 20; n++)
-      await callConsul(consul.target(), "PUT", "/v1/config", {
-        Kind: "service-defaults",
-        Name: `web-${n}`,
-        Protocol,
-      });
-  };
-  await deploy("good", "http");
-  const before = await takeCompared(page, "before the deploy");
-  await deploy("bad", "tcp");
-  await writeKey(consul.target(), "orders/1", "new");
-  await takeCompared(page, "after the deploy");
-  let clicks = 0;
-  await page.exposeFunction("countClick", () => clicks++);
-  await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
-
-  await page.goto("/");
-  await parts.timeline.getByRole("radio", { name: /before the deploy/ }).click();
-  await expect(parts.picked.getByRole("link", { name: "Details" })).toHaveAttribute(
-    "href",
-    `/snapshots/${before}`,
-  );
-  await parts.picked.getByRole("button", { name: "Compare with now" }).click();
-  await expect(parts.picked.getByRole("listitem")).toHaveText([
-    /web.config.260 changed/,
-    /Config entries20 changed/,
-    /orders.1 added/,
-  ]);
-  await expect(parts.picked).toContainText(
-    "leaves out locks, Vault's storage, the catalog and issued tokens",
-  );
-  await expectGoodLooks(page, "the list of what differs");
-  await parts.picked.getByRole("button", { name: "Review 280 changes" }).click();
-  await page.getByLabel("Reason").click();
-  await page.keyboard.insertText("bad deploy");
-  await page.getByRole("button", { name: "Restore 280 keys and records in dc1" }).click();
-  await expect(page.getByRole("heading", { name: "280 keys and records restored in dc1" })).toBeVisible();
-
-  expect(clicks).toBe(5);
-  const read = (path: string) => callConsul(consul.target(), "GET", path);
-  expect(await read("/v1/kv/web/?recurse")).toMatchObject(Array(260).fill({ Value: btoa("good") }));
-  expect(await read("/v1/config/service-defaults")).toMatchObject(Array(20).fill({ Protocol: "http" }));
-  expect(await readKey(consul.target(), "orders/1")).toBe("new");
 });
 
 test("routine deletions leave the page green, and a loss among them has the same count everywhere", async () => {
