@@ -34,7 +34,7 @@ export function RestoreChoices({ picked, dc, isKeySearch, onChoose }: Props) {
         <KnownParts picked={isKeySearch ? picked : { ...picked, reverted: [] }} dc={dc} onChoose={onChoose} />
       )}
       <div className={css.way}>
-        <p>Lists what was removed or changed since, so that you can restore any of it.</p>
+        <p>Lists what was removed or changed since this snapshot.</p>
         <GuardedButton
           permission="snapshot.take"
           scopes={[dc]}

@@ -13,6 +13,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestore, PartialRestoreItem } from "#core/restore/partial/contract.ts";
+import { countWrites } from "#core/restore/partial/names.ts";
 import {
   actionWords,
   type Filter,
@@ -33,10 +34,9 @@ const params = { show: textParam };
 export function ItemsPanel({ row }: { row: PartialRestore }) {
   const [{ show: asked }, setParams] = useUrlState(params);
   const show = asked !== null && isShow(asked) ? asked : null;
-  const { create, update, unchanged } = row.counts;
   return (
     <Panel aria-label="Plan">
-      <PanelHeader title="Plan" sub={`${countOf(row, create + update + unchanged)}`} />
+      <PanelHeader title="Plan" sub={countOf(row, countWrites(row.counts) + row.counts.unchanged)} />
       <Filters filters={filtersOf(row.counts)} chosen={show} onChoose={(next) => setParams({ show: next })} />
       <Items id={row.id} show={show} />
     </Panel>

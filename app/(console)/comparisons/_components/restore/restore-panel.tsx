@@ -15,7 +15,7 @@ export function RestorePanel({ comparison, onClose }: { comparison: Comparison; 
     clusterId === null || datacenter === null ? null : { clusterId, datacenter },
   );
   return (
-    <Panel aria-label="Restore what differs" className={css.panel}>
+    <Panel aria-label="Restore what differs">
       <PanelHeader
         title="Restore what differs"
         sub="from A"
