@@ -33,7 +33,9 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await expect(dialog.getByText("Enter an absolute path, e.g. /mnt/backup")).toBeVisible();
     await dialog.getByLabel("Folder").last().fill(path.join(folder, "not-mounted"));
     await dialog.getByRole("button", { name: "Save" }).click();
-    await expect(page.getByText(/not-mounted doesn't exist\. Check that it is mounted\./)).toBeVisible();
+    await expect(
+      page.getByText(/^Can't use this destination.*not-mounted doesn't exist\. Check that it is mounted\./),
+    ).toBeVisible();
     await page.getByRole("button", { name: "Actions for second disk" }).click();
     await page.getByRole("menuitem", { name: "Remove…" }).click();
     await dialog.getByRole("button", { name: /^Remove/ }).click();

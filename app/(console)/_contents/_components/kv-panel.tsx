@@ -49,7 +49,7 @@ export function KvPanel({ id, url, wide, onWide }: Props) {
   return (
     <Panel className={css.panel} data-wide={(wide && keyId !== null) || undefined}>
       <PanelHeader
-        title="KV browser"
+        title="Keys"
         sub={
           tree.totals === undefined
             ? undefined

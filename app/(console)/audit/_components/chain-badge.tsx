@@ -29,7 +29,7 @@ export function ChainBadge({ report, unchecked, checking }: Props) {
         <span className={css.chain} data-tone="good" role="status">
           <IconLink size={14} aria-hidden />
           Hash chain verified up to entry {formatNumber(report.lastEntry)}
-          {unchecked > 0 && `, ${formatNumber(unchecked)} not yet`}
+          {unchecked > 0 && ` of ${formatNumber((report.lastEntry ?? 0) + unchecked)}`}
         </span>
       );
     case "broken":

@@ -84,7 +84,9 @@ const columnsOf = (onOpen: Props["onOpen"]): Column<AuditRow>[] => [
 ];
 
 function What({ row: { sentence, edits, detail, reason } }: { row: AuditRow }) {
-  const more = [edits.map(editText).join(" · "), detail ?? "", reason ? `Reason: ${reason}` : ""]
+  // The detail of a pin only repeats its edit.
+  const news = edits.some(({ label }) => label === detail) ? null : detail;
+  const more = [edits.map(editText).join(" · "), news ?? "", reason ? `Reason: ${reason}` : ""]
     .filter((text) => text !== "")
     .map(shortDetail)
     .join(" · ");

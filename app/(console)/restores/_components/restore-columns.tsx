@@ -6,7 +6,6 @@ import { PartialRestoreSummary, partialRestoreState } from "#app/(console)/recov
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { BackTo, RowState } from "./restore-row-parts.tsx";
-import classes from "./restores.module.css";
 
 export type ListedRestore = RestoreRow | PartialRestore;
 
@@ -34,16 +33,7 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     wraps: true,
     cell: (row) => (isPartial(row) ? <PartialRestoreSummary row={row} /> : <FullSummary row={row} />),
   },
-  {
-    head: "Reason",
-    className: classes.reasonCell,
-    phone: "line",
-    cell: ({ reason }) => (
-      <span className={`t2 trunc ${classes.reason}`} title={reason}>
-        {reason}
-      </span>
-    ),
-  },
+  { head: "Reason", className: "t2", phone: "line", wraps: true, cell: ({ reason }) => reason },
   { head: "Started by", className: "t2", cell: ({ byName }) => byName },
 ];
 

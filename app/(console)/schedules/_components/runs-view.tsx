@@ -38,7 +38,7 @@ export function RunsView() {
         {(page) =>
           page.rows.length === 0 && params.cursor === null ? (
             <NothingYet title="No scheduled runs yet">
-              Add a schedule to take snapshots automatically.
+              A run appears here each time a schedule is due.
             </NothingYet>
           ) : (
             <RunsPanel

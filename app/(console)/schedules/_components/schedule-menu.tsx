@@ -28,7 +28,10 @@ export function ScheduleMenu({ name, dc, schedule }: Props) {
     <>
       <ActionMenu
         label={`Actions for ${name}`}
-        actions={[...(dc === null ? [] : linksOf(dc)), ...(schedule === null ? [] : [remove(schedule)])]}
+        actions={[
+          ...(dc === null ? [] : linksOf(dc, schedule)),
+          ...(schedule === null ? [] : [remove(schedule)]),
+        ]}
       />
       <DialogSlot dialog={removing}>
         {(common, shown) => <RemoveScheduleDialog schedule={shown} {...common} />}
@@ -37,10 +40,13 @@ export function ScheduleMenu({ name, dc, schedule }: Props) {
   );
 }
 
-function linksOf(dc: Datacenter) {
+function linksOf(dc: Datacenter, schedule: Schedule | null) {
   const query = new URLSearchParams({ clusterId: dc.clusterId, datacenter: dc.datacenter });
   return [
     { label: "Edit…", href: settingsHref("edit", "schedule", dc) },
+    ...(schedule?.datacenter === null
+      ? [{ label: "Add own schedule…", href: settingsHref("add", "schedule", dc) }]
+      : []),
     { label: "All runs", href: `/schedules/runs?${query}` },
     { label: "Snapshots", href: `/snapshots?${query}` },
   ];

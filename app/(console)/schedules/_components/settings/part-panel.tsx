@@ -28,7 +28,11 @@ export function PartPanel({ title, permission, dc, target, entries, isWanted, ch
   const whyLocked = may.allowed ? fixed : may.reason;
   return (
     <Panel aria-label={title} ref={isWanted ? scrollTo : undefined}>
-      <PanelHeader as="h3" title={title} />
+      <PanelHeader
+        as="h3"
+        title={title}
+        sub={`of ${target.datacenter ?? "all datacenters in the cluster"}`}
+      />
       <PanelBody>
         <fieldset className="stack" style={{ gap: 16 }} disabled={whyLocked !== null}>
           {whyLocked !== null && <Note title={whyLocked} />}

@@ -102,7 +102,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       </PartPanel>
       {dc.datacenter !== null && (
         <PartPanel
-          title={`Restore drills of ${dc.datacenter}`}
+          title="Restore drills"
           permission="drill.run"
           dc={dc}
           target={dc}

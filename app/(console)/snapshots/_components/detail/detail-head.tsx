@@ -16,7 +16,7 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
 import { Utc, useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { titleOf } from "../../_lib/snapshot-words.ts";
+import { titleOf } from "../../_lib/title-of.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { whyKeptQuery } from "../../queries.ts";
 import classes from "./detail.module.css";
