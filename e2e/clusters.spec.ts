@@ -22,6 +22,7 @@ test("a cluster is tested, added, edited without its token, and removed", async 
   await expect(page.getByRole("radio", { name: "All datacenters in second-door" })).toBeChecked();
   await dialog.getByRole("button", { name: "Cancel" }).click();
   await page.getByRole("link", { name: "Clusters" }).first().click();
+  await expect(page.getByRole("heading", { name: "Clusters", level: 1 })).toBeVisible();
   await expect(page.getByRole("row").filter({ hasText: "second-door" })).toBeVisible();
   const read = async () =>
     (await stored<{ clusters: ClusterView[] }>(page, "/api/v1/clusters")).clusters.find(

@@ -3,8 +3,8 @@ export const tokenCommands = `consul acl policy create -name snapkeep -rules - <
 acl      = "write"
 operator = "write"
 agent_prefix   "" { policy = "read" }
-node_prefix    "" { policy = "read" }
-session_prefix "" { policy = "read" }
+node_prefix    "" { policy = "write" }
+session_prefix "" { policy = "write" }
 key_prefix     "" { policy = "write" }
 query_prefix   "" { policy = "write" }
 service_prefix "" { policy = "write", intentions = "write" }
