@@ -53,7 +53,6 @@ export type SaveScheduleInput = z.input<typeof saveScheduleInput>;
 export const saveScheduleWithRulesInput = saveScheduleInput.extend({
   retention: saveRetentionInput.omit({ clusterId: true, datacenter: true }).optional(),
 });
-export type SaveScheduleWithRulesInput = z.input<typeof saveScheduleWithRulesInput>;
 
 export const schedule = saveScheduleInput.extend({
   id: z.string(),
