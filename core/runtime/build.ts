@@ -67,7 +67,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const unguarded = createOperations({
     ...services,
     approvals,
-    reschedule: () => scheduler.reschedule(),
+    reschedule: () => scheduler.scheduleClock.reschedule(),
   });
   const operations = guard.around(env.isRehearsal ? forRehearsal(unguarded) : unguarded);
   const endpoints = endpointsOf(operations);
@@ -118,7 +118,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     pageWaitMs: env.SNAPKEEP_PAGE_WAIT_MS,
     readiness: createReadiness({
       ...services,
-      lastCheckMs: scheduler.lastCheckMs,
+      lastCheckMs: scheduler.scheduleClock.lastCheckMs,
       isStopping: () => isStopping,
     }),
     /** The settings for the HTTP server. */

@@ -8,6 +8,7 @@ export type { KeptSnapshot } from "./retention-store.ts";
 export { notReplacedSql } from "./row-filters.ts";
 export { createSnapshotService, type SnapshotService } from "./service.ts";
 export { snapshotDatacenters } from "./store.ts";
+export type { OnOutline } from "./store-archive.ts";
 export { datacenterTarget, snapshotLabel, snapshotTarget } from "./targets.ts";
 export type { TemporaryToKeep } from "./temporary.ts";
 export { lengthDiffers, uploadContext } from "./upload.ts";

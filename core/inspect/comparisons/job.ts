@@ -1,6 +1,5 @@
 import type { z } from "zod";
-import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { OnOutline, SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
@@ -24,7 +23,7 @@ export type JobDeps = {
 type Asked = {
   input: z.output<typeof startInput>;
   token: string | undefined;
-  onOutline: ((outline: Outline) => void) | undefined;
+  onOutline: OnOutline | undefined;
 };
 
 /** Gets both sides, taking a snapshot of a live one, and compares them. */

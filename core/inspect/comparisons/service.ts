@@ -1,6 +1,5 @@
 import type { z } from "zod";
-import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { OnOutline, StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { RecordKind } from "#core/engine/archive/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -69,7 +68,7 @@ export function createComparisonService(deps: ComparisonDeps) {
       input: StartRequest,
       byName: string,
       token?: string,
-      onOutline?: (outline: Outline) => void,
+      onOutline?: OnOutline,
     ): Promise<{ id: string; start: (subject: AuditSubject | null) => Promise<void> }> {
       const isLive = !("snapshotId" in input.a && "snapshotId" in input.b);
       const known = isLive ? null : register.find(input);
