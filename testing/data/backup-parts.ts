@@ -40,7 +40,11 @@ export async function writeEarlierSeries(
       sha256(database.subarray(block * blockBytes, (block + 1) * blockBytes)),
     );
     const about = {
-      ...{ format: 1, version: "0.1.0", lastEntry: 0, bytes: database.length, files: [] },
+      format: 1,
+      version: "0.1.0",
+      lastEntry: 0,
+      bytes: database.length,
+      files: [],
       at: new Date(at.getTime() + part * 600_000).toISOString(),
       sum: sha256(Buffer.concat(sums)).toString("hex"),
       blocks: part === 0 ? null : blocks,

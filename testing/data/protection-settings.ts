@@ -16,9 +16,17 @@ const rowOf =
   (change: Partial<Row> = {}): Row => ({ ...usual, ...change });
 
 export const cluster = rowOf<ClusterSettings>({
-  ...{ id: "c", updatedAt: stored.updatedAt, name: "prod", requiresApproval: true },
-  ...{ addresses: ["a:8500", "b:8500"], tlsServerName: "", tlsVerify: true },
-  ...{ objectiveMinutes: 60, removalPercent: 50, watchedFolders: ["vault/"], liveCheck: true },
+  id: "c",
+  updatedAt: stored.updatedAt,
+  name: "prod",
+  requiresApproval: true,
+  addresses: ["a:8500", "b:8500"],
+  tlsServerName: "",
+  tlsVerify: true,
+  objectiveMinutes: 60,
+  removalPercent: 50,
+  watchedFolders: ["vault/"],
+  liveCheck: true,
 });
 export const schedule = rowOf<ScheduleSettings>({
   ...stored,
@@ -28,8 +36,16 @@ export const schedule = rowOf<ScheduleSettings>({
 });
 export const retention = rowOf<RetentionSettings>({ ...stored, id: "g", ...noRules, last: 5 });
 export const destination = rowOf<DestinationSettings>({
-  ...{ ...stored, id: "e", name: "far", clusterId: null, location: "s3://far" },
-  ...{ getsDatabase: true, lock: null, rules: null, outliveDays: 30, giveUpDays: null },
+  ...stored,
+  id: "e",
+  name: "far",
+  clusterId: null,
+  location: "s3://far",
+  getsDatabase: true,
+  lock: null,
+  rules: null,
+  outliveDays: 30,
+  giveUpDays: null,
   checkDays: 30,
   recoveryKit: null,
 });
@@ -37,8 +53,14 @@ export const critical = ["no-snapshot", "overdue", "no-leader", "unreachable", "
   (condition) => `${condition} critical`,
 );
 export const channel = rowOf<ChannelSettings>({
-  ...{ ...stored, id: "n", name: "ops", kind: "slack", clusterId: null },
-  ...{ recipient: "slack one", host: "chat", alerts: new Set(critical) },
+  ...stored,
+  id: "n",
+  name: "ops",
+  kind: "slack",
+  clusterId: null,
+  recipient: "slack one",
+  host: "chat",
+  alerts: new Set(critical),
 });
 
 /** The cluster `c` with these settings. */

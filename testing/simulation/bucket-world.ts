@@ -43,7 +43,10 @@ export async function startBucketWorld(
   const options = { consulAddress: consul.server.httpAddress, dataFolder: newDataFolder(), clock };
 
   const world = {
-    ...{ s3, bucket, proxy, messages },
+    s3,
+    bucket,
+    proxy,
+    messages,
     snapkeep: await startRuntime(options),
     taken: [] as string[],
     /** Time passes, a snapshot is taken, and all background work runs. */

@@ -68,7 +68,10 @@ export function change(
   const config = to.folder === undefined ? {} : { config: { kind: "folder" as const, path: to.folder } };
   return unlessRefused(
     world.snapkeep.execute("copies.saveDestination", {
-      ...{ id, name, clusterId, adopts },
+      id,
+      name,
+      clusterId,
+      adopts,
       giveUpDays: to.givesUp === undefined ? giveUpDays : to.givesUp ? 0 : null,
       ...config,
     }),

@@ -6,14 +6,12 @@ import { findsOf } from "./finds.ts";
 const dc = (datacenter: string) =>
   ({ clusterId: "c-1", clusterName: "prod", datacenter }) as DatacenterHealth;
 const folder: FoundKey = {
-  ...{
-    clusterId: "c-1",
-    datacenter: "dc1",
-    keyId: "a",
-    text: "payments/gateway/",
-    isUtf8: true,
-    isFolder: true,
-  },
+  clusterId: "c-1",
+  datacenter: "dc1",
+  keyId: "a",
+  text: "payments/gateway/",
+  isUtf8: true,
+  isFolder: true,
   missing: null,
 };
 const last = { snapshotId: "s-1", takenAt: "2026-07-23T18:55:00Z", raftIndex: 1 };

@@ -64,7 +64,10 @@ export function DataTable<Row>(props: Props<Row>) {
               <TableRow
                 key={rowKey(row)}
                 id={rowKey(row)}
-                {...{ row, columns, actions, below }}
+                row={row}
+                columns={columns}
+                actions={actions}
+                below={below}
                 {...look?.(row)}
               />
             ))}

@@ -5,8 +5,14 @@ import { countOf, type Marker, nextNumber } from "./marker.ts";
 
 const nowMs = 100 * dayMs;
 const own: Marker = {
-  ...{ installation: "i", destination: "e", number: "5/own", home: "here" },
-  ...{ replaces: null, atMs: nowMs, isCopy: false, isTakenOver: false },
+  installation: "i",
+  destination: "e",
+  number: "5/own",
+  home: "here",
+  replaces: null,
+  atMs: nowMs,
+  isCopy: false,
+  isTakenOver: false,
 };
 const marker = (...changes: Partial<Marker>[]) => ({ marker: Object.assign({}, own, ...changes) as Marker });
 const rival = { number: "6/rival", home: "there" };

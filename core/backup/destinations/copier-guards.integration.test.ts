@@ -41,11 +41,18 @@ async function openFixture({ isRehearsal = false } = {}) {
   const listingTimes = createListingTimes(clock);
   const ownership = createOwnership({
     ...fixture,
-    ...{ store, home: "here", isRehearsal, onSurprise: listingTimes.doubt },
+    store,
+    home: "here",
+    isRehearsal,
+    onSurprise: listingTimes.doubt,
   });
   const copier = createCopier({
     ...fixture,
-    ...{ store, ownership, listingTimes, hasSeveralHosts: false, remove: fixture.snapshots.remove },
+    store,
+    ownership,
+    listingTimes,
+    hasSeveralHosts: false,
+    remove: fixture.snapshots.remove,
     found: createFoundStore(db),
     deletion: {
       ...deletion,

@@ -56,7 +56,11 @@ export function createOwnership(deps: {
     const there = found !== null && found.number === nextMarker ? nextMarker : marker;
     await store.setMarker(destination, { marker: there, nextMarker: number });
     await writeMarker(driver, {
-      ...{ installation: await store.installation(randomUUID), destination: id, number, home, isCopy },
+      installation: await store.installation(randomUUID),
+      destination: id,
+      number,
+      home,
+      isCopy,
       replaces: isClaim ? (found?.number ?? "") : null,
       atMs: clock.nowMs(),
       isTakenOver: heldFor === "confirmed",
@@ -119,7 +123,9 @@ export function createOwnership(deps: {
       numbers: isLeftOver ? [] : [destination.marker, destination.nextMarker].filter((one) => one !== null),
       written: own === undefined ? null : { isClaim: own.isClaim, ageMs: clock.monotonicMs() - own.atMs },
       isCopy: (await oldDatabase.read())?.isCopy ?? false,
-      ...{ hasYielded, home, nowMs: clock.nowMs() },
+      hasYielded,
+      home,
+      nowMs: clock.nowMs(),
     };
     const rival = rivalOf(situation);
     if (rival !== null && !hasYielded)

@@ -47,11 +47,26 @@ describe("a destination's rules", () => {
   const remoteOnly = snapshot({ awayAt: ago(0) });
   const deleteSnapshot: Step = (r) => r.db.prisma.snapshot.deleteMany();
   const usual = {
-    ...{ id: "s@a", snapshotId: "s", ...dc1, state: "good", bytes: 10 },
-    ...{ hasFile: true, hasFailed: false, hasSource: true },
-    ...{ isStale: false, isScripted: false, isProven: false, isNeeded: false },
-    ...{ takenAt: msAgo(30), receivedAt: msAgo(30), startedAt: msAgo(30), seenAt: msAgo(30) },
-    ...{ leftAt: null, leftSeenAt: null, lockedUntil: null, nextTryAt: null },
+    id: "s@a",
+    snapshotId: "s",
+    ...dc1,
+    state: "good",
+    bytes: 10,
+    hasFile: true,
+    hasFailed: false,
+    hasSource: true,
+    isStale: false,
+    isScripted: false,
+    isProven: false,
+    isNeeded: false,
+    takenAt: msAgo(30),
+    receivedAt: msAgo(30),
+    startedAt: msAgo(30),
+    seenAt: msAgo(30),
+    leftAt: null,
+    leftSeenAt: null,
+    lockedUntil: null,
+    nextTryAt: null,
   };
 
   async function heldAfter(change: Step) {

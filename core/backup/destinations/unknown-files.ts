@@ -57,7 +57,10 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       isFound: true,
       copiedAt: changedAt,
       checkedAt: new Date(clock.nowMs()),
-      ...{ said: null, startedAt: null, seenAt: null, leftSeenAt: null },
+      said: null,
+      startedAt: null,
+      seenAt: null,
+      leftSeenAt: null,
     };
     /** The row keeps the file from being read again. Pages only list it if it has a text. */
     const passOver = async (text: string | null): Promise<void> => {
@@ -79,7 +82,9 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       takenAt: snapshot.takenAt,
       bytes: snapshot.archiveBytes ?? 0n,
       sha256: snapshot.archiveSha256 ?? "",
-      ...{ state: "good", leftAt: null, text: null },
+      state: "good",
+      leftAt: null,
+      text: null,
     });
     try {
       if (!archiveName.test(name)) {
@@ -107,7 +112,11 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       const about = { action: "snapshot.import", by: destination.name, target: { id: null, label: name } };
       const adoption = await snapshots
         .adopt({
-          ...{ ...cluster, source, name, changedAt, own },
+          ...cluster,
+          source,
+          name,
+          changedAt,
+          own,
           destinationName: destination.name,
           foundIn: destination.id,
           signal: driver.signal,

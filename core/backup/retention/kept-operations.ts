@@ -33,7 +33,9 @@ async function listKept({ stores: { retention, copies }, oldDatabase }: Deps): P
     count: Number(rows[0]?.count ?? 0),
     bytes: Number(rows[0]?.allBytes ?? 0),
     rows: rows.map(({ id, clusterName, datacenter, takenAt, bytes, foundIn, inHistory }) => ({
-      ...{ id, clusterName, datacenter },
+      id,
+      clusterName,
+      datacenter,
       takenAt: new Date(takenAt).toISOString(),
       bytes: Number(bytes),
       isInHistory: Number(inHistory) > 0,

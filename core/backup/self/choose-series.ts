@@ -52,8 +52,10 @@ export async function chooseSeries(
   const key = secret === undefined ? null : createSecretBox(secret);
   const asked: Asked = {
     holder: marker === null || marker === "unreadable" ? null : shortInstallation(marker.installation),
-    ...{ installation: installation ?? null, until: until ?? null },
-    ...{ hasKit: identities.length > 0, hasKey: key !== null },
+    installation: installation ?? null,
+    until: until ?? null,
+    hasKit: identities.length > 0,
+    hasKey: key !== null,
   };
   const { candidates, wanted, passedOver } = candidatesOf(all, asked);
   const driver = createEncryptingDriver(opened, { recipients: [], identities });
@@ -103,7 +105,11 @@ export async function chooseSeries(
         const files = await readFiles(reading, read);
         const lines = [
           `Backups found: ${timesOf(all.filter((one) => isSameOwner(one, series)))}.`,
-          ...[...othersLines(all, series), ...passedOver(series), ...faults, ...read.faults, ...files.faults],
+          ...othersLines(all, series),
+          ...passedOver(series),
+          ...faults,
+          ...read.faults,
+          ...files.faults,
           ...(series.parts.some(({ name }) => hidden.has(name)) ? [wasHiddenText] : []),
           ...(hiddenFault === null ? [] : [hiddenFault]),
           ...unsignedWarning(series, asked),

@@ -53,7 +53,9 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       .filter(({ name }) => getsValues || !hasValues(name))
       .map((file) => (kit === null ? file : { ...file, kit }));
     const wanted: Omit<Wanted, "current"> = {
-      ...{ getsValues, local, nowMs: clock.nowMs() },
+      getsValues,
+      local,
+      nowMs: clock.nowMs(),
       gets: !getsDatabase(destination) ? "nothing" : isEncrypted ? "encrypted" : "plain",
       isOwn: (series) => isOwnSeries(series, owner, destination),
       needed: new Set(files.map((file) => heldObject(file, isEncrypted))),

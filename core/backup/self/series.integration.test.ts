@@ -45,7 +45,12 @@ function openFixture() {
     await snapkeep.runtime.backUp();
   }
   return {
-    ...{ fixture, disk, backups, config, start, pass },
+    fixture,
+    disk,
+    backups,
+    config,
+    start,
+    pass,
     now: () => new Date(clock.nowMs()),
     add: async (snapkeep: TestRuntime, name: string, more = {}) =>
       (await snapkeep.execute("copies.saveDestination", { name, config, ...more })).id,

@@ -31,7 +31,9 @@ export function createBackupStates(deps: {
   }
 
   return {
-    ...{ lastAt, stateOf, databaseUseOf },
+    lastAt,
+    stateOf,
+    databaseUseOf,
     noteDone(id: string, at: Date): Promise<void> {
       faults.delete(id);
       return writeSetting(prisma, backupKeyOf(id), at.toISOString());

@@ -69,7 +69,12 @@ it.each<[string, Listed, Listed[], Partial<Wanted>, "goes" | "stays"]>([
   ["a recent one", file("recoveries/r-1.items", "", 29 * dayMs), [], {}, "stays"],
 ])("%s", (_, subject, beside, more, expected) => {
   const wanted: Wanted = {
-    ...{ gets: "plain", getsValues: false, current: null, local: [], needed: new Set(), nowMs },
+    gets: "plain",
+    getsValues: false,
+    current: null,
+    local: [],
+    needed: new Set(),
+    nowMs,
     isOwn: (one) => isOwnSeries(one, own, destination),
     ...more,
   };

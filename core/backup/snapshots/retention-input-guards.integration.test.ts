@@ -20,9 +20,16 @@ async function keptWith(change: SnapshotChange): Promise<KeptSnapshot[]> {
 
 describe("retention", () => {
   const usual: KeptSnapshot = {
-    ...{ id: "s", state: "verified", archiveBytes: 10 },
-    ...{ takenAt: msAgo(30), receivedAt: msAgo(30), seenAt: msAgo(30) },
-    ...{ isFile: false, isScripted: false, pinned: false, isProven: false },
+    id: "s",
+    state: "verified",
+    archiveBytes: 10,
+    takenAt: msAgo(30),
+    receivedAt: msAgo(30),
+    seenAt: msAgo(30),
+    isFile: false,
+    isScripted: false,
+    pinned: false,
+    isProven: false,
   };
 
   it.each<[string, SnapshotChange, Partial<KeptSnapshot>]>([

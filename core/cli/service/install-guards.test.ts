@@ -29,8 +29,15 @@ FragmentPath=${unitFile}
 UnitFileState=enabled`) as Unit;
 
 const installed: Host = {
-  ...{ program, samples, folders, unit, unitText: toUnit(samples.unit, program) },
-  ...{ given: null, hasUser: true, hasGroup: true, newFolders: [] },
+  program,
+  samples,
+  folders,
+  unit,
+  unitText: toUnit(samples.unit, program),
+  given: null,
+  hasUser: true,
+  hasGroup: true,
+  newFolders: [],
 };
 const uses = (...others: string[]) => ({ folders: { ...folders, others } });
 const stopped = { ...unit, isRunning: false };

@@ -59,8 +59,12 @@ it("doesn't go back behind the last snapshot after a crash, but ignores the time
   const row = (id: string, seenMs: number, startedMs: number) =>
     ({
       ...({ id, state: "verified", source: "manual", mode: "consistent" } as const),
-      ...{ clusterName: "prod", byName: "ada", correlationId: id },
-      ...{ takenAt: new Date(startedMs), startedAt: new Date(startedMs), seenAt: new Date(seenMs) },
+      clusterName: "prod",
+      byName: "ada",
+      correlationId: id,
+      takenAt: new Date(startedMs),
+      startedAt: new Date(startedMs),
+      seenAt: new Date(seenMs),
     }) as const;
   const wrong = begin + 900 * hourMs;
   await db.prisma.snapshot.createMany({

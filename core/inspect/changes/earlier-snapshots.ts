@@ -51,7 +51,10 @@ export function createEarlierSnapshots(deps: IndexAccess & { store: ChangeStore 
       // If the previous snapshot was deleted, an older one may have the keys, too.
       const source = good.find(({ takenAt }) => beforeAt !== null && takenAt <= beforeAt);
       const keyPaths = toPaths(removedFromJson).map(({ keyId, text, isUtf8, isFolder }) => ({
-        ...{ keyId, text, isUtf8, isFolder },
+        keyId,
+        text,
+        isUtf8,
+        isFolder,
       }));
       if (source !== undefined) found.set(source, [...(found.get(source) ?? []), ...keyPaths]);
     }

@@ -59,7 +59,10 @@ export function createChangeStore({ prisma, words }: Database) {
     isLatestTaken: async ({ id, clusterId, datacenter, takenAt }: Waiting, now: Date): Promise<boolean> =>
       (await prisma.snapshot.count({
         where: {
-          ...{ clusterId, datacenter, state: "verified", NOT: { mode: "file" } },
+          clusterId,
+          datacenter,
+          state: "verified",
+          NOT: { mode: "file" },
           AND: [
             { takenAt: { gte: takenAt, lte: now } },
             { OR: [{ takenAt: { gt: takenAt } }, { id: { gt: id } }] },
@@ -90,7 +93,10 @@ export function createChangeStore({ prisma, words }: Database) {
     async compareNextAgain({ id, clusterId, datacenter, takenAt }: Waiting, tx: Tx): Promise<void> {
       const next = await tx.snapshot.findFirst({
         where: {
-          ...{ clusterId, datacenter, ...good, takenAt: { gte: takenAt } },
+          clusterId,
+          datacenter,
+          ...good,
+          takenAt: { gte: takenAt },
           OR: [{ takenAt: { gt: takenAt } }, { id: { gt: id } }],
         },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],

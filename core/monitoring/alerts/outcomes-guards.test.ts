@@ -26,16 +26,16 @@ type Change = { facts?: object; health?: object; own?: object; ask?: object; dat
 
 function knownWith({ facts, health, own, ask, datacenters }: Change): Known {
   const well = {
-    ...{
-      ...dc,
-      ...good(0),
-      objectiveMinutes: 1_440,
-      removal: null,
-      lastAttempt: null,
-      ahead: null,
-      sizes: [],
-    },
-    ...{ lastProven: { at: ago(0) }, copies: { bad: 0 }, unlocked: { count: 0 } },
+    ...dc,
+    ...good(0),
+    objectiveMinutes: 1_440,
+    removal: null,
+    lastAttempt: null,
+    ahead: null,
+    sizes: [],
+    lastProven: { at: ago(0) },
+    copies: { bad: 0 },
+    unlocked: { count: 0 },
     health: { state: "ok", since: ago(0.1), problem: null, serversHealthy: 3, serversTotal: 3, ...health },
   };
   const lists = { certificates: [], tokens: [], unreached: [], destinations: [], listings: [] };

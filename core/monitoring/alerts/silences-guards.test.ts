@@ -5,8 +5,13 @@ import { type Silence, type SilenceScope, silenceFinder, stateOf } from "./silen
 const dc1 = { clusterId: "c-1", datacenter: "dc1" };
 const alert = { ...dc1, key: "c-1/dc1/copies", condition: "copies", severity: "warning" } as const;
 const silence = (scope: Omit<SilenceScope, "clusterName">): Silence => ({
-  ...{ id: "q-1", reason: "", byName: "", scopes: [{ ...scope, clusterName: "" }] },
-  ...{ startsMs: 1_100, endsMs: 1_200, clockOffsetMs: 1_000 },
+  id: "q-1",
+  reason: "",
+  byName: "",
+  scopes: [{ ...scope, clusterName: "" }],
+  startsMs: 1_100,
+  endsMs: 1_200,
+  clockOffsetMs: 1_000,
 });
 const at = (nowMs: number, seenMs: number) => ({ nowMs: () => nowMs, seenMs: () => seenMs });
 

@@ -42,7 +42,9 @@ export function createSilences(deps: {
     const open = (await store.openAlerts()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
     if (open.length === 0) throw noSuch("open alert");
     return open.map(({ clusterId, clusterName, datacenter, key, condition, severity }) => ({
-      ...{ clusterId, clusterName, datacenter },
+      clusterId,
+      clusterName,
+      datacenter,
       alert: { key, condition, severity },
     }));
   }

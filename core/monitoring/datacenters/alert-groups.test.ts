@@ -9,8 +9,14 @@ const datacenterOf = (path: string) => {
 };
 const alert = (path: string, condition: string, severity: string, detail = "") =>
   ({
-    ...{ id: `${path} ${condition}`, ...datacenterOf(path), condition, severity, detail },
-    ...{ title: `${path} ${condition}.`, action: null, since: "2026-07-23T02:00:00.000Z" },
+    id: `${path} ${condition}`,
+    ...datacenterOf(path),
+    condition,
+    severity,
+    detail,
+    title: `${path} ${condition}.`,
+    action: null,
+    since: "2026-07-23T02:00:00.000Z",
   }) as AlertView;
 const known = ["a/1", "a/2", "a/3", "b/1", "b/2"].map((path) => ({
   health: datacenterOf(path) as DatacenterHealth,

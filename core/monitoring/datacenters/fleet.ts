@@ -18,7 +18,9 @@ function rowOf(known: Known): FleetRow {
   const { clusterId, clusterName, datacenter } = known.health;
   const { kind, tone, isInTrouble, label, headline } = verdictOf(known);
   return {
-    ...{ clusterId, clusterName, datacenter },
+    clusterId,
+    clusterName,
+    datacenter,
     verdict: { kind, tone, isInTrouble, label, headline },
     facts: known.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
     lastGoodAt: known.lastVerifiedAt,
@@ -37,7 +39,9 @@ export function fleetOf({ situations, unreached, alerts, sizes }: Fleet, limit?:
   const heard = alerts.filter(({ silence }) => silence === null);
   const groups = groupAlerts(heard, situations, sizes);
   return {
-    ...{ summary: summaryOf(counts, unreached), counts, unreached },
+    summary: summaryOf(counts, unreached),
+    counts,
+    unreached,
     datacenters: rows.slice(0, limit),
     groups: limit === undefined ? groups : [],
     openGroups: groups.filter(({ severity }) => severity !== "notice").length,

@@ -38,12 +38,10 @@ function stepRow(step: HistoryStep, { kind, keyId }: KeyHistory, nowMs: number):
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
   ];
   return row({
-    ...{
-      id: `${change}:${step.snapshotId}`,
-      kind: change === "first" ? "added" : change,
-      at: takenAt,
-      snapshotId,
-    },
+    id: `${change}:${step.snapshotId}`,
+    kind: change === "first" ? "added" : change,
+    at: takenAt,
+    snapshotId,
     title: say(
       `${word} ${before === null ? "in the oldest snapshot" : spanWords(before.takenAt, takenAt, nowMs)}`,
     ),
@@ -95,7 +93,9 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
     const nowMs = clock.nowMs();
     return {
       rows: history.steps.map((step) => stepRow(step, history, nowMs)),
-      ...{ nextCursor: null, earlierCursor: null, snapshots: history.snapshots },
+      nextCursor: null,
+      earlierCursor: null,
+      snapshots: history.snapshots,
       key: {
         existsNow,
         text: sentences(nowText(textOf(named(name)), presence, existsNow), heldText(history, nowMs), skipped),

@@ -109,13 +109,17 @@ function listOperations({ datacenters, health, alerts, schedules, clock }: Deps)
       input: verdictListInput,
       sharesRun: true,
       output: verdictList,
-      ...{ ...reading, target, auditAction: "datacenter.read" },
+      ...reading,
+      target,
+      auditAction: "datacenter.read",
       run: ({ caller }, { limit }) => datacenters.list(viewerOf(caller), limit),
     }),
     "clusters.datacenters": operation({
       api: ["GET /datacenters", "List datacenters and their health"],
       output: datacenterList.extend({ datacenters: z.array(datacenterHealth.extend({ verdict })) }),
-      ...{ ...reading, target, auditAction: "cluster.datacenters" },
+      ...reading,
+      target,
+      auditAction: "cluster.datacenters",
       permission: "cluster.read",
       run: async ({ caller, reach }) => {
         const { datacenters: all, unreached, checkedAt } = await health.datacenters();
@@ -135,7 +139,8 @@ function listOperations({ datacenters, health, alerts, schedules, clock }: Deps)
         datacenters: z.array(alertList.shape.datacenters.element.extend({ verdict })),
       }),
       sharesRun: true,
-      ...{ ...reading, auditAction: "alert.list" },
+      ...reading,
+      auditAction: "alert.list",
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
       run: async ({ caller }) => {
         const list = await alerts.list(viewerOf(caller));
@@ -146,7 +151,9 @@ function listOperations({ datacenters, health, alerts, schedules, clock }: Deps)
       api: ["GET /schedules/verdict", "Get whether all datacenters are backed up on schedule"],
       sharesRun: true,
       output: schedulesAnswer,
-      ...{ ...reading, target, auditAction: "schedule.list" },
+      ...reading,
+      target,
+      auditAction: "schedule.list",
       run: async ({ caller, reach }) =>
         answerOf(await schedules.list(reach), await alerts.open(viewerOf(caller)), clock.nowMs()),
     }),

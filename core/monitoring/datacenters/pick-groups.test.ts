@@ -6,11 +6,18 @@ const nowMs = Date.parse("2026-07-23T12:00:00Z");
 const ago = (hours: number) => new Date(nowMs - hours * hourMs).toISOString();
 const folder = (text: string) => ({ keyId: text, text, isUtf8: true, isFolder: true });
 const part = (text: string, count: number, lossId: string | null = null) => ({
-  ...{ kind: "kv" as const, place: folder(text), count, of: count, names: [], lossId },
+  kind: "kv" as const,
+  place: folder(text),
+  count,
+  of: count,
+  names: [],
+  lossId,
   selections: [{ prefix: text, onlyMissing: true as const }],
 });
 const history = [1, 2, 3, 4].map((hours) => ({
-  ...{ takenAt: ago(hours), kinds: [], mostlyIn: [] },
+  takenAt: ago(hours),
+  kinds: [],
+  mostlyIn: [],
   removedFrom: ["nomad/jobs/", "ci/runs/", "web/sessions/"].map((text) => ({
     ...folder(text),
     added: 0,

@@ -24,7 +24,10 @@ function missingGroup(part: ComingBack["parts"][number]): PickGroup {
   return {
     id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? ""}`,
     title: text !== "" ? named(text) : say(keyPath === null ? someOf(names, 2) : "Keys in all folders"),
-    ...{ count, countText, selections, note: noteOf(part) },
+    count,
+    countText,
+    selections,
+    note: noteOf(part),
     names: isSingle ? [] : inside(keyPath?.text ?? "", names),
     isPreselected: lossId !== null && selections.length > 0,
   };
@@ -75,8 +78,12 @@ function joined(id: string, title: string, parts: readonly MissingPart[]): PickG
   const isTooMany = selections.length > selectionsMax / 2;
   const names = parts.flatMap(({ place: keyPath, names }) => (keyPath === null ? names : [keyPath.text]));
   const group = {
-    ...{ id: `missing:${id}`, title: say(title), names, isPreselected: false },
-    ...{ count: parts.reduce((sum, { count }) => sum + count, 0), countText: lossWords(parts) },
+    id: `missing:${id}`,
+    title: say(title),
+    names,
+    isPreselected: false,
+    count: parts.reduce((sum, { count }) => sum + count, 0),
+    countText: lossWords(parts),
     selections: isTooMany ? [] : selections,
     note: isTooMany ? "They are in too many folders for one plan. Find a key or folder to restore it." : "",
   };
@@ -87,7 +94,11 @@ function joined(id: string, title: string, parts: readonly MissingPart[]): PickG
 export function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPath): PickGroup {
   const byPrefix = isUtf8 ? [{ prefix: text }] : [];
   return {
-    ...{ id: `changed:${keyId}`, title: named(text), count, countText: countOf(count, "key"), note: "" },
+    id: `changed:${keyId}`,
+    title: named(text),
+    count,
+    countText: countOf(count, "key"),
+    note: "",
     names: isFolder ? inside(text, names) : [],
     isPreselected: false,
     selections: isFolder ? byPrefix : [{ keyId }],

@@ -88,21 +88,23 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     if (count === 0) return { comesBack: [], reverted: [], note: "This snapshot doesn't have it." };
     const selection = isKey ? { keyId: Buffer.from(name).toString("base64url") } : { prefix: name };
     const whole: PickGroup = {
-      ...{
-        id: "key",
-        title: named(name),
-        count,
-        countText: countOf(count, "key"),
-        names: [],
-        isPreselected: true,
-      },
-      ...{ note: "", selections: [selection] },
+      id: "key",
+      title: named(name),
+      count,
+      countText: countOf(count, "key"),
+      names: [],
+      isPreselected: true,
+      note: "",
+      selections: [selection],
     };
     if (missing === count) return { comesBack: [whole], reverted: [], note: "" };
     const note = "The plan shows which values differ.";
     if (missing === 0) return { comesBack: [], reverted: [whole], note };
     const onlyMissing: PickGroup = {
-      ...{ ...whole, id: "key:missing", title: say("Missing keys in ", named(name)), count: missing },
+      ...whole,
+      id: "key:missing",
+      title: say("Missing keys in ", named(name)),
+      count: missing,
       countText: `${present + missing < count ? "at least " : ""}${countOf(missing, "key")}`,
       selections: [{ ...selection, onlyMissing: true }],
     };

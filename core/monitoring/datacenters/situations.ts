@@ -86,7 +86,9 @@ export function createSituations(deps: SituationDeps) {
       const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
       const scopes = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
       return {
-        ...{ name: nameOf(health), health, nowMs },
+        name: nameOf(health),
+        health,
+        nowMs,
         lastGood,
         laterCopy: latest?.id === lastGood?.id ? undefined : latest,
         lastVerifiedAt: verified.get(keyOf(health))?.takenAt ?? null,

@@ -12,13 +12,13 @@ const raft = (count: number): RaftServer[] =>
     Voter: true,
   }));
 const asked = (number: number, answers: boolean): ServerAnswer => ({
-  ...{ httpAddress: `https://10.0.0.${number}:8501`, answers, answerText: answers ? "yes" : "refused" },
-  ...{
-    serverAddress: answers ? `10.0.0.${number}:8300` : null,
-    index: null,
-    knownLeader: null,
-    lastContactMs: null,
-  },
+  httpAddress: `https://10.0.0.${number}:8501`,
+  answers,
+  answerText: answers ? "yes" : "refused",
+  serverAddress: answers ? `10.0.0.${number}:8300` : null,
+  index: null,
+  knownLeader: null,
+  lastContactMs: null,
 });
 const gossip = (...states: boolean[]) => states.map((isAlive, at) => ({ id: `id-${at + 1}`, isAlive }));
 const steps = (...[servers, answers, members]: Parameters<typeof peersOf>) =>

@@ -140,9 +140,16 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
 
     expect(text).toContain("Then add servers with empty data folders.");
     const added = await startAgent(await reserveAgent(), {
-      ...{ name: "dc1-server-4", datacenter: "dc1", address: oldAddress, mode: "server", bootstrapExpect: 3 },
+      name: "dc1-server-4",
+      datacenter: "dc1",
+      address: oldAddress,
+      mode: "server",
+      bootstrapExpect: 3,
       joinLan: left.map(({ ports }) => `${oldAddress}:${ports.serfLan}`),
-      ...{ joinWan: [], acl: { defaultPolicy: "deny", managementToken: null }, tls: null, extra: undefined },
+      joinWan: [],
+      acl: { defaultPolicy: "deny", managementToken: null },
+      tls: null,
+      extra: undefined,
     });
     started.push(added);
     expect(await valueIn("later", { ...consul(), httpAddress: added.httpAddress })).toBe(

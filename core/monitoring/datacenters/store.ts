@@ -27,18 +27,20 @@ export function createDatacenterStore({ prisma }: Database) {
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
         select: {
-          ...{
-            id: true,
-            state: true,
-            takenAt: true,
-            source: true,
-            mode: true,
-            note: true,
-            pinned: true,
-            byName: true,
-            requestLine: true,
-          },
-          ...{ leader: true, knownLeader: true, lastContactMs: true, maxStaleMs: true, failureText: true },
+          id: true,
+          state: true,
+          takenAt: true,
+          source: true,
+          mode: true,
+          note: true,
+          pinned: true,
+          byName: true,
+          requestLine: true,
+          leader: true,
+          knownLeader: true,
+          lastContactMs: true,
+          maxStaleMs: true,
+          failureText: true,
         },
       }),
     countSnapshots: (dc: Datacenter, period: Period) =>
@@ -61,7 +63,8 @@ export function createDatacenterStore({ prisma }: Database) {
     alerts: ({ clusterId, datacenter }: Datacenter, period: Period, take: number) =>
       prisma.alarm.findMany({
         where: {
-          ...{ clusterId, since: within(period) },
+          clusterId,
+          since: within(period),
           condition: { notIn: ["failing", "drill", "loss"] },
           AND: [
             { OR: [{ datacenter }, { datacenter: null }] },

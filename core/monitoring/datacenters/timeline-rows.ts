@@ -13,16 +13,14 @@ type Given = Pick<TimelineRow, "id" | "kind" | "title"> &
   Partial<Omit<TimelineRow, "at">> & { at: Date | string };
 
 export const row = (given: Given): TimelineRow => ({
-  ...{
-    hasTime: true,
-    tone: "neutral",
-    detail: "",
-    href: null,
-    snapshotId: null,
-    snapshot: null,
-    cursor: null,
-    action: null,
-  },
+  hasTime: true,
+  tone: "neutral",
+  detail: "",
+  href: null,
+  snapshotId: null,
+  snapshot: null,
+  cursor: null,
+  action: null,
   ...given,
   at: new Date(given.at).toISOString(),
 });
@@ -46,7 +44,9 @@ export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: b
   const by = source === "manual" && `by ${one.byName}`;
   const lastContactMs = one.lastContactMs === null ? null : Number(one.lastContactMs);
   return row({
-    ...{ ...common, kind: "snapshot", snapshotId: state === "taking" ? null : id },
+    ...common,
+    kind: "snapshot",
+    snapshotId: state === "taking" ? null : id,
     title: say(titleOf(one)),
     detail: listed(
       state === "taking" && "in progress",
@@ -64,13 +64,11 @@ export function lossRow(loss: Loss): TimelineRow {
   const phrase = lossPhrase(loss);
   const title = say("Removed ", phrase);
   return row({
-    ...{
-      id: loss.id,
-      kind: "loss",
-      title,
-      snapshotId: loss.isRestorable ? loss.snapshot.snapshotId : null,
-      action: intendedAction(loss),
-    },
+    id: loss.id,
+    kind: "loss",
+    title,
+    snapshotId: loss.isRestorable ? loss.snapshot.snapshotId : null,
+    action: intendedAction(loss),
     // A loss lies between the snapshot with it and the first one without it, whenever it was noticed.
     at: new Date(
       Math.min(Date.parse(loss.firstSeenAt), Date.parse(loss.missingIn?.takenAt ?? loss.firstSeenAt)),
@@ -124,14 +122,12 @@ export function changeRow(
   const others = lossWords(what.kinds.filter((one) => one.kind !== "kv"));
   const where = pathsPhrase(kind === "removed" ? "from" : "in", what);
   return row({
-    ...{
-      id: `${kind}:${between.id}`,
-      kind,
-      at: between.takenAt,
-      hasTime: false,
-      snapshotId: between.beforeId,
-      href: between.href,
-    },
+    id: `${kind}:${between.id}`,
+    kind,
+    at: between.takenAt,
+    hasTime: false,
+    snapshotId: between.beforeId,
+    href: between.href,
     title: keys.length === 0 ? say(`${others} ${verb}`) : say(`${lossWords(keys)} ${verb}`, where),
     detail: keys.length === 0 || others === "" ? "" : `and ${others}`,
   });
@@ -140,7 +136,10 @@ export function changeRow(
 export function alertRow(one: AlertEntry, nowMs: number): TimelineRow {
   const open = { notice: "neutral", warning: "warning", critical: "bad" } as const;
   return row({
-    ...{ id: one.id, kind: "alert", at: one.since, href: "/alerts" },
+    id: one.id,
+    kind: "alert",
+    at: one.since,
+    href: "/alerts",
     title: say(
       withoutStop(one.title).replace(`${one.datacenter} in ${one.clusterName}`, () => one.datacenter ?? ""),
     ),
@@ -184,7 +183,10 @@ const restoreWords: Record<RestoreEntry["state"], string> = {
 export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
   const to = one.snapshotTakenAt === null ? "" : ` to ${utcShort(one.snapshotTakenAt.getTime(), nowMs)}`;
   return row({
-    ...{ id: one.id, kind: "restore", at: one.firstByteSentAt ?? one.startedAt, href: `/restores/${one.id}` },
+    id: one.id,
+    kind: "restore",
+    at: one.firstByteSentAt ?? one.startedAt,
+    href: `/restores/${one.id}`,
     title: say(`${one.returnOf === null ? "Restore" : "Rollback"}${to} ${restoreWords[one.state]}`),
     detail: listed(`by ${one.byName}`, one.reason),
   });
@@ -204,12 +206,10 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
   const what = named(someOf(selectionNames(parseSelections(one)), namedMax));
   const { applied, delete: deleted } = parseFacts(one).counts;
   return row({
-    ...{
-      id: one.id,
-      kind: "partialRestore",
-      at: one.appliedAt ?? new Date(0),
-      href: `/recoveries/${one.id}`,
-    },
+    id: one.id,
+    kind: "partialRestore",
+    at: one.appliedAt ?? new Date(0),
+    href: `/recoveries/${one.id}`,
     title:
       one.state === "applied" && deleted === 0
         ? say(`${one.byName} restored ${countOf(applied, "record")}: `, what)

@@ -41,7 +41,9 @@ const unreachable: Rule = (all) => {
   const { name, health } = all;
   if (health.state !== "unreachable") return null;
   return {
-    ...{ tone: "bad", label: "Unreachable", headline: say(`${name} is unreachable`) },
+    tone: "bad",
+    label: "Unreachable",
+    headline: say(`${name} is unreachable`),
     sentence: sentences(sentence(health.problem ?? ""), unsavedText(all)),
     actions: [checkCluster],
   };
@@ -55,7 +57,9 @@ const noLeader: Rule = (all) => {
     silent.length === 0 ? "" : `: ${allOf(silent)} ${silent.length === 1 ? "doesn't" : "don't"} respond`;
   const since = health.since === null ? "" : `Snapkeep has seen none since ${time(health.since, all)}.`;
   return {
-    ...{ tone: "bad", label: "No leader", headline: say(`${name} has no leader${why}`) },
+    tone: "bad",
+    label: "No leader",
+    headline: say(`${name} has no leader${why}`),
     sentence: sentences(since, unsavedText(all)),
     actions: [takeStale],
   };
@@ -117,7 +121,9 @@ function withDenial(found: Found, { denial, health }: Situation): Found {
 const none: Rule = (all) => {
   if (all.lastGood !== null) return null;
   const found: Found = {
-    ...{ tone: "bad", label: "No good snapshot", actions: [take] },
+    tone: "bad",
+    label: "No good snapshot",
+    actions: [take],
     headline: say(`Snapkeep has taken no good snapshot of ${all.name}`),
     sentence: "Until there is a good snapshot, a restore needs an uploaded or imported one.",
   };
@@ -129,7 +135,8 @@ const overdue: Rule = (all) => {
   if (lastGood === null || conditionOf(health, lastGood.takenAt, nowMs).overdueMs === null) return null;
   const loss = leadingLoss(live);
   const found: Found = {
-    ...{ tone: "bad", label: "Overdue" },
+    tone: "bad",
+    label: "Overdue",
     actions: [take, ...(loss === undefined ? [] : restoreActions(loss))],
     headline: say(`${name} has had no good snapshot since ${time(lastGood.takenAt, all)}`),
     sentence: sentences(ageText(all), loss === undefined ? "" : `It also lost ${lossWords(loss.parts)}.`),
@@ -174,7 +181,8 @@ const warning: Rule = (all) => {
   const more =
     open.length === 1 ? "" : `${countOf(open.length - 1, "more alert is", "more alerts are")} open.`;
   return {
-    ...{ tone: worst.severity === "critical" ? "bad" : "warning", headline: say(title) },
+    tone: worst.severity === "critical" ? "bad" : "warning",
+    headline: say(title),
     label: kindOf(worst.condition).label,
     sentence: sentences(sentence(worst.detail), more),
     actions: action === null ? [other] : [action, ...(action.kind === "take" ? [] : [other])],
@@ -226,7 +234,9 @@ const unknown: Rule = (all) => {
     failed: "checked for losses",
   }[state];
   return {
-    ...{ ...common, tone: state === "waiting" ? "neutral" : "warning", label: `Not ${how}` },
+    ...common,
+    tone: state === "waiting" ? "neutral" : "warning",
+    label: `Not ${how}`,
     headline: say(`${restorable(all)}, but isn't ${how}`),
     sentence: sentences(problem ?? "", common.sentence),
   };

@@ -22,17 +22,16 @@ function changeOf(age: number) {
   const counts = { added: 0, changed: 0, removed };
   const keyPaths = JSON.stringify([{ keyId: "", text, isUtf8: true, isFolder: true, ...counts }]);
   return {
-    ...{
-      id: idOf(age),
-      clusterId,
-      datacenter: "dc1",
-      takenAt: timeOf(age),
-      beforeId: idOf(age + 1),
-      beforeAt: timeOf(age + 1),
-    },
+    id: idOf(age),
+    clusterId,
+    datacenter: "dc1",
+    takenAt: timeOf(age),
+    beforeId: idOf(age + 1),
+    beforeAt: timeOf(age + 1),
     isTaken: true,
     kindsJson: JSON.stringify([{ kind: "kv", before: 500, after: 500, churn: 0, ...counts }]),
-    ...{ mostlyInJson: keyPaths, removedFromJson: keyPaths },
+    mostlyInJson: keyPaths,
+    removedFromJson: keyPaths,
   };
 }
 
@@ -43,14 +42,12 @@ beforeAll(async () => {
   await db.prisma.snapshotChange.createMany({ data: ages.map(changeOf) });
   await db.prisma.snapshot.createMany({
     data: ages.map((age) => ({
-      ...{
-        id: idOf(age),
-        takenAt: timeOf(age),
-        startedAt: timeOf(age),
-        clusterId,
-        clusterName: "prod",
-        datacenter: "dc1",
-      },
+      id: idOf(age),
+      takenAt: timeOf(age),
+      startedAt: timeOf(age),
+      clusterId,
+      clusterName: "prod",
+      datacenter: "dc1",
       state: age === 500 ? ("stale" as const) : ("verified" as const),
       ...({
         source: "schedule",
@@ -58,7 +55,8 @@ beforeAll(async () => {
         byName: "schedule",
         recordChangesJson: '{"added":0,"changed":0,"removed":2,"isFirst":false}',
       } as const),
-      ...{ pinned: age === 1_050, correlationId: `x-${age}` },
+      pinned: age === 1_050,
+      correlationId: `x-${age}`,
     })),
   });
   await db.close();

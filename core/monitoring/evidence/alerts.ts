@@ -40,7 +40,9 @@ const concerns = ({ clusterId, datacenter }: Alert, scope: ScopeFilter): boolean
   (datacenter === null || datacenter === (scope.datacenter ?? datacenter));
 
 const toListed = ({ clusterName, datacenter, title, since, endedAt }: Alert) => ({
-  ...{ clusterName, datacenter, title },
+  clusterName,
+  datacenter,
+  title,
   since: since.toISOString(),
   endedAt: endedAt?.toISOString() ?? null,
 });

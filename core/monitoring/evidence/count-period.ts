@@ -115,7 +115,10 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
   for await (const slice of slicesOf(span, store.ends.drills))
     for (const row of await store.drills(slice, scope))
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
-        ...{ id: row.id, at: row.startedAt.toISOString(), state: row.state, byName: row.byName },
+        id: row.id,
+        at: row.startedAt.toISOString(),
+        state: row.state,
+        byName: row.byName,
         durationMs: row.durationMs,
         records: recordsIn(storedReport.readOr(row.reportJson, null)),
         text: row.outcomeText,
@@ -123,7 +126,10 @@ async function listProofs({ store, span, scope, tallies }: Reading): Promise<voi
   for await (const slice of slicesOf(span, store.ends.restores))
     for (const row of await store.restores(slice, scope))
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
-        ...{ id: row.id, at: row.startedAt.toISOString(), state: row.state, byName: row.byName },
+        id: row.id,
+        at: row.startedAt.toISOString(),
+        state: row.state,
+        byName: row.byName,
         durationMs: row.finishedAt === null ? null : row.finishedAt.getTime() - row.startedAt.getTime(),
         records: recordsIn(storedVerdict.readOr(row.verdictJson, {}).snapshot),
         text: row.outcomeText,

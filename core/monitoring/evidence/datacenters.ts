@@ -54,7 +54,9 @@ export async function gatherDatacenters(store: EvidenceStore, asked: Asked, end:
       runs: runsOf(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
       deleted: tally.deleted,
-      ...{ drills: tally.drills, restores: tally.restores, partialRestores: tally.partialRestores },
+      drills: tally.drills,
+      restores: tally.restores,
+      partialRestores: tally.partialRestores,
     };
     return { figures, mayBeNew };
   });

@@ -48,8 +48,14 @@ export async function gatherEvidence(
   };
   const known = { ...(await store.beginnings()), installedAt: await sources.installedAt(), assumed };
   return {
-    ...{ format: 1, version: sources.version, madeAt: now.toISOString(), madeBy },
-    ...{ from: from.toISOString(), to: until.toISOString(), reviewer: input.reviewer, note: input.note },
+    format: 1,
+    version: sources.version,
+    madeAt: now.toISOString(),
+    madeBy,
+    from: from.toISOString(),
+    to: until.toISOString(),
+    reviewer: input.reviewer,
+    note: input.note,
     ...verdictOf(figures),
     gaps: gapsOf({ ...known, perhapsNew: perhapsNew.map(nameOf) }, span, now),
     ...figures,

@@ -122,7 +122,13 @@ export function createEvidenceStore({ prisma, words }: Database) {
     ends,
     entries,
     runs: reader<RunRow>("ScheduleRun", "dueAt", [
-      ...['"clusterName"', '"state"', '"attempts"', '"times"', '"text"', time("dueAt"), time("finishedAt")],
+      '"clusterName"',
+      '"state"',
+      '"attempts"',
+      '"times"',
+      '"text"',
+      time("dueAt"),
+      time("finishedAt"),
       jsonFlag(`"state" = 'verified' AND NOT ${isComparedSql('"row"."snapshotId"')} AND NOT coalesce(
         (SELECT ${isGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`),
     ]),
@@ -132,7 +138,10 @@ export function createEvidenceStore({ prisma, words }: Database) {
       "Snapshot",
       "takenAt",
       [
-        ...['"clusterName"', '"state"', time("takenAt"), time("checkedAt")],
+        '"clusterName"',
+        '"state"',
+        time("takenAt"),
+        time("checkedAt"),
         jsonFlag(`${isGoodSql("row")} AND NOT ${isComparedSql('"row"."id"')}`),
       ],
       `${unindexed('"state"')} IN ('verified', 'stale', 'corrupt')`,

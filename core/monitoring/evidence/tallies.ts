@@ -47,9 +47,19 @@ export function createTallies() {
 }
 
 const newTally = (clusterId: string, datacenter: string): Tally => ({
-  ...{ clusterId, datacenter, clusterName: null, good: noGoodTimes(), checked: 0, corrupt: 0 },
+  clusterId,
+  datacenter,
+  clusterName: null,
+  good: noGoodTimes(),
+  checked: 0,
+  corrupt: 0,
   runs: { due: 0, done: 0, late: 0, failed: 0, stale: 0, missed: 0, skipped: 0 },
-  ...{ causes: new Map(), copies: new Map(), deleted: [], drills: [], restores: [], partialRestores: [] },
+  causes: new Map(),
+  copies: new Map(),
+  deleted: [],
+  drills: [],
+  restores: [],
+  partialRestores: [],
 });
 
 const countedAs: Readonly<Record<string, keyof Tally["runs"]>> = {

@@ -36,7 +36,12 @@ beforeAll(async () => {
   const db = await openTestDatabase(snapkeep.dataFolder);
   await db.prisma.scheduleRun.createMany({
     data: slots.map(({ datacenter, hour, id, failed }) => ({
-      ...{ ...cluster, id, scheduleId: "h-1", datacenter, dueAt: at(hour), finishedAt: at(hour, 1) },
+      ...cluster,
+      id,
+      scheduleId: "h-1",
+      datacenter,
+      dueAt: at(hour),
+      finishedAt: at(hour, 1),
       ...(failed
         ? { state: "failed" as const, text: "No leader" }
         : { state: "verified" as const, snapshotId: id }),
@@ -48,13 +53,27 @@ beforeAll(async () => {
     data: taken
       .filter(({ hour }) => hour % 7 === 0)
       .map(({ datacenter, hour, id }) => ({
-        ...{ id, clusterId: cluster.clusterId, datacenter, takenAt: at(hour, 1), isTaken: true },
-        ...{ kindsJson: "[]", mostlyInJson: "[]", removedFromJson: "[]" },
+        id,
+        clusterId: cluster.clusterId,
+        datacenter,
+        takenAt: at(hour, 1),
+        isTaken: true,
+        kindsJson: "[]",
+        mostlyInJson: "[]",
+        removedFromJson: "[]",
       })),
   });
   const alert = (id: string, condition: "loss" | "no-leader", day: number) => ({
-    ...{ ...cluster, id, key: condition, condition, datacenter: "dc2", severity: "critical" as const },
-    ...{ title: id, detail: "", since: at(day * 24), endedAt: at(day * 24 + 30) },
+    ...cluster,
+    id,
+    key: condition,
+    condition,
+    datacenter: "dc2",
+    severity: "critical" as const,
+    title: id,
+    detail: "",
+    since: at(day * 24),
+    endedAt: at(day * 24 + 30),
   });
   await db.prisma.alarm.createMany({
     data: [

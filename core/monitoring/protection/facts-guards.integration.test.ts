@@ -31,12 +31,10 @@ beforeAll(async () => {
   await fixture.addSnapshot("s-2");
   const { db } = fixture;
   protection = createProtectionService({
-    ...{
-      store: createProtectionStore(db),
-      copies: createCopyStore(db),
-      drivers,
-      archivesFolder: fixture.folder,
-    },
+    store: createProtectionStore(db),
+    copies: createCopyStore(db),
+    drivers,
+    archivesFolder: fixture.folder,
     readSettings: createSettingsReader({ db, box, drivers, clusters: fixture.services.clusters }),
     clock: { nowMs: () => at(0).getTime(), monotonicMs: () => 0 },
   });

@@ -16,13 +16,20 @@ const ago = (ms: number) => new Date(nowMs - ms);
 const copied = (ms: number) => ({ latestOffHost: { takenAt: ago(ms), destinationName: "far" } });
 const protection: Protection = {
   drillSchedule: null,
-  ...{ cluster: cluster(), schedule: schedule(), retention: retention() },
-  ...{ destinations: [destination()], channels: [channel()] },
+  cluster: cluster(),
+  schedule: schedule(),
+  retention: retention(),
+  destinations: [destination()],
+  channels: [channel()],
 };
 const state: State = {
-  ...{ nowMs, lastGood: { id: "s-1", takenAt: ago(0).toISOString() }, ...copied(hourMs) },
-  ...{ lastProven: { at: ago(35 * dayMs).toISOString() }, latestRun: null },
-  ...{ offHostIds: new Set(["e"]), lastDeliveries: new Map() },
+  nowMs,
+  lastGood: { id: "s-1", takenAt: ago(0).toISOString() },
+  ...copied(hourMs),
+  lastProven: { at: ago(35 * dayMs).toISOString() },
+  latestRun: null,
+  offHostIds: new Set(["e"]),
+  lastDeliveries: new Map(),
 };
 const failed = { lastDeliveries: new Map([["n", { hasFailed: true, at: ago(0) }]]) };
 const getting = (id: string, alerts: string[]) => channel({ id, alerts: new Set(alerts) });

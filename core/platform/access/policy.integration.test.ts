@@ -102,7 +102,11 @@ it("these operations need a recent sign-in, and cancelling, declining and rollin
   expect(needing("recent")).toEqual(
     expect.arrayContaining([
       ...wanted.map(({ name }) => name).filter((name) => !exceptions.includes(name)),
-      ...["restores.start", "restores.request", "restores.approve", "recoveries.apply", "recoveries.request"],
+      "restores.start",
+      "restores.request",
+      "restores.approve",
+      "recoveries.apply",
+      "recoveries.request",
       "approvals.agree",
     ]),
   );

@@ -145,7 +145,8 @@ export function createRestoreStore(db: Database) {
     lastReplacing: (dc: Datacenter, since: Date, until: Date) =>
       prisma.restore.findFirst({
         where: {
-          ...{ clusterId: dc.clusterId, datacenter: dc.datacenter },
+          clusterId: dc.clusterId,
+          datacenter: dc.datacenter,
           firstByteSentAt: { gte: since, lte: until },
           state: { in: ["running", "interrupted", "succeeded", "unknown"] },
         },

@@ -54,8 +54,15 @@ async function run(responses: Response[], about: Partial<Examined> = {}, { isCan
   };
   const result = await examine(
     {
-      ...{ sent: sideOf(restored), before: sideOf(previous), liveIndex: 20, sentIndex: 10, isAnswered: true },
-      ...{ tokens: [undefined], stateBytes: 0, settleMs: 5_000, inProcess: true },
+      sent: sideOf(restored),
+      before: sideOf(previous),
+      liveIndex: 20,
+      sentIndex: 10,
+      isAnswered: true,
+      tokens: [undefined],
+      stateBytes: 0,
+      settleMs: 5_000,
+      inProcess: true,
       fresh: { take, remove, open: () => sideOf(taken).open() },
       readPrimary: async () => null,
       ...about,

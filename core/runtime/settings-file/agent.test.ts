@@ -132,13 +132,26 @@ it("snapshots kept forever are never deleted", () => {
 
 it("a file with every documented key, empty if unused, has the same result as without them", () => {
   const written = {
-    ...{ http_addr: "127.0.0.1:8500", token: "", datacenter: " ", ca_file: "", ca_path: "", cert_file: "" },
-    ...{ key_file: "", license_path: "", tls_server_name: null },
+    http_addr: "127.0.0.1:8500",
+    token: "",
+    datacenter: " ",
+    ca_file: "",
+    ca_path: "",
+    cert_file: "",
+    key_file: "",
+    license_path: "",
+    tls_server_name: null,
     login: { auth_method: "", bearer_token: "", bearer_token_file: "", meta: {} },
     log: { level: "INFO", enable_syslog: false, syslog_facility: "LOCAL0" },
     snapshot: {
-      ...{ interval: "1h", retain: 30, stale: false, service: "consul-snapshot", deregister_after: "72h" },
-      ...{ lock_key: "consul-snapshot/lock", max_failures: 3, local_scratch_path: "" },
+      interval: "1h",
+      retain: 30,
+      stale: false,
+      service: "consul-snapshot",
+      deregister_after: "72h",
+      lock_key: "consul-snapshot/lock",
+      max_failures: 3,
+      local_scratch_path: "",
     },
     backup_destinations: { local_storage: [{ path: "" }], aws_storage: [{ s3_bucket: "", s3_region: "" }] },
   };

@@ -8,8 +8,13 @@ import type { SeededDatacenter, Slot } from "./seed-rows.ts";
 type History = { slots: readonly Slot[]; deleted: readonly Slot[]; datacenters: readonly SeededDatacenter[] };
 const openFromKey = "audit.openFrom";
 const bySnapkeep = {
-  ...{ actorKind: "system", actorId: null, role: "system", signedInWith: null },
-  ...{ address: "local", userAgent: null, door: "system" },
+  actorKind: "system",
+  actorId: null,
+  role: "system",
+  signedInWith: null,
+  address: "local",
+  userAgent: null,
+  door: "system",
 };
 
 /** Every snapshot gets the entries that name a real one that was taken and deleted: all but the first of four. */

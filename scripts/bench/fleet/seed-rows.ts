@@ -29,7 +29,9 @@ export async function createRows({ prisma, words }: Database) {
   const clusters = new Map((await prisma.cluster.findMany()).map((one) => [one.id, one.name]));
   const datacenters = (await prisma.schedule.findMany({ orderBy: { createdAt: "asc" } })).map(
     ({ id: scheduleId, clusterId }, suffix): SeededDatacenter => ({
-      ...{ suffix: String(suffix).padStart(2, "0"), clusterId, scheduleId },
+      suffix: String(suffix).padStart(2, "0"),
+      clusterId,
+      scheduleId,
       clusterName: clusters.get(clusterId) ?? "",
     }),
   );
@@ -74,8 +76,14 @@ export async function createRows({ prisma, words }: Database) {
       : {};
     for (const copy of await prisma.copy.findMany({ where: { snapshotId: real.id } })) {
       const own = {
-        ...{ id: `t."destinationId" || '/' || ${id}`, snapshotId: id, ...named, ...left },
-        ...{ takenAt: at, startedAt: at, seenAt: at, copiedAt: at },
+        id: `t."destinationId" || '/' || ${id}`,
+        snapshotId: id,
+        ...named,
+        ...left,
+        takenAt: at,
+        startedAt: at,
+        seenAt: at,
+        copiedAt: at,
         objectName: `p."clusterName" || '/dc1/' || h."nameTime" || 'Z-' || ${id} || '.snap'`,
       };
       await add("Copy", slots, own, copy);
@@ -99,9 +107,16 @@ export async function createRows({ prisma, words }: Database) {
     /** What stays of a scheduled snapshot after it was deleted. */
     async addRuns(slots: readonly Slot[]): Promise<void> {
       await add("ScheduleRun", slots, {
-        ...{ id: `p."scheduleId" || '/dc1@' || h."iso"`, scheduleId: `p."scheduleId"`, ...named },
-        ...{ dueAt: at, finishedAt: at, seenAt: at, state: "'verified'", attempts: "1" },
-        ...{ requestId: idWith("req"), snapshotId: id },
+        id: `p."scheduleId" || '/dc1@' || h."iso"`,
+        scheduleId: `p."scheduleId"`,
+        ...named,
+        dueAt: at,
+        finishedAt: at,
+        seenAt: at,
+        state: "'verified'",
+        attempts: "1",
+        requestId: idWith("req"),
+        snapshotId: id,
       });
       const change = await prisma.snapshotChange.findUniqueOrThrow({ where: { id: real.id } });
       const before = { beforeId: `h."before" || p."suffix"`, beforeAt: `h."beforeAt"` };
@@ -114,19 +129,26 @@ export async function createRows({ prisma, words }: Database) {
     },
     async addDrillsAndAlerts(slots: readonly Slot[]): Promise<void> {
       await add("Drill", slots, {
-        ...{
-          id: idWith("l"),
-          snapshotId: id,
-          ...named,
-          startedAt: at,
-          finishedAt: at,
-          correlationId: idWith("x"),
-        },
-        ...{ state: "'passed'", phase: "'done'", trigger: "'manual'", byName: "'bench'" },
+        id: idWith("l"),
+        snapshotId: id,
+        ...named,
+        startedAt: at,
+        finishedAt: at,
+        correlationId: idWith("x"),
+        state: "'passed'",
+        phase: "'done'",
+        trigger: "'manual'",
+        byName: "'bench'",
       });
       await add(Prisma.ModelName.Alarm, slots, {
-        ...{ id: idWith("a"), key: `'failing ' || p."clusterId"`, ...named, since: at, endedAt: `h."at"` },
-        ...{ condition: "'failing'", severity: "'warning'", title: "'Snapshots of dc1 fail'" },
+        id: idWith("a"),
+        key: `'failing ' || p."clusterId"`,
+        ...named,
+        since: at,
+        endedAt: `h."at"`,
+        condition: "'failing'",
+        severity: "'warning'",
+        title: "'Snapshots of dc1 fail'",
         detail: "'Consul responded with 500: No cluster leader.'",
       });
     },

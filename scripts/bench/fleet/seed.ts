@@ -37,8 +37,12 @@ const nowMs = Date.now();
 /** What the usual rules kept an hour ago, so that each datacenter has something to delete. */
 function keptOf(slots: readonly Slot[]): Slot[] {
   const candidates = slots.slice(0, -1).map(({ id, atMs }) => ({
-    ...{ id, state: "verified" as const, takenAt: atMs, receivedAt: atMs },
-    ...{ pinned: false, isProven: false },
+    id,
+    state: "verified" as const,
+    takenAt: atMs,
+    receivedAt: atMs,
+    pinned: false,
+    isProven: false,
   }));
   const reasons = plan(candidates, { ...noRules, ...usualRules }, nowMs - hourMs);
   return slots.filter(({ id }) => reasons.get(id)?.length !== 0);

@@ -31,7 +31,8 @@ export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
     <DataTable
       label="Audit log entries"
       density="compact"
-      {...{ columns, stale }}
+      columns={columns}
+      stale={stale}
       groups={groupByDay(rows).map(({ day, rows }) => ({
         key: day,
         head: <b>{utcDayHeading(day, now)}</b>,
@@ -50,7 +51,8 @@ const columnsOf = (onOpen: Props["onOpen"]): Column<AuditRow>[] => [
     className: "tn t3",
     cell: ({ entry, action, at }) => (
       <EntryLink
-        {...{ entry, onOpen }}
+        entry={entry}
+        onOpen={onOpen}
         className={css.open}
         label={`Entry ${formatNumber(entry)}, ${action} at ${utcTime(at)}`}
       >

@@ -101,7 +101,11 @@ export async function holdLease(options: LeaseOptions): Promise<Lease> {
   try {
     const renewedMs = await waitForLease({ ...options, timer }, connection, holder);
     return keepLease({
-      ...{ ...options, timer, connection, holder, renewedMs },
+      ...options,
+      timer,
+      connection,
+      holder,
+      renewedMs,
       renew: async () => (await connection.ask(takeOrRenew, [holder, true]))[0]?.fence === holder,
       giveBack: () => connection.ask(giveBack, [holder]),
     });

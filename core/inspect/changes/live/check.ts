@@ -97,7 +97,10 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const { basis } = memory;
     if (troubleOf(dc) !== null) throw inTrouble(dc);
     memory.listings = await readNames({
-      ...{ datacenter: dc.datacenter, wanted: basis.wanted, before: memory.listings, signal },
+      datacenter: dc.datacenter,
+      wanted: basis.wanted,
+      before: memory.listings,
+      signal,
       client: await clusters.client(dc.clusterId),
       needsNames: occasion === "watched" || !memory.judged,
       asksLeader: occasion === "restored",

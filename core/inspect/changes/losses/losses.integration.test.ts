@@ -40,7 +40,11 @@ it("shows a folder that was deleted after the snapshot, until its plan is applie
   const { losses } = await check();
   expect(losses).toMatchObject([
     {
-      ...{ count: 60, folder: "payments/routes/", leads: true, isCritical: false, missingIn: null },
+      count: 60,
+      folder: "payments/routes/",
+      leads: true,
+      isCritical: false,
+      missingIn: null,
       snapshot: { snapshotId },
       firstSeenAt: "2027-03-01T14:02:00.000Z",
       selections: [{ prefix: "payments/routes/", onlyMissing: true }],

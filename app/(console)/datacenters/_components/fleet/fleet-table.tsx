@@ -87,7 +87,10 @@ export function FleetTable({ rows: all }: { rows: readonly FleetRow[] }) {
           defaultSort="-state"
           rowKey={keyOf}
           empty={<p className={css.empty}>No datacenter matches these filters.</p>}
-          {...{ rows, columns, filter, toolbar }}
+          rows={rows}
+          columns={columns}
+          filter={filter}
+          toolbar={toolbar}
         />
       </Panel>
     </>
