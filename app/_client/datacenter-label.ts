@@ -5,16 +5,16 @@ type Listed = Pick<DatacenterHealth, "clusterId" | "clusterName" | "datacenter">
 type Labelled = { datacenter: string } & ({ clusterName: string } | { clusterId: string | null });
 
 /** Datacenters with the same name in different clusters: Consul calls each `dc1` by default. */
-type Known = { namesakes?: ReadonlyMap<string, readonly Listed[]> };
-const inThisBrowser: Known = {};
+type NamesakeCache = { namesakes?: ReadonlyMap<string, readonly Listed[]> };
+const inThisBrowser: NamesakeCache = {};
 
 /**
  * The browser has one page, but the server renders for several users at once, so server/main.ts provides a separate
  * store for each request.
  */
-function known(): Known {
+function known(): NamesakeCache {
   const requests = (globalThis as Record<symbol, unknown>)[Symbol.for("snapkeep.request")];
-  return (requests as { getStore: () => Known | undefined } | undefined)?.getStore() ?? inThisBrowser;
+  return (requests as { getStore: () => NamesakeCache | undefined } | undefined)?.getStore() ?? inThisBrowser;
 }
 
 /** Call it with every list of datacenters, before any of their names is rendered. */

@@ -1,7 +1,7 @@
 "use client";
 import { createContext, type ReactNode, useContext } from "react";
 import { covers, type Scope } from "#core/kernel/permission.ts";
-import type { evaluate, Verdict, Viewer } from "#core/platform/access/contract.ts";
+import type { AccessDecision, evaluate, Viewer } from "#core/platform/access/contract.ts";
 
 export type Permission = NonNullable<Parameters<typeof evaluate>[1]>;
 /** A permission of the viewer: where it applies (null: everywhere), and the reason for other scopes. */
@@ -27,7 +27,7 @@ export function useViewer(): Viewer {
  * Whether the viewer has the permission, or else the reason for the disabled control.
  * @param scope if unset, one allowed scope is enough
  */
-export function useCan(permission: Permission, scope?: Scope): Verdict {
+export function useCan(permission: Permission, scope?: Scope): AccessDecision {
   const right = useValue().rights[permission];
   if (right === undefined) return { allowed: false, reason: "Not allowed" };
   if (mayIn(right, scope)) return { allowed: true };

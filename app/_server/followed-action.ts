@@ -6,7 +6,7 @@ import type { ApiQueryKey } from "#app/_client/api-query.ts";
 import type { Followed, Results } from "#app/_client/use-followed.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { action } from "./action.ts";
-import { type Asked, loadQuery } from "./load-query.ts";
+import { loadQuery, type QueryToLoad } from "./load-query.ts";
 import { isSameCaller } from "./session.ts";
 
 const everyMs = 250;
@@ -15,7 +15,7 @@ type Follow<State> = {
   /** The query for the state of the operation. */
   query: (id: string) => { queryKey: ApiQueryKey };
   /** What the page shows after the end. */
-  next?: (state: State) => Promise<readonly Asked[]>;
+  next?: (state: State) => Promise<readonly QueryToLoad[]>;
 };
 
 /**

@@ -8,10 +8,13 @@ import { getRuntime } from "./runtime.ts";
 import { currentCaller } from "./session.ts";
 
 /** A query of the browser, which may be one with "load more". */
-export type Asked = { queryKey: ApiQueryKey; initialPageParam?: unknown };
+export type QueryToLoad = { queryKey: ApiQueryKey; initialPageParam?: unknown };
 
 /** Stores the result of a query in the client, unless it is there already. After an error, the browser asks again. */
-export function loadQuery(client: QueryClient, { queryKey, initialPageParam }: Asked): Promise<unknown> {
+export function loadQuery(
+  client: QueryClient,
+  { queryKey, initialPageParam }: QueryToLoad,
+): Promise<unknown> {
   const common = { queryKey, queryFn: answer, staleTime: "static" } as const;
   return initialPageParam === undefined
     ? client.query(common).catch(noop)

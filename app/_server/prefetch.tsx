@@ -10,7 +10,7 @@ import {
 } from "@tanstack/react-query";
 import { cache, type ReactNode } from "react";
 import type { ApiQueryKey } from "#app/_client/api-query.ts";
-import { type Asked, loadQuery } from "./load-query.ts";
+import { loadQuery, type QueryToLoad } from "./load-query.ts";
 import { getRuntime } from "./runtime.ts";
 
 /**
@@ -28,7 +28,7 @@ const clientOfRequest = cache(() => new QueryClient());
 
 type Props = {
   /** A promise has the queries that depend on a result of `prefetched`. The others don't wait for it. */
-  queries: readonly (Asked | Promise<readonly Asked[]>)[];
+  queries: readonly (QueryToLoad | Promise<readonly QueryToLoad[]>)[];
   children: ReactNode;
 };
 
@@ -36,7 +36,7 @@ type Props = {
 export async function Prefetch({ queries, children }: Props) {
   const client = clientOfRequest();
   const named = new Set<string>();
-  const load = (query: Asked) => {
+  const load = (query: QueryToLoad) => {
     named.add(hashKey(query.queryKey));
     return loadQuery(client, query);
   };
@@ -57,7 +57,7 @@ export async function prefetched<Key extends ApiQueryKey>({ queryKey }: { queryK
 
 /** The same for a list with "load more": its first page. */
 export async function prefetchedPage<Page>(
-  query: Asked & { queryKey: DataTag<ApiQueryKey, InfiniteData<Page>, Error> },
+  query: QueryToLoad & { queryKey: DataTag<ApiQueryKey, InfiniteData<Page>, Error> },
 ) {
   const client = clientOfRequest();
   await Promise.race([loadQuery(client, query), patience()]);

@@ -8,7 +8,7 @@ import type { CommandIo } from "./io.ts";
 import { formatBytes } from "./numbers.ts";
 import { visible } from "./visible-text.ts";
 
-type Found = {
+type KeyMatch = {
   readonly partition: string;
   readonly namespace: string;
   readonly value: Buffer | null;
@@ -21,7 +21,7 @@ type Found = {
  * @throws UsageError if several Enterprise namespaces have the key and none is selected
  */
 export async function writeValue(archive: ArchiveFile, wanted: WantedKey, io: CommandIo): Promise<ExitCode> {
-  const namespaces = new Map<string, Found>();
+  const namespaces = new Map<string, KeyMatch>();
   const report = await verifyArchive(archive.open(), {
     values: true,
     visitor: {
@@ -46,7 +46,7 @@ export async function writeValue(archive: ArchiveFile, wanted: WantedKey, io: Co
   return exitCodes.fine;
 }
 
-function theOnly([found, ...others]: readonly Found[], key: Buffer): Found {
+function theOnly([found, ...others]: readonly KeyMatch[], key: Buffer): KeyMatch {
   const name = visible(key.toString("utf8"));
   if (found === undefined) throw new UsageError(`Key ${name} isn't in this snapshot.`);
   if (others.length === 0) return found;

@@ -15,7 +15,7 @@ import type { ExecuteByName } from "./operations.ts";
 
 /** The values in the address of a request; null: not given. */
 export type Addressed = { cluster: string | null; datacenter: string | null };
-type Asked = Pick<AgentQuestion, "path" | "query">;
+type AgentRequest = Pick<AgentQuestion, "path" | "query">;
 
 /** The functions that `server/` needs to respond to clients of Consul's own API. */
 export function createConsulApi(deps: {
@@ -97,7 +97,11 @@ export function createConsulApi(deps: {
     noteUnserved: deps.tokens.noteUnserved,
 
     /** Asks Consul about its servers, or for the datacenters that the caller can save. */
-    async agent(caller: TicketOwner, { path, query, ...where }: Addressed & Asked, request: RequestContext) {
+    async agent(
+      caller: TicketOwner,
+      { path, query, ...where }: Addressed & AgentRequest,
+      request: RequestContext,
+    ) {
       await assertRole("clusters.agent", caller, request);
       if (path !== "catalog/datacenters")
         return execute(

@@ -17,11 +17,11 @@ import {
 } from "#core/kernel/operation.ts";
 import type { Permission, Scope } from "#core/kernel/permission.ts";
 import {
+  type AccessDecision,
   evaluate,
   type Reach,
   reachOf,
   readsForeignWords,
-  type Verdict,
 } from "#core/platform/access/contract.ts";
 import { refusalOfSession } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
@@ -114,7 +114,11 @@ function subjectOf(operation: AnyOperation, caller: Caller | null, request: Requ
   };
 }
 
-function verdictOf(caller: Caller, permission: Permission | null, scopes: readonly Scope[] | null): Verdict {
+function verdictOf(
+  caller: Caller,
+  permission: Permission | null,
+  scopes: readonly Scope[] | null,
+): AccessDecision {
   return caller.kind === "system" ? { allowed: true } : evaluate(caller, permission, scopes);
 }
 

@@ -21,11 +21,11 @@ import { echoWord, inAllForms, startEchoServer } from "#testing/servers/echo-ser
 const signingKey = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
 const aclToken = "5f1c1d6e-ACL+token/0001";
 
-type Known<Config> = { config: Config; secrets: string[] };
+type ConfigWithSecrets<Config> = { config: Config; secrets: string[] };
 let echo: Awaited<ReturnType<typeof startEchoServer>>;
 
 /** One of every type. TypeScript reports a missing new type. */
-const channels = (): Record<ChannelKind, Known<SaveChannelInput["config"]>> => ({
+const channels = (): Record<ChannelKind, ConfigWithSecrets<SaveChannelInput["config"]>> => ({
   email: {
     config: {
       kind: "email",
@@ -61,7 +61,7 @@ function hook(kind: "heartbeat" | "slack" | "teams", path: string) {
   return { config: { kind, url: `${echo.origin}${path}` }, secrets: [path, path.split(/[/=]/).at(-1) ?? ""] };
 }
 
-const destinations = (): Record<DestinationKind, Known<SaveDestinationInput["config"]>> => ({
+const destinations = (): Record<DestinationKind, ConfigWithSecrets<SaveDestinationInput["config"]>> => ({
   folder: { config: { kind: "folder", path: "/proc/nowhere" }, secrets: [] },
   s3: {
     config: {

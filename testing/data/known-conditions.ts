@@ -1,7 +1,7 @@
-import type { Known } from "#core/monitoring/alerts/condition.ts";
+import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
-export const nobodyAsked: Known["ask"] = {
+export const nobodyAsked: ConditionContext["ask"] = {
   alerts: { openAlerts: async () => [], actorOf: async () => null, hasPendingCopies: async () => false },
   copies: { destinations: async () => [] },
   listingTimes: { hasSucceeded: () => true },

@@ -18,7 +18,7 @@ import css from "./shell.module.css";
 
 const FindList = lazy(() => import("./find-list.tsx").then((module) => ({ default: module.FindList })));
 
-type Found = { finds: readonly Find[]; isSettled: boolean };
+type SearchResults = { finds: readonly Find[]; isSettled: boolean };
 
 export type FindControl = {
   input: RefObject<HTMLInputElement | null>;
@@ -48,7 +48,7 @@ export function FindField({ find }: { find: FindControl }) {
   const router = useRouter();
   const list = useId();
   const [typed, setTyped] = useState("");
-  const [{ finds, isSettled }, setFound] = useState<Found>({ finds: [], isSettled: false });
+  const [{ finds, isSettled }, setFound] = useState<SearchResults>({ finds: [], isSettled: false });
   const [at, setAt] = useState(-1);
   /** Enter came before the answer. */
   const [isAwaited, setAwaited] = useState(false);

@@ -45,13 +45,13 @@ const pages = [
 ];
 
 /** The server's results. */
-type Found = { keys: readonly FoundKey[]; snapshots: readonly Find[] };
+type ServerMatches = { keys: readonly FoundKey[]; snapshots: readonly Find[] };
 
 /** The most likely result comes first, because Enter opens it. */
 export function findsOf(
   typed: string,
   datacenters: readonly DatacenterHealth[],
-  { keys, snapshots }: Found = { keys: [], snapshots: [] },
+  { keys, snapshots }: ServerMatches = { keys: [], snapshots: [] },
   now = 0,
 ): Find[] {
   const words = typed.trim();

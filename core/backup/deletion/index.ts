@@ -1,2 +1,2 @@
-export { type Found, readBack } from "./read-back.ts";
+export { type CopyCondition, readBack } from "./read-back.ts";
 export { backupPrefix, createDeletion, type Deletion, trialPrefix } from "./service.ts";

@@ -9,13 +9,13 @@ import { foreignFailure } from "#core/kernel/foreign-text.ts";
  * The result of reading a whole copy. `undecryptable`: it is encrypted, and no known key can decrypt it. `hidden`: it is
  * whole, but its name was deleted or overwritten, so the bucket may soon delete it.
  */
-export type Found = "good" | "hidden" | "damaged" | "gone" | "undecryptable";
+export type CopyCondition = "good" | "hidden" | "damaged" | "gone" | "undecryptable";
 
 /** Reads a copy from its first byte to its last and compares its hash with the archive's. */
 export async function readBack(
   driver: Driver,
   { objectName, sha256, version }: { objectName: string; sha256: string; version: string | null },
-): Promise<Found> {
+): Promise<CopyCondition> {
   const source = await driver.open(objectName, version);
   if (source === null) return "gone";
   try {

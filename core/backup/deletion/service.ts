@@ -10,7 +10,7 @@ import type {
 import type { Clock } from "#core/kernel/clock.ts";
 import { conflict, isAppError } from "#core/kernel/errors.ts";
 import { createFresh } from "./fresh.ts";
-import { digestOf, type Found, readBack } from "./read-back.ts";
+import { type CopyCondition, digestOf, readBack } from "./read-back.ts";
 import { type CopyRecord, type CopyToDelete, createDeletionStore, type Location } from "./store.ts";
 
 /** The prefix of objects that *Test* writes to a destination and removes again. */
@@ -43,7 +43,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
   async function readCopy(
     driver: Driver,
     copy: { id: string; objectName: string; sha256: string; version: string | null },
-  ): Promise<Found> {
+  ): Promise<CopyCondition> {
     const found = await readBack(driver, copy).catch((error: unknown) => {
       readings.delete(copy.id);
       throw error;

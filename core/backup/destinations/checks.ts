@@ -1,4 +1,4 @@
-import type { Deletion, Found } from "#core/backup/deletion/index.ts";
+import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -73,7 +73,7 @@ export function createChecks(deps: {
 
   /** Reads a whole copy and saves the result. @returns whether it is good. */
   async function check(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
-    let found: Found;
+    let found: CopyCondition;
     let lock = {};
     try {
       found = await deletion.readCopy(driver, copy);

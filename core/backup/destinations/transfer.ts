@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
-import { type Deletion, type Found, trialPrefix } from "#core/backup/deletion/index.ts";
+import { type CopyCondition, type Deletion, trialPrefix } from "#core/backup/deletion/index.ts";
 import type { Driver, PutOptions, Stored } from "#core/engine/storage/contract.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
@@ -25,7 +25,7 @@ export async function copyTo(
         return { version: null, lockedUntil: null };
       throw error;
     });
-  const found: Found = await readCopy(driver, { ...copy, version: stored.version });
+  const found: CopyCondition = await readCopy(driver, { ...copy, version: stored.version });
   if (found === "good") return stored;
   const userMessage =
     found === "gone" || found === "hidden"

@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import type { Deletion, Found } from "#core/backup/deletion/index.ts";
+import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { type Driver, encryptedSuffix, type Stored } from "#core/engine/storage/index.ts";
@@ -84,7 +84,7 @@ export function createCopyWriter(
   async function read(
     driver: Driver,
     copy: CopyRecord,
-  ): Promise<{ found: Found | AppError; version: string | null }> {
+  ): Promise<{ found: CopyCondition | AppError; version: string | null }> {
     const readVersion = async (version: string | null) => ({
       version,
       found: await deletion.readCopy(driver, { ...copy, version }).catch((error: unknown) => {

@@ -2,7 +2,7 @@ import { utc } from "./read-series.ts";
 import { ownerName, type Series } from "./series.ts";
 
 /** What is known before a backup is read. */
-export type Asked = {
+export type BackupCriteria = {
   /** The installation in the destination's marker, and the one that the user has named. */
   holder: string | null;
   installation: string | null;
@@ -19,7 +19,7 @@ export const timesOf = (some: readonly Series[]): string =>
  * The series that a restore tries, in order. `wanted`: the installation that the database must belong to, because a
  * series of an earlier version only shows that when it is read.
  */
-export function candidatesOf(all: readonly Series[], asked: Asked) {
+export function candidatesOf(all: readonly Series[], asked: BackupCriteria) {
   const { holder, installation, until, hasKit, hasKey } = asked;
   const isForKit = hasKit && all.some(({ isEncrypted }) => isEncrypted);
   // A kit only opens the backups of one installation, whichever has written the marker since.
@@ -72,7 +72,7 @@ export function othersLines(all: readonly Series[], restored: Series | null): st
 }
 
 /** Says if nothing proves who wrote a series. */
-export function unsignedWarning({ isEncrypted, owner }: Series, { hasKey }: Asked): string[] {
+export function unsignedWarning({ isEncrypted, owner }: Series, { hasKey }: BackupCriteria): string[] {
   if (isEncrypted || (owner !== null && hasKey)) return [];
   const why =
     owner === null

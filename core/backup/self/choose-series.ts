@@ -3,7 +3,7 @@ import { createEncryptingDriver } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
-import { type Asked, candidatesOf, othersLines, timesOf, unsignedWarning } from "./candidates.ts";
+import { type BackupCriteria, candidatesOf, othersLines, timesOf, unsignedWarning } from "./candidates.ts";
 import { databaseName } from "./held.ts";
 import type { Landing } from "./land.ts";
 import { NotSigned, type Reading } from "./read-part.ts";
@@ -50,7 +50,7 @@ export async function chooseSeries(
   const marker = await readMarker(opened);
   const secret = env.SNAPKEEP_KEY_LOST === true ? undefined : env.SNAPKEEP_SECRET;
   const key = secret === undefined ? null : createSecretBox(secret);
-  const asked: Asked = {
+  const asked: BackupCriteria = {
     holder: marker === null || marker === "unreadable" ? null : shortInstallation(marker.installation),
     installation: installation ?? null,
     until: until ?? null,

@@ -41,9 +41,12 @@ export function createSummaryStore(db: Database) {
     },
     /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
     async namedDatacenters(reach: Reach, period: Span) {
-      type Found = Datacenter & { clusterName: string | null; drawnId: string | null };
-      return (await ask<Found>(namedDatacentersSql(period))).flatMap(({ clusterName, drawnId, ...dc }) =>
-        clusterName !== null && touches(reach, dc) ? [{ ...dc, clusterName, isDrawn: drawnId !== null }] : [],
+      type NamedDatacenterRow = Datacenter & { clusterName: string | null; drawnId: string | null };
+      return (await ask<NamedDatacenterRow>(namedDatacentersSql(period))).flatMap(
+        ({ clusterName, drawnId, ...dc }) =>
+          clusterName !== null && touches(reach, dc)
+            ? [{ ...dc, clusterName, isDrawn: drawnId !== null }]
+            : [],
       );
     },
     /** The snapshots that are being taken, and the latest attempts up to `now`. */

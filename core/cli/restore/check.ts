@@ -4,9 +4,9 @@ import { readPrimary } from "#core/engine/consul/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import {
+  type ExaminationResult,
   type Examined,
   examine,
-  type Found,
   type Side,
   type Unexamined,
 } from "#core/restore/verdict/index.ts";
@@ -29,7 +29,7 @@ export type CheckOptions = Omit<
 /** Compares a new snapshot of the target with the sent file and with the previous data. */
 export const checkRestore = (options: CheckOptions) => withScratchFile((file) => examineIn(file, options));
 
-function examineIn(file: string, options: CheckOptions): Promise<Found | Unexamined> {
+function examineIn(file: string, options: CheckOptions): Promise<ExaminationResult | Unexamined> {
   const { target, open, safetyFile, say, ...about } = options;
   const fresh = {
     take: (token: string | undefined, signal: AbortSignal) => fetchSnapshot(target, file, token, signal),

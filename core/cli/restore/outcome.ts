@@ -3,14 +3,14 @@ import type { Outcome } from "#core/engine/consul/index.ts";
 import { shellQuote } from "#core/kernel/words.ts";
 import { type WorkloadImpact, workloadSteps } from "#core/restore/full/preflight/index.ts";
 import {
-  type Found,
+  type ExaminationResult,
   type NextStep,
   type Proof,
   proofOf,
+  type RestoreVerdict,
   toNextSteps,
   type Unexamined,
   unexaminedText,
-  type Verdict,
 } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -28,7 +28,7 @@ export type RestoreFound = {
   readonly outcome: RestoreEnd;
   readonly text: string;
   readonly consulStatus: number | null;
-  readonly verdict: Verdict | null;
+  readonly verdict: RestoreVerdict | null;
   readonly safetyFile: string | null;
   readonly report: IdentityReport | null;
   /** null: the datacenter doesn't provably have the data of the file. */
@@ -56,7 +56,7 @@ export function fromRefusal({ state, text }: Outcome): OutcomeWords {
 export function fromCheck(
   datacenter: string,
   { state, text: before, consulStatus, cutBy }: Outcome,
-  found: Found | Unexamined,
+  found: ExaminationResult | Unexamined,
   hasSafety: boolean,
 ): OutcomeWords {
   if ("problem" in found) {

@@ -32,7 +32,7 @@ import { assertLoadable } from "./warnings.ts";
 type Question = { archive: ArchiveFile; facts: RestoreFacts; target: RestoreTarget; options: RestoreOptions };
 /** `index` is that of the file. */
 export type Preflight = { lines: CheckResult[]; index: ContentsIndex };
-type Known = { index: ContentsIndex; targetVersion: string; createdAt: string | null };
+type PreflightFacts = { index: ContentsIndex; targetVersion: string; createdAt: string | null };
 
 /**
  * Runs the checks of the console's preflight that need no database.
@@ -98,7 +98,11 @@ async function indexOf(archive: Pick<ArchiveFile, "open">): Promise<ContentsInde
   });
 }
 
-async function impactLines(question: Question, known: Known, isSameHistory: boolean): Promise<CheckResult[]> {
+async function impactLines(
+  question: Question,
+  known: PreflightFacts,
+  isSameHistory: boolean,
+): Promise<CheckResult[]> {
   const { facts, target, options } = question;
   const unread = (problem: string) => ({
     lines: [unreadableLine(problem)],
@@ -123,7 +127,11 @@ async function impactLines(question: Question, known: Known, isSameHistory: bool
   return [...lines, age, primaryLine(target.datacenter, target.primary, total?.replicated ?? null)];
 }
 
-async function compareWithLive(file: string, { archive, target }: Question, { index, targetVersion }: Known) {
+async function compareWithLive(
+  file: string,
+  { archive, target }: Question,
+  { index, targetVersion }: PreflightFacts,
+) {
   const { datacenter, primary } = target;
   const report = await fetchSnapshot(target, file, undefined, new AbortController().signal);
   const open = () => readFile(file);

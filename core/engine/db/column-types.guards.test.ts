@@ -16,7 +16,7 @@ import type { restoreApprovals } from "#core/platform/clusters/names.ts";
 import type { DrillPhase, DrillState } from "#core/restore/drills/names.ts";
 import type { RestorePhase, RestoreState, RestoreStep } from "#core/restore/full/names.ts";
 import type { PartialRestoreState } from "#core/restore/partial/names.ts";
-import type { Verdict } from "#core/restore/verdict/verdict.ts";
+import type { RestoreVerdict } from "#core/restore/verdict/verdict.ts";
 import type { Tx } from "./database.ts";
 import { type ColumnTypes, columnValues } from "./generated/columns.ts";
 
@@ -73,7 +73,7 @@ it("the schema and the features have the same lists", () => {
   expectTypeOf<ColumnTypes["Restore"]>().toEqualTypeOf<{
     state: RestoreState;
     phase: RestorePhase;
-    verdict: Verdict;
+    verdict: RestoreVerdict;
   }>();
   expectTypeOf<ColumnTypes["RestoreEvent"]["step"]>().toEqualTypeOf<RestoreStep | "">();
   expectTypeOf<ColumnTypes["ScheduleRun"]["state"]>().toEqualTypeOf<RunState>();

@@ -15,15 +15,15 @@ const pathsMax = 100;
 /** How many results are cached, because pages repeat requests. The data behind them never changes. */
 const answersMax = 20;
 
-type Found = FoundMissing<Good>;
+type MissingInSnapshots = FoundMissing<Good>;
 
 /** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
 export function createMissingKeys(deps: IndexAccess & { store: ChangeStore }) {
-  const answers = new Map<string, Promise<Found | null>>();
+  const answers = new Map<string, Promise<MissingInSnapshots | null>>();
   const earlierOf = createEarlierSnapshots(deps);
 
   /** Null: the index of the latest snapshot can't be read. */
-  async function find({ openLatest, earlier }: Looked): Promise<Found | null> {
+  async function find({ openLatest, earlier }: Looked): Promise<MissingInSnapshots | null> {
     const index = await openLatest();
     if (index === null) return null;
     return findMissingKeys(index, earlier).catch((error: unknown) => {
@@ -32,7 +32,7 @@ export function createMissingKeys(deps: IndexAccess & { store: ChangeStore }) {
     });
   }
 
-  function findOnce(looked: Looked): Promise<Found | null> {
+  function findOnce(looked: Looked): Promise<MissingInSnapshots | null> {
     const { latest, earlier } = looked;
     const key = JSON.stringify([latest.id, ...earlier.map(({ source, keyPaths }) => [source.id, keyPaths])]);
     const found = answers.get(key) ?? find(looked);

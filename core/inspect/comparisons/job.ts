@@ -20,7 +20,7 @@ export type JobDeps = {
   /** For the differences. */
   results: RemovableStore;
 };
-type Asked = {
+type ComparisonRequest = {
   input: z.output<typeof startInput>;
   token: string | undefined;
   onOutline: OnOutline | undefined;
@@ -31,7 +31,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
   async function archiveOf(
     { progress: entry, signal }: Job<Entry>,
     side: "a" | "b",
-    { input, token, onOutline }: Asked,
+    { input, token, onOutline }: ComparisonRequest,
   ): Promise<StoredArchive> {
     const wanted = input[side];
     if ("snapshotId" in wanted) return snapshots.stored(wanted.snapshotId);
@@ -63,7 +63,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
    * The primary datacenter of the live side. null if both sides are snapshots: replicated changes then count like all
    * others.
    */
-  async function primaryOf({ a, b }: Asked["input"]): Promise<Primary | null> {
+  async function primaryOf({ a, b }: ComparisonRequest["input"]): Promise<Primary | null> {
     const side = "clusterId" in a ? a : b;
     if (!("clusterId" in side)) return null;
     const client = await clusters.client(side.clusterId);
@@ -73,7 +73,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
     });
   }
 
-  async function compare(job: Job<Entry>, asked: Asked): Promise<string> {
+  async function compare(job: Job<Entry>, asked: ComparisonRequest): Promise<string> {
     const { progress: entry, signal } = job;
     const a = await archiveOf(job, "a", asked);
     const b = await archiveOf(job, "b", asked);
@@ -95,7 +95,11 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
   }
 
   /** @param subject null: the comparison has no audit entry of its own. */
-  return async function run(job: Job<Entry>, asked: Asked, subject: AuditSubject | null): Promise<void> {
+  return async function run(
+    job: Job<Entry>,
+    asked: ComparisonRequest,
+    subject: AuditSubject | null,
+  ): Promise<void> {
     const { id, progress: entry } = job;
     const end = await compare(job, asked).then(
       (text) => ({ outcome: "ok" as const, text }),

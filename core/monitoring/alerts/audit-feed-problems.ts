@@ -1,13 +1,13 @@
 import { minuteMs } from "#core/kernel/durations.ts";
-import type { Found, Known } from "./condition.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { link, utc } from "./condition-words.ts";
 
 /** Longer than the restart of a log collector. */
 const feedPatienceMs = 15 * minuteMs;
 
 /** Finds receivers of the audit log that have stopped accepting entries. */
-export const auditFeedProblems = ({ ask, nowMs }: Known): Found[] =>
-  ask.audit.feeds.failing().map(({ name, fault }): Found => {
+export const auditFeedProblems = ({ ask, nowMs }: ConditionContext): AlertFinding[] =>
+  ask.audit.feeds.failing().map(({ name, fault }): AlertFinding => {
     const key = `audit-feed/${name}`;
     if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs) return { key, said: "as before" };
     const title = `Audit entries since ${utc(fault.since)} could not be sent to ${name}.`;

@@ -1,5 +1,5 @@
 import { minuteMs } from "#core/kernel/durations.ts";
-import type { Found, Known } from "./condition.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { link, toDestinations, utc } from "./condition-words.ts";
 import { withoutBackup } from "./exposures.ts";
 
@@ -7,9 +7,9 @@ import { withoutBackup } from "./exposures.ts";
 const backupPatienceMs = 60 * minuteMs;
 
 /** Finds late backups of Snapkeep's database, and an instance key that only this host has. */
-export async function backupProblems({ ask, nowMs }: Known): Promise<Found[]> {
+export async function backupProblems({ ask, nowMs }: ConditionContext): Promise<AlertFinding[]> {
   const all = await ask.backups();
-  const found = all.flatMap(({ id, name, lastAt, ageMs, fault }): Found[] => {
+  const found = all.flatMap(({ id, name, lastAt, ageMs, fault }): AlertFinding[] => {
     const key = `backup/${id}`;
     const lateMs = fault === null ? ageMs : nowMs - Date.parse(lastAt ?? "1970");
     if (lateMs === null) return [{ key, said: "as before" }];

@@ -1,18 +1,18 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
-import type { ConditionAction, Found, Known } from "./condition.ts";
+import type { AlertFinding, ConditionAction, ConditionContext } from "./condition.ts";
 import type { DatacenterStatus, Ending } from "./system-status.ts";
 
 /** Longer than an election, which takes seconds. */
 export const patienceMs = 60_000;
 
-type Judge = (facts: DatacenterStatus, name: string, nowMs: number) => Found["said"] | null;
+type Judge = (facts: DatacenterStatus, name: string, nowMs: number) => AlertFinding["said"] | null;
 
 /** For conditions that a datacenter has at most once. */
 export const inEach =
   (judge: Judge) =>
-  ({ datacenters, nowMs }: Known): Found[] =>
+  ({ datacenters, nowMs }: ConditionContext): AlertFinding[] =>
     datacenters.flatMap((facts) => {
       const { clusterId, clusterName, datacenter } = facts;
       const said = judge(facts, nameOf(facts), nowMs);
@@ -68,9 +68,9 @@ const warningDays = 7;
  * Certificates and tokens that expire soon or have expired. A short-lived one counts only in the last tenth of its
  * life, because programs renew it before that.
  */
-export function endings(all: readonly Ending[], nowMs: number, what: string, detail: string): Found[] {
+export function endings(all: readonly Ending[], nowMs: number, what: string, detail: string): AlertFinding[] {
   return all.flatMap(
-    ({ clusterId, clusterName, validUntil, lifetimeMs = Number.POSITIVE_INFINITY }): Found[] => {
+    ({ clusterId, clusterName, validUntil, lifetimeMs = Number.POSITIVE_INFINITY }): AlertFinding[] => {
       if (validUntil === "never") return [];
       if (validUntil === "unknown") return [{ clusterId, clusterName, said: "as before" }];
       const leftMs = Date.parse(validUntil) - nowMs;

@@ -14,7 +14,7 @@ import type { RestoreStore } from "#core/restore/full/index.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 /** The data for the entries of `conditions.ts`. */
-export type Known = SystemStatus & {
+export type ConditionContext = SystemStatus & {
   nowMs: number;
   /** Sources for data that only one entry needs. */
   ask: {
@@ -93,7 +93,7 @@ export type Where = {
  * `as before`: an open alert stays open, and no new one starts. The state is currently unknown, or another alert
  * explains it.
  */
-export type Found = Where & ({ said: Said } | { said: "as before" });
+export type AlertFinding = Where & ({ said: Said } | { said: "as before" });
 
 /**
  * What becomes of an open alert whose problem is no longer found.
@@ -106,7 +106,7 @@ export type Outcome =
   | { why: string | null }
   | { stays: Partial<Pick<Said, "severity" | "title" | "detail">> };
 export type OpenAlert = Scope & { key: string; severity: Severity; since: Date; actionJson: string | null };
-export type OutcomeRule = (alert: OpenAlert, known: Known) => Outcome | Promise<Outcome>;
+export type OutcomeRule = (alert: OpenAlert, known: ConditionContext) => Outcome | Promise<Outcome>;
 
 export type ConditionKind = {
   /** The name in a channel's settings. */
@@ -119,5 +119,5 @@ export type ConditionKind = {
   isShared?: true;
   /** For how long after its start channels get reminders. Default: until it ends. */
   remindsForMs?: number;
-  find: (known: Known) => readonly Found[] | Promise<readonly Found[]>;
+  find: (known: ConditionContext) => readonly AlertFinding[] | Promise<readonly AlertFinding[]>;
 };

@@ -4,7 +4,7 @@ import type { ErrorCode } from "#core/kernel/errors.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
-import type { Known } from "./condition.ts";
+import type { ConditionContext } from "./condition.ts";
 import { conditionNames, findConditions, kindOf } from "./find-conditions.ts";
 import type { DatacenterStatus, SnapkeepStatus } from "./system-status.ts";
 
@@ -316,7 +316,7 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
     [
       { id: "r-1", ...row },
       { id: "r-2", ...row },
-    ] as Awaited<ReturnType<Known["ask"]["restores"]["waiting"]>>;
+    ] as Awaited<ReturnType<ConditionContext["ask"]["restores"]["waiting"]>>;
   const broken = async () => {
     throw new Error("the table is damaged");
   };

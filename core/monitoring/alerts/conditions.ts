@@ -9,7 +9,7 @@ import { openRepairsOf } from "#core/restore/full/index.ts";
 import { nodeTrouble } from "#core/restore/new-servers/names.ts";
 import { auditFeedProblems } from "./audit-feed-problems.ts";
 import { backupProblems } from "./backup-problems.ts";
-import type { ConditionKind, Found } from "./condition.ts";
+import type { AlertFinding, ConditionKind } from "./condition.ts";
 import {
   endings,
   importedText,
@@ -104,7 +104,7 @@ export const conditions = {
     worst: "critical",
     find: async (known) => {
       const { datacenters, own, nowMs, ask } = known;
-      const never = own.unreached.map(({ clusterId, clusterName, problem, since }): Found => {
+      const never = own.unreached.map(({ clusterId, clusterName, problem, since }): AlertFinding => {
         const said = {
           severity: nowMs - Date.parse(since) < patienceMs ? "notice" : "critical",
           title: `Snapkeep has never connected to ${clusterName}.`,
@@ -118,7 +118,7 @@ export const conditions = {
       return [
         ...inEach(troubled("unreachable"))(known),
         ...never,
-        ...notYet.map(({ id }): Found => ({ clusterId: id, said: "as before" })),
+        ...notYet.map(({ id }): AlertFinding => ({ clusterId: id, said: "as before" })),
       ];
     },
   },
@@ -157,7 +157,7 @@ export const conditions = {
   drill: {
     label: "Restore drill failed",
     find: async ({ datacenters, ask }) => {
-      const all = datacenters.map(async ({ clusterId, clusterName, datacenter }): Promise<Found[]> => {
+      const all = datacenters.map(async ({ clusterId, clusterName, datacenter }): Promise<AlertFinding[]> => {
         const last = await ask.drills.newestEnded({ clusterId, datacenter });
         if (last === null || last.state === "passed") return [];
         const name = nameOf({ clusterName, datacenter });
@@ -183,7 +183,7 @@ export const conditions = {
     seenWith: "restore.read",
     find: async ({ ask, nowMs }) =>
       (await ask.restores.unsettled(new Date(nowMs - restoreDays * dayMs))).map(
-        ({ id, clusterId, clusterName, datacenter, state, returnOf }): Found => {
+        ({ id, clusterId, clusterName, datacenter, state, returnOf }): AlertFinding => {
           const what = `a ${returnOf === null ? "restore" : "rollback"} of ${nameOf({ clusterName, datacenter })}`;
           const words =
             state === "interrupted"
@@ -202,7 +202,7 @@ export const conditions = {
     worst: "critical",
     seenWith: "restore.read",
     find: async ({ ask }) =>
-      (await ask.restores.withOpenRepairs()).map((row): Found => {
+      (await ask.restores.withOpenRepairs()).map((row): AlertFinding => {
         const { id, clusterId, clusterName, datacenter } = row;
         const open = openRepairsOf(row);
         const nodes = open && nodeTrouble(open);
@@ -226,16 +226,18 @@ export const conditions = {
       const names = new Map((await ask.clusters.list()).map(({ id, name }) => [id, name]));
       const changes = await ask.approvals.list(new Date(nowMs - restoreDays * dayMs));
       return [
-        ...(await ask.restores.waiting()).map(({ id, clusterId, clusterName, datacenter, byName }): Found => {
-          const said = {
-            severity: "notice",
-            title: `A restore of ${nameOf({ clusterName, datacenter })} is waiting for approval.`,
-            detail: `Requested by ${byName}. Nothing is sent to Consul until someone else approves.`,
-            action: link("View", `/restores/${id}`),
-          } as const;
-          return { id, clusterId, clusterName, datacenter, said };
-        }),
-        ...changes.map(({ id, clusterId, datacenter, byName, ...asked }): Found => {
+        ...(await ask.restores.waiting()).map(
+          ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
+            const said = {
+              severity: "notice",
+              title: `A restore of ${nameOf({ clusterName, datacenter })} is waiting for approval.`,
+              detail: `Requested by ${byName}. Nothing is sent to Consul until someone else approves.`,
+              action: link("View", `/restores/${id}`),
+            } as const;
+            return { id, clusterId, clusterName, datacenter, said };
+          },
+        ),
+        ...changes.map(({ id, clusterId, datacenter, byName, ...asked }): AlertFinding => {
           const said = {
             severity: "notice",
             title: "A change is waiting for approval.",
@@ -294,7 +296,7 @@ export const conditions = {
     worst: "critical",
     isShared: true,
     find: async ({ own: { recordsFault, unlisted }, ask }) => {
-      const found: Found[] = recordsFault === null && !ask.isChecked() ? [{ said: "as before" }] : [];
+      const found: AlertFinding[] = recordsFault === null && !ask.isChecked() ? [{ said: "as before" }] : [];
       if (recordsFault !== null) {
         const title = "Snapkeep's database is damaged.";
         const action = link("Download archives…", "/snapshots");

@@ -1,8 +1,8 @@
 import { countOf } from "#core/kernel/words.ts";
-import type { Found, Known } from "./condition.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { inEach, toDestinations, toRelease, utc } from "./condition-words.ts";
 
-const warning = (key: string, words: { title: string; detail: string }): Found => ({
+const warning = (key: string, words: { title: string; detail: string }): AlertFinding => ({
   key,
   said: { severity: "warning", ...words, action: toDestinations },
 });
@@ -23,7 +23,7 @@ const badCopies = (openKeys: ReadonlySet<string>) =>
   });
 
 /** The problems of copies, by datacenter, and those of whole destinations. */
-export async function copyProblems(known: Known): Promise<Found[]> {
+export async function copyProblems(known: ConditionContext): Promise<AlertFinding[]> {
   const openKeys = new Set((await known.ask.alerts.openAlerts()).map(({ key }) => key));
   const found = [...badCopies(openKeys)(known)];
   for (const { id, name, held, failingSince, text } of known.own.destinations) {

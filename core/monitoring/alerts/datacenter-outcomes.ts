@@ -1,5 +1,5 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import type { Known, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
+import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import { nameOf } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
 import type { DatacenterStatus } from "./system-status.ts";
@@ -7,13 +7,13 @@ import type { DatacenterStatus } from "./system-status.ts";
 /** A live check that fails for another reason must not keep an outage open for ever. */
 const liveCheckWaitMs = 30 * minuteMs;
 
-export const datacenterOf = ({ clusterId, datacenter }: OpenAlert, { datacenters }: Known) =>
+export const datacenterOf = ({ clusterId, datacenter }: OpenAlert, { datacenters }: ConditionContext) =>
   datacenters.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
 
 /** The alerts of a whole cluster need no further proof. */
 const inDatacenter =
   (
-    rule: (facts: DatacenterStatus, alert: OpenAlert, known: Known) => Outcome | Promise<Outcome>,
+    rule: (facts: DatacenterStatus, alert: OpenAlert, known: ConditionContext) => Outcome | Promise<Outcome>,
   ): OutcomeRule =>
   (alert, known) => {
     const facts = datacenterOf(alert, known);

@@ -1,6 +1,6 @@
 import type { DestinationRecord } from "#core/backup/destinations/index.ts";
 import { getsDatabase } from "#core/backup/destinations/names.ts";
-import type { Known, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
+import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 
 export const releaseActions = ["retention.release", "retention.release_kept"];
 const changeActions = ["destination.set", "destination.choose_database", "destination.remove"];
@@ -8,7 +8,7 @@ const changeActions = ["destination.set", "destination.choose_database", "destin
 const worksIf = (isSeen: boolean): Outcome => (isSeen ? "works" : { stays: {} });
 
 /** The key of a destination's alert is a topic and the destination's ID. */
-async function subjectOf({ key, since }: OpenAlert, { ask }: Known) {
+async function subjectOf({ key, since }: OpenAlert, { ask }: ConditionContext) {
   const [topic, targetId = ""] = key.split("/");
   return {
     topic,
@@ -45,14 +45,17 @@ export const afterCopies: OutcomeRule = async (alert, known) => {
 const isRight = ({ heldFor }: DestinationRecord): boolean => heldFor === null;
 
 /** A bad copy that is being written or read again isn't good yet. */
-async function arePending({ clusterId, datacenter, since }: OpenAlert, { ask }: Known): Promise<boolean> {
+async function arePending(
+  { clusterId, datacenter, since }: OpenAlert,
+  { ask }: ConditionContext,
+): Promise<boolean> {
   for (const { id: destinationId, enabled } of await ask.copies.destinations())
     if (enabled && (await ask.alerts.hasPendingCopies({ destinationId, clusterId, datacenter }, since)))
       return true;
   return false;
 }
 
-async function afterBadCopies(alert: OpenAlert, known: Known): Promise<Outcome> {
+async function afterBadCopies(alert: OpenAlert, known: ConditionContext): Promise<Outcome> {
   if (await arePending(alert, known)) return { stays: {} };
   const who = await known.ask.alerts.actorOf(["destination.remove"], alert.since);
   const removal = who === null ? "" : ` ${who} removed a destination.`;

@@ -1,8 +1,8 @@
 import { countOf } from "#core/kernel/words.ts";
-import type { Found, Known, Said } from "./condition.ts";
+import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
 import { link, toDestinations } from "./condition-words.ts";
 
-type Use = Awaited<ReturnType<Known["ask"]["databaseUses"]>>[number];
+type Use = Awaited<ReturnType<ConditionContext["ask"]["databaseUses"]>>[number];
 
 const decide = link("Decide…", "/destinations");
 const contents =
@@ -27,7 +27,7 @@ function databaseSaid({ name, use, isRefused, fault }: Use): Said | null {
   return { severity: fault === null ? "notice" : "warning", title, detail, action: toDestinations };
 }
 
-function unencryptedSaid({ name, unencrypted }: Known["own"]["listings"][number]): Said | null {
+function unencryptedSaid({ name, unencrypted }: ConditionContext["own"]["listings"][number]): Said | null {
   if (unencrypted === null) return null;
   const { copies, backupFiles, example, haveStayed } = unencrypted;
   const what = [
@@ -47,7 +47,7 @@ function unencryptedSaid({ name, unencrypted }: Known["own"]["listings"][number]
 }
 
 /** Finds destinations in which more can be read than their settings suggest. */
-export async function exposures({ own, ask }: Known): Promise<Found[]> {
+export async function exposures({ own, ask }: ConditionContext): Promise<AlertFinding[]> {
   const all = [
     ...(await ask.databaseUses()).map((one) => ({ key: `database/${one.id}`, said: databaseSaid(one) })),
     ...own.listings.map((one) => ({ key: `unencrypted/${one.id}`, said: unencryptedSaid(one) })),
@@ -56,7 +56,7 @@ export async function exposures({ own, ask }: Known): Promise<Found[]> {
 }
 
 /** The notice that destinations exist, but the loss of this host would take the database with it. */
-export async function withoutBackup(ask: Known["ask"]): Promise<Found[]> {
+export async function withoutBackup(ask: ConditionContext["ask"]): Promise<AlertFinding[]> {
   const all = await ask.databaseUses();
   if (all.length === 0 || all.some(({ use }) => use !== "none" && use !== "left")) return [];
   const said = {

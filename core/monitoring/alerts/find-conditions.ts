@@ -1,5 +1,5 @@
 import type { Severity } from "#core/monitoring/channels/names.ts";
-import type { ConditionAction, ConditionKind, Known, Where } from "./condition.ts";
+import type { ConditionAction, ConditionContext, ConditionKind, Where } from "./condition.ts";
 import { conditions } from "./conditions.ts";
 
 export type ConditionName = keyof typeof conditions;
@@ -31,7 +31,7 @@ export type FoundConditions = {
  * @param onFailure called if a condition can't be checked. All others are still returned.
  */
 export async function findConditions(
-  known: Known,
+  known: ConditionContext,
   onFailure: (condition: ConditionName, error: unknown) => void,
 ): Promise<FoundConditions> {
   const unjudged = new Set<string>();

@@ -2,14 +2,14 @@ import { isLarge, missingWords, type StoredLoss } from "#core/inspect/changes/in
 import { dayMs } from "#core/kernel/durations.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
-import type { ConditionKind, Found, Known, OutcomeRule } from "./condition.ts";
+import type { AlertFinding, ConditionContext, ConditionKind, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 
 /** After this time, an open loss was probably intended. It stays, without reminders or an effect on heartbeats. */
 export const lossUrgentMs = dayMs;
 
 /** Both conditions of one check read the same list, because a loss that becomes large in between would be in neither. */
-const lists = new WeakMap<Known, ReturnType<Known["ask"]["losses"]["alerting"]>>();
+const lists = new WeakMap<ConditionContext, ReturnType<ConditionContext["ask"]["losses"]["alerting"]>>();
 
 /** One alert for each loss: `removal` if it is large, otherwise `loss`. It never names keys, because channels get it. */
 export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "label"> => ({
@@ -20,7 +20,7 @@ export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "
     const list = lists.get(known) ?? known.ask.losses.alerting();
     lists.set(known, list);
     const datacenters = new Map(known.datacenters.map((one) => [keyOf(one), one]));
-    return (await list).flatMap((loss): Found[] => {
+    return (await list).flatMap((loss): AlertFinding[] => {
       const dc = datacenters.get(keyOf(loss));
       if (dc === undefined || isLarge(loss) !== (condition === "removal")) return [];
       const { clusterId, clusterName, datacenter } = dc;

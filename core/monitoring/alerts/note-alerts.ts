@@ -2,7 +2,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { newAlertId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Known, Outcome } from "./condition.ts";
+import type { ConditionContext, Outcome } from "./condition.ts";
 import type { Condition, FoundConditions } from "./find-conditions.ts";
 import { causeOf } from "./names.ts";
 import { outcomeOf } from "./outcomes.ts";
@@ -22,7 +22,7 @@ const waitsForOthers: Outcome = {
 export async function judgeOpenAlerts(
   { store, log }: Deps,
   { conditions, isAsBefore }: FoundConditions,
-  known: Known,
+  known: ConditionContext,
 ): Promise<Map<string, Outcome>> {
   const found = new Set(conditions.map(({ key }) => key));
   const outcomes = new Map<string, Outcome>();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
-import type { Known } from "./condition.ts";
+import type { ConditionContext } from "./condition.ts";
 import { type ConditionName, conditionNames, findConditions } from "./find-conditions.ts";
 import { outcomeOf } from "./outcomes.ts";
 import { toMessage } from "./to-message.ts";
@@ -24,7 +24,7 @@ const disk = {
 /** What differs from an installation in which all is well. Rows have only the fields that their condition reads. */
 type Change = { facts?: object; health?: object; own?: object; ask?: object; datacenters?: object[] };
 
-function knownWith({ facts, health, own, ask, datacenters }: Change): Known {
+function knownWith({ facts, health, own, ask, datacenters }: Change): ConditionContext {
   const well = {
     ...dc,
     ...good(0),
@@ -51,10 +51,10 @@ function knownWith({ facts, health, own, ask, datacenters }: Change): Known {
       backups: gives([{ ...disk, ageMs: 0, lastAt: ago(0), fault: null }]),
       ...ask,
     },
-  } as Known;
+  } as ConditionContext;
 }
 
-const asked = (source: keyof Known["ask"], answers: object): Change => ({
+const asked = (source: keyof ConditionContext["ask"], answers: object): Change => ({
   ask: { [source]: { ...nobodyAsked[source], ...answers } },
 });
 const diskIs = (change: object): Change => ({

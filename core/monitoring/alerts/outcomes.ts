@@ -1,4 +1,4 @@
-import type { Known, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
+import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import { afterDrills, afterFailure, afterOutage, datacenterOf, once } from "./datacenter-outcomes.ts";
 import {
   afterBackups,
@@ -80,13 +80,13 @@ const rules: Record<ConditionName, OutcomeRule> = {
 /** Decides what becomes of an open alert whose problem is no longer found. */
 export async function outcomeOf(
   alert: OpenAlert & { condition: ConditionName },
-  known: Known,
+  known: ConditionContext,
 ): Promise<Outcome> {
   return (await afterRemoval(alert, known)) ?? rules[alert.condition](alert, known);
 }
 
 /** null: Snapkeep still monitors the alert's cluster and datacenter. */
-async function afterRemoval(alert: OpenAlert, known: Known): Promise<Outcome | null> {
+async function afterRemoval(alert: OpenAlert, known: ConditionContext): Promise<Outcome | null> {
   const { clusterId, datacenter, since } = alert;
   if (clusterId === null || datacenterOf(alert, known) !== undefined) return null;
   const { alerts, clusters } = known.ask;

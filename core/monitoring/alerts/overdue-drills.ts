@@ -1,11 +1,11 @@
 import { dayMs } from "#core/kernel/durations.ts";
-import type { Found, Known } from "./condition.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
 
 /** Finds drill schedules that prove nothing. Without a schedule, an old proof is only a gap of the datacenter. */
-export async function overdueDrills({ datacenters, nowMs, ask }: Known): Promise<Found[]> {
-  const found: Found[] = [];
+export async function overdueDrills({ datacenters, nowMs, ask }: ConditionContext): Promise<AlertFinding[]> {
+  const found: AlertFinding[] = [];
   for (const { clusterId, clusterName, datacenter, lastProven } of datacenters) {
     if (lastProven === null || nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs) continue;
     const dc = { clusterId, clusterName, datacenter };

@@ -1,12 +1,15 @@
 import { kindWords } from "#core/engine/archive/names.ts";
 import { jumpOf, type SizeChange } from "#core/inspect/changes/index.ts";
 import { bytesText, formatCount } from "#core/kernel/words.ts";
-import type { Found, Known } from "./condition.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 
 /** Finds archives that jumped in size or grow steadily. `removal` covers those that shrink. */
-export async function sizeProblems({ datacenters, ask: { growth } }: Known): Promise<Found[]> {
-  const found: Found[] = [];
+export async function sizeProblems({
+  datacenters,
+  ask: { growth },
+}: ConditionContext): Promise<AlertFinding[]> {
+  const found: AlertFinding[] = [];
   for (const { clusterId, clusterName, datacenter, lastGood, sizes } of datacenters) {
     if (lastGood === null) continue;
     const latest = { clusterId, datacenter, ...lastGood };

@@ -1,14 +1,14 @@
 import { keyOf } from "#core/kernel/permission.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
-import type { Found, Known } from "./condition.ts";
+import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { endings, inEach, link } from "./condition-words.ts";
 
 /** Two more health checks. A single one can fall between the end of a token and the reading of its renewed file. */
 const renewalMs = 30_000;
 
 /** Finds the datacenters that reject their cluster's ACL token, and the tokens that expire. */
-export async function tokenProblems(known: Known): Promise<Found[]> {
+export async function tokenProblems(known: ConditionContext): Promise<AlertFinding[]> {
   const { ask, own, nowMs } = known;
   // A restore replaces all tokens, and has its own alert if it leaves Snapkeep without one.
   const restored = new Set([

@@ -12,7 +12,7 @@ import { storedAction } from "./to-message.ts";
 const lostText =
   "damaged, or encrypted with an instance key that is lost. Edit the channel and enter its settings again";
 
-type Known = {
+type ChannelFacts = {
   /** null: its secrets don't open any more. */
   config: ChannelConfig | null;
   /** Why it can't be changed. */
@@ -23,7 +23,7 @@ type Known = {
 /** A channel for its page, without secrets. */
 export function toChannel(
   { sealedConfig: _, onlyJson, createdAt: __, ...rest }: ChannelRecord,
-  { config, fixed, last }: Known,
+  { config, fixed, last }: ChannelFacts,
 ): ChannelView {
   return {
     ...rest,

@@ -2,7 +2,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { Known } from "./condition.ts";
+import type { ConditionContext } from "./condition.ts";
 import type { Deliveries } from "./deliveries.ts";
 import { findConditions } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
@@ -28,7 +28,7 @@ export type WatchDeps = {
   >;
   heartbeats: Pick<Heartbeats, "beat" | "idle">;
   facts: () => Promise<SystemStatus>;
-  ask: Known["ask"];
+  ask: ConditionContext["ask"];
   /** The URL of the alerts page. */
   link: string;
   clock: SeenClock;

@@ -11,7 +11,7 @@ import type { Situation } from "./situation.ts";
 import { deniedText, replaceToken } from "./token-words.ts";
 import { checkCluster } from "./verdict.ts";
 
-type Known = Pick<Situation, "health" | "denial">;
+type ConnectionState = Pick<Situation, "health" | "denial">;
 type Words = Pick<AlertGroup, "title" | "detail" | "action">;
 type Members = readonly [AlertView, ...AlertView[]];
 
@@ -71,7 +71,7 @@ function ownCause({ id, condition, clusterId, datacenter, detail }: AlertView): 
  */
 export function groupAlerts(
   alerts: readonly AlertView[],
-  known: readonly Known[],
+  known: readonly ConnectionState[],
   sizes: ReadonlyMap<string, number>,
 ): AlertGroup[] {
   const outages = new Map(alerts.filter(isOutage).map((alert) => [keyOf(alert), alert]));

@@ -2,19 +2,19 @@ import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { groupAlerts } from "./alert-groups.ts";
 import type { FleetRow, VerdictList } from "./contract.ts";
-import type { Known } from "./situations.ts";
+import type { FullSituation } from "./situations.ts";
 import { countTones, summaryOf, worstFirst } from "./summary.ts";
 import { verdictOf } from "./verdict.ts";
 
 type Fleet = {
-  situations: readonly Known[];
+  situations: readonly FullSituation[];
   unreached: UnreachedCluster[];
   alerts: readonly AlertView[];
   /** How many datacenters each cluster has, including those that the viewer can't see. */
   sizes: ReadonlyMap<string, number>;
 };
 
-function rowOf(known: Known): FleetRow {
+function rowOf(known: FullSituation): FleetRow {
   const { clusterId, clusterName, datacenter } = known.health;
   const { kind, tone, isInTrouble, label, headline } = verdictOf(known);
   return {

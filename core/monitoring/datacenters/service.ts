@@ -9,7 +9,7 @@ import { nowOf } from "./now.ts";
 import { createPick } from "./pick.ts";
 import { rebuildOf, snapshotForNewServers } from "./rebuilt.ts";
 import { leadingLoss } from "./situation.ts";
-import { createSituations, type Known, type SituationDeps } from "./situations.ts";
+import { createSituations, type FullSituation, type SituationDeps } from "./situations.ts";
 import { stepsOf } from "./steps.ts";
 import { createTimeline } from "./timeline.ts";
 import { verdictOf } from "./verdict.ts";
@@ -20,13 +20,13 @@ type Deps = SituationDeps &
   Parameters<typeof createKeyTimeline>[0] &
   Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch"> };
 
-function rowOf(known: Known): DatacenterRow {
+function rowOf(known: FullSituation): DatacenterRow {
   const { health, facts, lastGood } = known;
   const { clusterId, clusterName, datacenter } = health;
   return { clusterId, clusterName, datacenter, verdict: verdictOf(known), facts, health, lastGood };
 }
 
-function pageOf(known: Known): DatacenterPage {
+function pageOf(known: FullSituation): DatacenterPage {
   const { live, lastGood, health, quorum } = known;
   const loss = leadingLoss(live);
   const whole = loss?.isRestorable ? loss.snapshot : live.removal?.lastFull;

@@ -17,7 +17,7 @@ import type { DatacenterRow } from "./contract.ts";
 import { type Quorum, readQuorum } from "./quorum.ts";
 import type { Situation } from "./situation.ts";
 
-export type Known = Omit<Situation, "facts" | "lastGood"> &
+export type FullSituation = Omit<Situation, "facts" | "lastGood"> &
   Pick<DatacenterRow, "lastGood"> & { facts: Fact[]; lastVerifiedAt: string | null };
 
 export type SituationDeps = {
@@ -77,7 +77,7 @@ export function createSituations(deps: SituationDeps) {
     const liveOf = new Map(lives.map((one) => [keyOf(one), one]));
     const alertsOf = groupBy(alerts, (alert) => keyOf(alert));
     const nameOf = namesAmong(seen);
-    const situations = wanted.map((health, at): Known => {
+    const situations = wanted.map((health, at): FullSituation => {
       const asked = quorums.get(keyOf(health));
       const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
       const lastGood = good.get(keyOf(health)) ?? null;
@@ -114,7 +114,8 @@ export function createSituations(deps: SituationDeps) {
   return {
     all: (viewer: Rights | null) => read(viewer),
     /** @throws AppError `not_found` */
-    of: async (viewer: Rights | null, dc: Datacenter) => (await read(viewer, dc)).situations[0] as Known,
+    of: async (viewer: Rights | null, dc: Datacenter) =>
+      (await read(viewer, dc)).situations[0] as FullSituation,
     lastGood: async (dc: Datacenter) => (await lastGoodOf([dc])).get(keyOf(dc)) ?? null,
     suggested: async (dc: Datacenter) => (await deps.snapshots.lastSuggested([dc])).get(keyOf(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */

@@ -17,8 +17,14 @@ import { leadingLoss, type Situation } from "./situation.ts";
 import { takeStale } from "./steps.ts";
 import { deniedText, replaceToken } from "./token-words.ts";
 
-type Found = { tone: Tone; label: string; headline: Phrase; sentence: string; actions: DatacenterAction[] };
-type Rule = (situation: Situation) => Found | null;
+type RuleResult = {
+  tone: Tone;
+  label: string;
+  headline: Phrase;
+  sentence: string;
+  actions: DatacenterAction[];
+};
+type Rule = (situation: Situation) => RuleResult | null;
 
 const take: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
 export const checkCluster = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;
@@ -65,7 +71,7 @@ const noLeader: Rule = (all) => {
   };
 };
 
-function lossFound(loss: Loss, all: Situation): Omit<Found, "tone"> {
+function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
   const what = lossWords(loss.parts);
   const seenMs = all.nowMs - Date.parse(loss.firstSeenAt);
   const others = all.live.losses.filter((one) => one !== loss && one.leads).length;
@@ -83,7 +89,7 @@ function lossFound(loss: Loss, all: Situation): Omit<Found, "tone"> {
   };
 }
 
-function removalFound(removal: Removal, all: Situation): Omit<Found, "tone"> {
+function removalFound(removal: Removal, all: Situation): Omit<RuleResult, "tone"> {
   const { lastFull } = removal;
   return {
     label: `Lost ${removalText(removal)}`,
@@ -107,7 +113,7 @@ const removal: Rule = (all) => {
 };
 
 /** Names the ACL token as the reason for missing snapshots, because another attempt fails the same way. */
-function withDenial(found: Found, { denial, health }: Situation): Found {
+function withDenial(found: RuleResult, { denial, health }: Situation): RuleResult {
   if (denial === null) return found;
   return {
     ...found,
@@ -120,7 +126,7 @@ function withDenial(found: Found, { denial, health }: Situation): Found {
 
 const none: Rule = (all) => {
   if (all.lastGood !== null) return null;
-  const found: Found = {
+  const found: RuleResult = {
     tone: "bad",
     label: "No good snapshot",
     actions: [take],
@@ -134,7 +140,7 @@ const overdue: Rule = (all) => {
   const { name, health, lastGood, live, nowMs } = all;
   if (lastGood === null || conditionOf(health, lastGood.takenAt, nowMs).overdueMs === null) return null;
   const loss = leadingLoss(live);
-  const found: Found = {
+  const found: RuleResult = {
     tone: "bad",
     label: "Overdue",
     actions: [take, ...(loss === undefined ? [] : restoreActions(loss))],
@@ -254,7 +260,7 @@ const rules = {
   unknown,
 } satisfies Record<Exclude<VerdictKind, "protected">, Rule>;
 
-function toVerdict(kind: VerdictKind, { headline, ...rest }: Found): DatacenterVerdict {
+function toVerdict(kind: VerdictKind, { headline, ...rest }: RuleResult): DatacenterVerdict {
   return {
     kind,
     ...rest,

@@ -10,8 +10,8 @@ function toGoodTimes(all: readonly Date[]) {
   for (const at of all) addGoodTime(times, at.getTime());
   return times;
 }
-type Known = Omit<Parameters<typeof coverageOf>[0], "times"> & { times: Date[] };
-const inMarch = ({ times = [], ...known }: Partial<Known>) =>
+type CoverageInput = Omit<Parameters<typeof coverageOf>[0], "times"> & { times: Date[] };
+const inMarch = ({ times = [], ...known }: Partial<CoverageInput>) =>
   coverageOf(
     {
       times: toGoodTimes(times),

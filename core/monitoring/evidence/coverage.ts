@@ -3,7 +3,7 @@ import { daysWithout, type GoodTimes, longestGapMinutes } from "./good-times.ts"
 
 type Datacenter = Evidence["datacenters"][number];
 
-type Known = {
+type CoverageInput = {
   /** The good snapshots in the period, and the time of the last one before it. */
   times: GoodTimes;
   before: Date | null;
@@ -25,7 +25,7 @@ type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
 };
 
 /** Finds the times without a good snapshot, while Snapkeep was responsible for the datacenter. */
-export function coverageOf(known: Known, from: Date, until: Date): Coverage {
+export function coverageOf(known: CoverageInput, from: Date, until: Date): Coverage {
   const { times, before } = known;
   const [addedAt, removedAt] = [firstAddedAt(known, from), lastRemovedAt(known)];
   const endedAt = removedAt !== null && removedAt < until ? removedAt : null;
@@ -45,7 +45,7 @@ export function coverageOf(known: Known, from: Date, until: Date): Coverage {
 }
 
 /** A cluster that was removed and added again isn't new: its earlier days count. */
-function firstAddedAt({ times, before, clusterRemovals, ...known }: Known, from: Date): Date | null {
+function firstAddedAt({ times, before, clusterRemovals, ...known }: CoverageInput, from: Date): Date | null {
   const createdAt = known.createdAt ?? known.addition ?? null;
   if (createdAt === null || createdAt <= from || before !== null) return null;
   const isFirst = times.firstMs >= createdAt.getTime() && clusterRemovals.every((at) => at >= createdAt);
@@ -53,7 +53,13 @@ function firstAddedAt({ times, before, clusterRemovals, ...known }: Known, from:
 }
 
 /** A removed datacenter can come back, and the removal of a cluster has an entry while it waits for approval. */
-function lastRemovedAt({ createdAt, isListed, times, clusterRemovals, ownRemovals }: Known): Date | null {
+function lastRemovedAt({
+  createdAt,
+  isListed,
+  times,
+  clusterRemovals,
+  ownRemovals,
+}: CoverageInput): Date | null {
   const [own] = ownRemovals;
   if (!isListed && own !== undefined && times.lastMs <= own.getTime()) return own;
   return createdAt === null ? (clusterRemovals[0] ?? null) : null;

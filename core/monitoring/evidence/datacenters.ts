@@ -10,13 +10,18 @@ import type { EvidenceStore } from "./store.ts";
 import { runsOf, type Tally } from "./tallies.ts";
 
 type Datacenter = Evidence["datacenters"][number];
-type Asked = { span: Span; scope: ScopeFilter; clusters: readonly ClusterView[]; known: readonly Known[] };
+type ReportScope = {
+  span: Span;
+  scope: ScopeFilter;
+  clusters: readonly ClusterView[];
+  known: readonly Known[];
+};
 
 /**
  * The figures of each datacenter, by name.
  * @param end the end of the period, or now if it isn't over.
  */
-export async function gatherDatacenters(store: EvidenceStore, asked: Asked, end: Date) {
+export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope, end: Date) {
   const { span, scope, clusters, known } = asked;
   const { tallies, deletedOthers } = await countPeriod(store, span, scope);
   // A datacenter without any snapshot is what an auditor looks for.
@@ -76,7 +81,7 @@ const byName = new Intl.Collator("en", { numeric: true }).compare;
 const isSame = (one: { clusterId: string; datacenter: string | null }, other: Known): boolean =>
   one.clusterId === other.clusterId && one.datacenter === other.datacenter;
 
-const isExpected = ({ clusterId, datacenter }: Known, { span, scope, clusters }: Asked): boolean =>
+const isExpected = ({ clusterId, datacenter }: Known, { span, scope, clusters }: ReportScope): boolean =>
   clusters.some(({ id, createdAt }) => id === clusterId && new Date(createdAt) < span.until) &&
   clusterId === (scope.clusterId ?? clusterId) &&
   datacenter === (scope.datacenter ?? datacenter);

@@ -1,7 +1,7 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Span } from "./slices.ts";
 
-type Known = {
+type RecordedPeriods = {
   installedAt: string | null;
   /** Since when entries and runs are in the database. `entry` null: none are archived. */
   entry: Date | null;
@@ -16,7 +16,7 @@ const alertsKeptDays = 400;
 const day = (date: Date): string => date.toISOString().slice(0, 10);
 
 /** What a report can't know about its period. */
-export function gapsOf(known: Known, { from, until }: Span, now: Date): string[] {
+export function gapsOf(known: RecordedPeriods, { from, until }: Span, now: Date): string[] {
   const { entry, run, perhapsNew, assumed } = known;
   const installed = new Date(known.installedAt ?? from);
   const alertsSince = new Date(now.getTime() - alertsKeptDays * dayMs);

@@ -6,8 +6,8 @@ import { type ExceptionKind, exceptionKinds } from "./names.ts";
 
 type Figures = Pick<Evidence, "datacenters" | "losses" | "criticalAlerts" | "chain">;
 type Datacenter = Evidence["datacenters"][number];
-type Found = { name: string; count: number };
-type Rule = { find: (figures: Figures) => Found[]; text: (count: number) => string };
+type NamedCount = { name: string; count: number };
+type Rule = { find: (figures: Figures) => NamedCount[]; text: (count: number) => string };
 
 export const nameOf = ({
   clusterName,

@@ -26,7 +26,7 @@ export type State = {
 };
 
 /** With an action, it is a gap. */
-type Found = {
+type FactContent = {
   title: string;
   short: string;
   detail?: string;
@@ -62,7 +62,7 @@ function frequencyOf(cron: string): string {
   return found === undefined ? "Custom" : plain.replace(...found);
 }
 
-function scheduleFact({ schedule }: Protection, { latestRun }: State): Found {
+function scheduleFact({ schedule }: Protection, { latestRun }: State): FactContent {
   if (schedule === null)
     return { title: "No schedule", short: "None", action: toSchedules("Add schedule…", "schedule") };
   if (!schedule.enabled)
@@ -80,7 +80,7 @@ function scheduleFact({ schedule }: Protection, { latestRun }: State): Found {
   return { title: "Snapshots are scheduled", short: frequencyOf(schedule.cron), ...common };
 }
 
-function copyFact({ cluster, destinations }: Protection, state: State): Found {
+function copyFact({ cluster, destinations }: Protection, state: State): FactContent {
   const { latestOffHost, lastGood, offHostIds, nowMs } = state;
   if (latestOffHost !== null) {
     const { takenAt, destinationName } = latestOffHost;
@@ -113,7 +113,7 @@ function copyFact({ cluster, destinations }: Protection, state: State): Found {
   return { title, short: "None", detail, action: toDestinations("Add destination…", "destination") };
 }
 
-function retentionFact({ retention }: Protection): Found {
+function retentionFact({ retention }: Protection): FactContent {
   if (!retention?.enabled)
     return {
       title: "Retention is off",
@@ -127,7 +127,7 @@ function retentionFact({ retention }: Protection): Found {
   return { title: "Retention is on", short: kept.at(-1) ?? "On", detail: kept.join(", ") };
 }
 
-function drillFact(_: Protection, { lastProven, lastGood, nowMs }: State): Found {
+function drillFact(_: Protection, { lastProven, lastGood, nowMs }: State): FactContent {
   const action =
     lastGood === null
       ? linkTo("/drills", "snapshot.read")("Restore drills")
@@ -166,7 +166,7 @@ function whyUntold(channels: readonly ChannelSettings[]): string {
     : "Its channels are disabled";
 }
 
-function notifiedFact({ channels }: Protection, { lastDeliveries }: State): Found {
+function notifiedFact({ channels }: Protection, { lastDeliveries }: State): FactContent {
   const told = channels.filter(
     ({ enabled, alerts }) => enabled && criticalAlerts.some((one) => alerts.has(one)),
   );
@@ -189,7 +189,7 @@ function notifiedFact({ channels }: Protection, { lastDeliveries }: State): Foun
   return { title, short: "Failing", detail: kindsOf(broken), at, action };
 }
 
-const finders: Record<FactName, (protection: Protection, state: State) => Found> = {
+const finders: Record<FactName, (protection: Protection, state: State) => FactContent> = {
   schedule: scheduleFact,
   copy: copyFact,
   retention: retentionFact,

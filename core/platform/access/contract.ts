@@ -52,7 +52,7 @@ export const permissionsOfRole: Record<Role, readonly Permission[]> = {
   administrator: permissions,
 };
 
-export type Verdict = { allowed: true } | { allowed: false; reason: string };
+export type AccessDecision = { allowed: true } | { allowed: false; reason: string };
 
 const holds = (grant: Grant, permission: Permission): boolean => {
   const known = roles.find((role) => role === grant.role);
@@ -71,7 +71,7 @@ export function evaluate(
   rights: Rights,
   permission: Permission | null,
   scopes: readonly Scope[] | null = null,
-): Verdict {
+): AccessDecision {
   if (permission === null) return { allowed: true };
   const lists = rights.within === undefined ? [rights.grants] : [rights.grants, rights.within];
   const able = lists.map((grants) => grants.filter((grant) => holds(grant, permission)));

@@ -16,7 +16,7 @@ const known = z.object({
   archives: z.record(z.string(), z.array(z.number())),
 });
 const storedFolders = storedJson("the list of audit folders", known);
-type Known = z.infer<typeof known>;
+type FolderRegister = z.infer<typeof known>;
 
 export type FolderFiles = ReturnType<typeof createFolderFiles>;
 
@@ -37,11 +37,11 @@ export function createFolderFiles({
   const isOnly = store.words.database === "sqlite";
   let identified: Promise<string> | null = null;
 
-  async function readKnown(): Promise<Known | null> {
+  async function readKnown(): Promise<FolderRegister | null> {
     const text = await store.setting(foldersKey);
     return text === null ? null : storedFolders.read(text);
   }
-  const save = (now: Known) => store.putSetting(foldersKey, JSON.stringify(now));
+  const save = (now: FolderRegister) => store.putSetting(foldersKey, JSON.stringify(now));
 
   async function identify(): Promise<string> {
     const file = path.join(folder, idName);

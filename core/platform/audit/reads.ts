@@ -28,7 +28,7 @@ type Detail = Omit<AuditEntryDetail, "reallyOf" | "sentence" | "edits" | "correl
   correlated: AuditEntry[];
 };
 type Where = { cursor: Cursor | null; direction: "older" | "newer"; limit: number };
-type Found = Pick<AuditPage, "total" | "totalIsExact" | "offset"> & { rows: StoredRow[]; more: boolean };
+type RowPage = Pick<AuditPage, "total" | "totalIsExact" | "offset"> & { rows: StoredRow[]; more: boolean };
 
 export type AuditReads = ReturnType<typeof createReads>;
 
@@ -69,7 +69,7 @@ export function createReads(store: AuditStore) {
     }
   }
 
-  async function walk(plan: Plan, { cursor, direction, limit }: Where): Promise<Found> {
+  async function walk(plan: Plan, { cursor, direction, limit }: Where): Promise<RowPage> {
     const found = await rowsNextTo(plan, { cursor, direction, limit: limit + 1 });
     const rows = found.slice(0, limit);
     if (direction === "newer") rows.reverse();
@@ -88,7 +88,7 @@ export function createReads(store: AuditStore) {
     };
   }
 
-  async function find(filter: Filter, where: Where): Promise<Found> {
+  async function find(filter: Filter, where: Where): Promise<RowPage> {
     const { plan, rare } = await planOf(filter);
     if ((filter.q ?? "") === "") return walk(plan, where);
     const bound = where.cursor?.entry ?? null;

@@ -5,7 +5,7 @@ import { leftOfSql, type Plan, type Range, rangeSql } from "./page-sql.ts";
 import type { AuditStore } from "./store.ts";
 
 type Store = Pick<AuditStore, "ask" | "words" | "on">;
-export type Found = {
+export type SearchResult = {
   entries: number[];
   more: boolean;
   total: number;
@@ -15,7 +15,7 @@ export type Found = {
 type Search = { plan: Plan; range: Range };
 type Page = { bound: number | null; direction: Direction; limit: number };
 /** The latest entries that match the text, newest first, and those that also match the other conditions. */
-type Known = {
+type CachedSearch = {
   phrase: string;
   matching: number[];
   left: number[];
@@ -39,7 +39,7 @@ export async function search(
   store: Store,
   filter: Filter,
   { plan, rare, ...page }: Page & { plan: Plan; rare: boolean },
-): Promise<Found> {
+): Promise<SearchResult> {
   const [low, high] = await store.ask<[number | null, number | null]>(rangeSql(store.words, filter));
   if (low === null || high === null)
     return { entries: [], more: false, total: 0, totalIsExact: true, offset: 0 };
@@ -63,7 +63,7 @@ async function knownOf(
   filter: Filter,
   { plan, range }: Search,
   rare: boolean,
-): Promise<Known> {
+): Promise<CachedSearch> {
   const { whole: word, open } = on.phrasesOf(filter);
   const isAll = plan.driver === null && plan.residual.length + plan.time.length === 0;
   // If a rare condition could be used instead, find out whether the text has more matches than that.
@@ -87,7 +87,7 @@ async function knownOf(
 }
 
 /** One entry more than the page needs, if there is one, in the direction's order. */
-async function pageOf(store: Store, asked: Search, known: Known, page: Page): Promise<number[]> {
+async function pageOf(store: Store, asked: Search, known: CachedSearch, page: Page): Promise<number[]> {
   const { matching, left, looked, whole } = known;
   const lowest = matching[looked - 1] ?? 0;
   const bound = page.bound ?? Number.MAX_SAFE_INTEGER;

@@ -4,7 +4,7 @@ import { conflict, noSuch } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
 import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
-import { createKnownDatacenters, type Known } from "./known-datacenters.ts";
+import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";
 import { readNeeded } from "./needed.ts";
 import { readHealth } from "./read-health.ts";
 
@@ -27,7 +27,7 @@ export function createHealthMonitor(deps: HealthDeps) {
   const rounds = createHealthRounds(deps, known);
   const { refresh, lastRoundMs } = rounds;
 
-  async function withLargeLosses(all: readonly Known[]): Promise<DatacenterHealth[]> {
+  async function withLargeLosses(all: readonly KnownDatacenter[]): Promise<DatacenterHealth[]> {
     const largeLosses = await deps.largeLosses();
     return all.map(({ sinceMs: _, stateBefore: __, serverIds: ___, ...one }) => ({
       ...one,
@@ -71,7 +71,9 @@ export function createHealthMonitor(deps: HealthDeps) {
         ...(asksAgain && (await readHealth(client, datacenter, token))),
         ...found,
       });
-      const [checked] = await withLargeLosses([known.get(keyOf({ clusterId, datacenter })) as Known]);
+      const [checked] = await withLargeLosses([
+        known.get(keyOf({ clusterId, datacenter })) as KnownDatacenter,
+      ]);
       return checked as DatacenterHealth;
     },
 

@@ -2,10 +2,10 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import type { Needed } from "./needed.ts";
-import type { Found } from "./read-health.ts";
+import type { HealthReading } from "./read-health.ts";
 import type { SeenDatacenter } from "./seen.ts";
 
-export type Known = Omit<DatacenterHealth, "removal"> & {
+export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
   sinceMs: number;
   stateBefore: DatacenterHealth["state"];
   serverIds: readonly string[];
@@ -21,13 +21,13 @@ const areAllNew = (before: readonly string[] = [], now: readonly string[] = []):
 
 /** The last known state of every datacenter, in memory. */
 export function createKnownDatacenters(clock: Clock) {
-  const known = new Map<string, Known>();
+  const known = new Map<string, KnownDatacenter>();
   /** Clusters of which no datacenter is known, since none ever answered. */
   const unreached = new Map<string, UnreachedCluster>();
-  const all = (): Known[] => [...known.values()];
-  const inCluster = (id: string): Known[] => all().filter(({ clusterId }) => clusterId === id);
+  const all = (): KnownDatacenter[] => [...known.values()];
+  const inCluster = (id: string): KnownDatacenter[] => all().filter(({ clusterId }) => clusterId === id);
 
-  function note(cluster: ClusterView, datacenter: string, found: Found): void {
+  function note(cluster: ClusterView, datacenter: string, found: HealthReading): void {
     const key = keyOf({ clusterId: cluster.id, datacenter });
     const nowMs = clock.nowMs();
     const before = known.get(key);

@@ -8,14 +8,18 @@ import {
 import { toAppError } from "#core/kernel/errors.ts";
 import type { DatacenterHealth } from "./contract.ts";
 
-export type Found = Partial<DatacenterHealth> & {
+export type HealthReading = Partial<DatacenterHealth> & {
   state: DatacenterHealth["state"];
   /** Each server creates its ID once and keeps it, whatever its address. */
   serverIds?: readonly string[];
 };
 
 /** Reads a datacenter's leader, and its servers if the token has the permission. */
-export async function readHealth(client: ConsulClient, datacenter: string, token?: string): Promise<Found> {
+export async function readHealth(
+  client: ConsulClient,
+  datacenter: string,
+  token?: string,
+): Promise<HealthReading> {
   let leader: string | null;
   try {
     leader = await readLeader(client, datacenter);

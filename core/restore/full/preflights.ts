@@ -16,7 +16,7 @@ import {
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
 import type { Preflight, PreflightLine, startPreflightInput, TokenCheck } from "./contract.ts";
-import type { Found } from "./preflight/deps.ts";
+import type { PreflightFindings } from "./preflight/deps.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
@@ -55,7 +55,7 @@ export function createPreflights(deps: PreflightsDeps) {
 
   function endOf(
     row: PreflightRecord,
-    data: Partial<Found> & { failureText?: string },
+    data: Partial<PreflightFindings> & { failureText?: string },
     subject: AuditSubject,
   ): JobEnd {
     const { lines = [], impact = null, liveIndex = null, comparisonId = null, failureText = null } = data;

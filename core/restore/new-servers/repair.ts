@@ -12,14 +12,14 @@ const nodesAtOnce = 32;
 /** A node that agents or the leader change this often during the repair is left to the next one. */
 const triesMax = 3;
 
-type Known = { archived: Pick<Archived, "nodes" | "sessions">; replaced: readonly ReplacedNode[] };
+type RepairBasis = { archived: Pick<Archived, "nodes" | "sessions">; replaced: readonly ReplacedNode[] };
 /** A session of a host that no longer exists. Without a TTL, it keeps its locks for ever. */
 export type DeadSession = { id: string; name: string; node: string; deletesKeys: boolean; locks: string[] };
 export type RepairPlan = StaleNodes & { sessions: DeadSession[] };
 export type Repaired = { repaired: string[]; endedSessions: number };
 
 /** Reads what a repair would change. @throws AppError `consul_denied` if the token can't read the nodes. */
-export async function planRepair(where: Where, { archived, replaced }: Known): Promise<RepairPlan> {
+export async function planRepair(where: Where, { archived, replaced }: RepairBasis): Promise<RepairPlan> {
   const found = await readStale(where, replaced);
   const gone = found.members === null ? replaced : replacedAmong(found.members, archived);
   const names = new Set(gone.map(({ name }) => name.toLowerCase()));
@@ -38,7 +38,7 @@ export async function planRepair(where: Where, { archived, replaced }: Known): P
  */
 export async function repairNodes(
   where: Where,
-  known: Known,
+  known: RepairBasis,
   { endSessions }: { endSessions: boolean },
 ): Promise<Repaired> {
   const plan = await planRepair(where, known);

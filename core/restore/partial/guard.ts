@@ -16,20 +16,20 @@ export type RestoresThere = {
     more: { tx: Tx },
   ) => Promise<number>;
 };
-type Found = Pick<
+type PlannedTarget = Pick<
   PartialRestoreRecord,
   "clusterId" | "datacenter" | "clusterUpdatedAt" | "addressesJson" | "sendsBefore"
 >;
 
 /** Checks outside of a plan that can prevent planning, applying or undoing. Each throws an AppError `conflict`. */
 export function createGuard({ clusters, restores }: { clusters: ClusterService; restores: RestoresThere }) {
-  async function assertNoRestore({ clusterId, datacenter }: Found, tx: Tx): Promise<void> {
+  async function assertNoRestore({ clusterId, datacenter }: PlannedTarget, tx: Tx): Promise<void> {
     if (clusterId !== null && (await restores.busyIn(clusterId, datacenter, tx)) > 0)
       throw conflict(`A restore of ${datacenter} is running. Wait until it finishes.`);
   }
 
   return {
-    async mayApply(found: Found, tx: Tx): Promise<void> {
+    async mayApply(found: PlannedTarget, tx: Tx): Promise<void> {
       const { datacenter, sendsBefore } = found;
       await assertNoRestore(found, tx);
       const cluster = await clusters.get(found.clusterId ?? "");
@@ -40,7 +40,7 @@ export function createGuard({ clusters, restores }: { clusters: ClusterService; 
         throw conflict(`${datacenter} has been restored since this plan was created. Create a new plan.`);
     },
 
-    async mayUndo(found: Found, tx: Tx): Promise<void> {
+    async mayUndo(found: PlannedTarget, tx: Tx): Promise<void> {
       const { datacenter, sendsBefore } = found;
       const { addresses } = await clusters.get(found.clusterId ?? "");
       if (hasOtherAddresses(found.addressesJson, addresses))

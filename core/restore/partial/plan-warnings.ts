@@ -16,7 +16,7 @@ import type { Choice } from "./selection.ts";
 type NamedScope = { clusterId: string | null; clusterName: string; datacenter: string | null };
 /** Where the snapshot is from. */
 export type Origin = NamedScope & { consulVersion: string | null; target: NamedScope };
-type Found = {
+type PlanFacts = {
   reading: Reading;
   origin: Origin;
   choice: Choice;
@@ -27,7 +27,7 @@ type Found = {
 type Words = Omit<PlanWarning, "name"> | null;
 
 /** The checks of a full restore that concern what the plan writes, and those of ACL records. */
-const checks: readonly (readonly [PlanWarning["name"], (found: Found) => Words | Promise<Words>])[] = [
+const checks: readonly (readonly [PlanWarning["name"], (found: PlanFacts) => Words | Promise<Words>])[] = [
   ["vault", vault],
   ["sessions", locks],
   ["same_cluster", otherCluster],
@@ -38,7 +38,7 @@ const checks: readonly (readonly [PlanWarning["name"], (found: Found) => Words |
   ["links", links],
 ];
 
-export async function findWarnings(found: Found): Promise<PlanWarning[]> {
+export async function findWarnings(found: PlanFacts): Promise<PlanWarning[]> {
   const warnings: PlanWarning[] = [];
   for (const [name, check] of checks) {
     const words = await check(found);
@@ -47,14 +47,14 @@ export async function findWarnings(found: Found): Promise<PlanWarning[]> {
   return warnings;
 }
 
-async function vault({ reading: { client, datacenter, token }, wanted, keys }: Found): Promise<Words> {
+async function vault({ reading: { client, datacenter, token }, wanted, keys }: PlanFacts): Promise<Words> {
   const all: ReturnType<typeof vaultWarning>[] = [];
   for (const path of wanted.vaults.filter((one) => keys.written.some((key) => key.startsWith(one))))
     all.push(vaultWarning(path, await isVaultActive(client, datacenter, path, token)));
   return all[0] === undefined ? null : { ...all[0], detail: all.map(({ detail }) => detail).join(" ") };
 }
 
-function locks({ keys: { writtenLocks } }: Found): Words {
+function locks({ keys: { writtenLocks } }: PlanFacts): Words {
   if (writtenLocks.length === 0) return null;
   return {
     title: `${countOf(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
@@ -64,7 +64,7 @@ function locks({ keys: { writtenLocks } }: Found): Words {
   };
 }
 
-function otherCluster({ origin: { target, ...from }, keys, records }: Found): Words {
+function otherCluster({ origin: { target, ...from }, keys, records }: PlanFacts): Words {
   const isSame =
     from.datacenter === target.datacenter && (from.clusterId ?? target.clusterId) === target.clusterId;
   if (isSame || keys.written.length + records.restored.length === 0) return null;
@@ -77,7 +77,7 @@ function otherCluster({ origin: { target, ...from }, keys, records }: Found): Wo
   };
 }
 
-function otherName({ origin: { datacenter: from }, reading: { datacenter: to }, records }: Found): Words {
+function otherName({ origin: { datacenter: from }, reading: { datacenter: to }, records }: PlanFacts): Words {
   const archived = createArchived();
   for (const { kind, identity, wanted } of records.restored)
     archived.take(kind, { identity, fields: wanted.body });
@@ -90,7 +90,7 @@ function otherName({ origin: { datacenter: from }, reading: { datacenter: to }, 
   };
 }
 
-function authMethods({ origin, choice, records: { acls } }: Found): Words {
+function authMethods({ origin, choice, records: { acls } }: PlanFacts): Words {
   const { snapshot } = acls;
   const isWanted = (method: string) => choice.wantsRecord("acl-auth-method", method);
   const lacking = snapshot
@@ -107,7 +107,7 @@ function authMethods({ origin, choice, records: { acls } }: Found): Words {
   };
 }
 
-async function ownToken({ reading, records: { restored, acls } }: Found): Promise<Words> {
+async function ownToken({ reading, records: { restored, acls } }: PlanFacts): Promise<Words> {
   const changed = restored.filter(
     ({ kind, live }) => live !== null && acls.live?.get(kind, live.ref) !== undefined,
   );
@@ -125,7 +125,7 @@ async function ownToken({ reading, records: { restored, acls } }: Found): Promis
   };
 }
 
-function deletedTokens({ records }: Found): Words {
+function deletedTokens({ records }: PlanFacts): Words {
   const count = records.restored.filter(({ kind, live }) => kind === "acl-token" && live === null).length;
   if (count === 0) return null;
   return {
@@ -136,7 +136,7 @@ function deletedTokens({ records }: Found): Words {
   };
 }
 
-function links({ records: { acls, items, losingLinks } }: Found): Words {
+function links({ records: { acls, items, losingLinks } }: PlanFacts): Words {
   if (acls.problem !== null && items.some(({ kind }) => kind === "acl-policy" || kind === "acl-role"))
     return {
       title: "Links aren't restored",

@@ -1,6 +1,6 @@
 import { compareIdentity, type IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { Primary } from "#core/engine/consul/index.ts";
-import { type Verdict, verdictOf } from "./verdict.ts";
+import { type RestoreVerdict, verdictOf } from "./verdict.ts";
 
 type Open = () => Promise<AsyncIterable<Buffer>>;
 
@@ -28,7 +28,7 @@ export type Sides = {
 };
 
 export type Examination = {
-  verdict: Verdict;
+  verdict: RestoreVerdict;
   snapshot: IdentityReport;
   /** Null: there is no safety snapshot, or it didn't have to be compared. */
   safety: IdentityReport | null;

@@ -50,7 +50,7 @@ export type ExamineDeps = {
   sleep?: Timer["sleep"];
 };
 
-export type Found = Examination & {
+export type ExaminationResult = Examination & {
   /** Which of the tokens worked. */
   tokenAt: number;
 };
@@ -59,7 +59,7 @@ export type Found = Examination & {
  * Finds out which data the target has after a restore. If Consul didn't respond with 200, only a second comparison
  * proves that nothing was replaced.
  */
-export async function examine(about: Examined, deps: ExamineDeps): Promise<Found | Unexamined> {
+export async function examine(about: Examined, deps: ExamineDeps): Promise<ExaminationResult | Unexamined> {
   const { clock, signal, say, sleep } = deps;
   // A large datacenter takes longer to fetch and compare.
   const forMs = applyMayTakeMs(examineForMs, about.stateBytes);
@@ -88,7 +88,7 @@ export async function examine(about: Examined, deps: ExamineDeps): Promise<Found
 /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
 const primaryOf = (about: Examined): Promise<Primary | null> => about.readPrimary().catch(() => null);
 
-async function lookOnce(about: Examined, clock: Clock, signal: AbortSignal): Promise<Found> {
+async function lookOnce(about: Examined, clock: Clock, signal: AbortSignal): Promise<ExaminationResult> {
   const { fresh, inProcess } = about;
   try {
     const tokenAt = await takeWith(about, signal);

@@ -1,6 +1,6 @@
 export type { Examination, Side } from "./compare.ts";
-export { type Examined, examine, type Found } from "./examine.ts";
+export { type ExaminationResult, type Examined, examine } from "./examine.ts";
 export { pause, type Unexamined } from "./examine-until.ts";
 export { joinSteps, type NextStep, type NextStepName, nextStepNames, toNextSteps } from "./next-steps.ts";
-export type { Verdict } from "./verdict.ts";
+export type { RestoreVerdict } from "./verdict.ts";
 export { holds, type Proof, proofOf, unexaminedText } from "./words.ts";

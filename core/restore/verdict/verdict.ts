@@ -4,7 +4,7 @@ import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
  * The data of a datacenter: that of the restored snapshot, that from before the restore, both if they are equal, or
  * neither.
  */
-export type Verdict = "snapshot" | "safety" | "both" | "neither";
+export type RestoreVerdict = "snapshot" | "safety" | "both" | "neither";
 
 /**
  * Decides which of the two archives a datacenter matches. It must match with a reason for every difference, and be
@@ -17,7 +17,7 @@ export async function verdictOf(
   snapshot: IdentityReport,
   safety: IdentityReport | null,
   areAlike: () => Promise<boolean> = async () => false,
-): Promise<Verdict> {
+): Promise<RestoreVerdict> {
   if (safety === null) return snapshot.matches ? "snapshot" : "neither";
   const [left, right] = [distance(snapshot), distance(safety)];
   if (left < right) return snapshot.matches ? "snapshot" : "neither";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
-import type { Verdict } from "./verdict.ts";
+import type { RestoreVerdict } from "./verdict.ts";
 import { proofOf, type Restored } from "./words.ts";
 
-const prove = (verdict: Verdict, report = {}, restored: Partial<Restored> = {}) =>
+const prove = (verdict: RestoreVerdict, report = {}, restored: Partial<Restored> = {}) =>
   proofOf(
     { verdict, snapshot: identityReport(report), safety: null },
     { datacenter: "dc1", consulStatus: null, hasSafety: false, cutBy: null, ...restored },

@@ -3,9 +3,9 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { Examination } from "./compare.ts";
 import type { Unexamined } from "./examine-until.ts";
-import type { Verdict } from "./verdict.ts";
+import type { RestoreVerdict } from "./verdict.ts";
 
-export const holds: Record<Verdict, string> = {
+export const holds: Record<RestoreVerdict, string> = {
   snapshot: "the restored data",
   safety: "its previous data",
   both: "data that both snapshots have",

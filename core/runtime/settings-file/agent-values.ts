@@ -1,7 +1,7 @@
 import { AppError } from "#core/kernel/errors.ts";
 
-export type Found = Record<string, unknown>;
-export const isObject = (value: unknown): value is Found =>
+export type JsonObject = Record<string, unknown>;
+export const isObject = (value: unknown): value is JsonObject =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** The documentation lists every key, so users leave unused ones empty. */

@@ -10,7 +10,7 @@ import {
   nameOfDestination,
   otherKey,
 } from "./agent-destinations.ts";
-import { countOf, type Found, flagOf, isObject, isUnset, minutesOf, textOf } from "./agent-values.ts";
+import { countOf, flagOf, isObject, isUnset, type JsonObject, minutesOf, textOf } from "./agent-values.ts";
 import type { Settings } from "./form.ts";
 import { type JsonFile, readJson } from "./read-json.ts";
 
@@ -88,7 +88,7 @@ export function readAgentFile(file: string, name: string, known?: KnownCluster):
 }
 
 /** `snapshot.interval` and its value. Lists stay complete. */
-function entriesOf(agent: Found, prefix = ""): [string, unknown][] {
+function entriesOf(agent: JsonObject, prefix = ""): [string, unknown][] {
   return Object.entries(agent).flatMap(([key, value]): [string, unknown][] => {
     const name = `${prefix}${plain(key)}`;
     const isGroup = isObject(value) && !agentDestinations.includes(plain(key)) && name !== "login.meta";

@@ -11,7 +11,7 @@ import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { PendingApprovals } from "#app/(console)/schedules/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import { type Asked, ChannelsPanel } from "./channels-panel.tsx";
+import { ChannelsPanel, type OpenChannelDialog } from "./channels-panel.tsx";
 import { OpenPanel } from "./open-panel.tsx";
 import { SilenceButton } from "./silence-button.tsx";
 import { SilenceNotes } from "./silence-notes.tsx";
@@ -21,7 +21,7 @@ import { WatchedPanel } from "./watched-panel.tsx";
 export function AlertsView() {
   const alerts = useQuery(alertsQuery);
   const mayManage = useCan("alert.manage", everywhere).allowed;
-  const dialog = useDialog<Asked>();
+  const dialog = useDialog<OpenChannelDialog>();
   return (
     <>
       <PageHead

@@ -38,7 +38,7 @@ const RemoveChannelDialog = lazy(() =>
   import("./remove-channel-dialog.tsx").then((module) => ({ default: module.RemoveChannelDialog })),
 );
 
-export type Asked = { act: "add" } | { act: "edit" | "remove"; channel: ChannelView };
+export type OpenChannelDialog = { act: "add" } | { act: "edit" | "remove"; channel: ChannelView };
 
 const icons: Record<ChannelKind, Icon> = {
   email: IconMail,
@@ -52,7 +52,7 @@ const icons: Record<ChannelKind, Icon> = {
 };
 
 /** The notification channels and their last results. */
-export function ChannelsPanel({ dialog }: { dialog: Dialog<Asked> }) {
+export function ChannelsPanel({ dialog }: { dialog: Dialog<OpenChannelDialog> }) {
   const query = useQuery(channelsQuery);
   const test = useAction((id: string) => testChannel({ id }));
   const channels = query.data?.channels;

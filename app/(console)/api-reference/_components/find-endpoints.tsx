@@ -7,8 +7,8 @@ import { formatCount } from "#app/_ui/text/format.ts";
 import css from "./reference.module.css";
 
 /** A server-rendered endpoint with the text for its search. */
-export type Found = { id: string; words: string; node: ReactNode };
-type Props = { sections: readonly { tag: string; endpoints: readonly Found[] }[] };
+export type SearchableEndpoint = { id: string; words: string; node: ReactNode };
+type Props = { sections: readonly { tag: string; endpoints: readonly SearchableEndpoint[] }[] };
 
 /** Each typed word must occur in an endpoint's method, path, summary or permission. */
 export function FindEndpoints({ sections }: Props) {

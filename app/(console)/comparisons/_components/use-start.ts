@@ -7,7 +7,7 @@ import { useFollowed } from "#app/_client/use-followed.ts";
 import type { StartInput } from "#core/inspect/comparisons/contract.ts";
 import { startComparison } from "../actions.ts";
 
-type Asked = { pair: string; input: StartInput };
+type ComparisonRequest = { pair: string; input: StartInput };
 
 /**
  * Starts a comparison once per pair, as soon as there is an input. Every start is logged, and a live side needs a
@@ -16,7 +16,7 @@ type Asked = { pair: string; input: StartInput };
 export function useStart(pair: string, input: StartInput | null) {
   const { follow, followedId } = useFollowed();
   const { mutate, reset, variables, data, error } = useMutation({
-    mutationFn: (asked: Asked) => unwrapped(startComparison(asked.input)),
+    mutationFn: (asked: ComparisonRequest) => unwrapped(startComparison(asked.input)),
     onSuccess: (started) => void follow(started),
   });
   const begun = useRef<string | null>(null);

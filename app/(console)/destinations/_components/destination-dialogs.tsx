@@ -25,14 +25,14 @@ const RemoveDestinationDialog = lazy(() =>
 );
 
 export type Act = "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";
-export type Asked = { act: "add" } | { act: Act; destination: Destination };
+export type OpenDestinationDialog = { act: "add" } | { act: Act; destination: Destination };
 
 /** The dialogs of the page, each loaded when opened. */
 export function DestinationDialogs({
   dialog,
   onAdded,
 }: {
-  dialog: Dialog<Asked>;
+  dialog: Dialog<OpenDestinationDialog>;
   onAdded: (id: string) => void;
 }) {
   return (

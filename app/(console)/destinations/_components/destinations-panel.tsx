@@ -16,13 +16,13 @@ import { formatCount } from "#app/_ui/text/format.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, type Host, isHost } from "./destination-columns.tsx";
-import type { Act, Asked } from "./destination-dialogs.tsx";
+import type { Act, OpenDestinationDialog } from "./destination-dialogs.tsx";
 import css from "./destinations.module.css";
 
 type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess" | "mutate">;
 
 /** Lists the destinations with the number of copies, their protection, and problems. */
-export function DestinationsPanel({ dialog, test }: { dialog: Dialog<Asked>; test: Test }) {
+export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestinationDialog>; test: Test }) {
   const query = useQuery(destinationsQuery);
   const status = useQuery(snapshotStatusQuery).data;
   const host = (folder: string): Host => ({

@@ -12,7 +12,7 @@ import { PendingApprovals } from "../../schedules/index.ts";
 import { testDestination } from "../actions.ts";
 import { coverageQuery } from "../queries.ts";
 import { CopyProblemsPanel } from "./copy-problems-panel.tsx";
-import { type Asked, DestinationDialogs } from "./destination-dialogs.tsx";
+import { DestinationDialogs, type OpenDestinationDialog } from "./destination-dialogs.tsx";
 import { DestinationsPanel } from "./destinations-panel.tsx";
 import { LossAnswer } from "./loss-answer.tsx";
 import { LossPanel } from "./loss-panel.tsx";
@@ -22,7 +22,7 @@ import { OwnBackupsPanel } from "./own-backups-panel.tsx";
 export function DestinationsView() {
   const coverage = useQuery(coverageQuery);
   const mayManage = useCan("destination.manage", everywhere).allowed;
-  const dialog = useDialog<Asked>();
+  const dialog = useDialog<OpenDestinationDialog>();
   const test = useMutation({ mutationFn: (id: string) => unwrapped(testDestination({ id })) });
   const add = (
     <Button

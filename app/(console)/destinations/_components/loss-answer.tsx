@@ -7,10 +7,10 @@ import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import type { HostLoss } from "#core/backup/destinations/contract.ts";
 import { retryCopies } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
-import type { Asked } from "./destination-dialogs.tsx";
+import type { OpenDestinationDialog } from "./destination-dialogs.tsx";
 
 type Help = NonNullable<HostLoss["help"]>;
-type Props = { answer: HostLoss; dialog: Dialog<Asked>; mayManage: boolean };
+type Props = { answer: HostLoss; dialog: Dialog<OpenDestinationDialog>; mayManage: boolean };
 
 /** Says in a sentence what would be lost with this host, and offers the best fix. */
 export function LossAnswer({ answer, dialog, mayManage }: Props) {
@@ -23,7 +23,7 @@ export function LossAnswer({ answer, dialog, mayManage }: Props) {
   );
 }
 
-function HelpButton({ help, dialog }: { help: Help; dialog: Dialog<Asked> }) {
+function HelpButton({ help, dialog }: { help: Help; dialog: Dialog<OpenDestinationDialog> }) {
   const { data } = useQuery(destinationsQuery);
   const retry = useRetry();
   const destination = data?.destinations.find(({ id }) => id === help.destinationId);

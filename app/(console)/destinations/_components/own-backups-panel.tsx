@@ -9,7 +9,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { destinationsQuery } from "../queries.ts";
-import type { Asked } from "./destination-dialogs.tsx";
+import type { OpenDestinationDialog } from "./destination-dialogs.tsx";
 import css from "./destinations.module.css";
 
 type Backup = NonNullable<Destination["backup"]>;
@@ -24,7 +24,7 @@ const needsWords: Readonly<Record<Needs, string>> = {
 };
 
 /** Backups of Snapkeep's own database, with what a restore needs. */
-export function OwnBackupsPanel({ dialog }: { dialog: Dialog<Asked> }) {
+export function OwnBackupsPanel({ dialog }: { dialog: Dialog<OpenDestinationDialog> }) {
   const { data } = useQuery(destinationsQuery);
   if (data?.backsUpDatabase === false)
     return (
@@ -71,7 +71,7 @@ const reasons: Readonly<Record<Destination["databaseUse"], string | null>> = {
   none: "It isn't for all clusters, so it doesn't get the database.",
 };
 
-const columnsOf = (dialog: Dialog<Asked>): Column<Destination>[] => [
+const columnsOf = (dialog: Dialog<OpenDestinationDialog>): Column<Destination>[] => [
   { head: "Destination", rowHead: true, className: "med", cell: ({ name }) => name },
   {
     head: "Latest backup",
@@ -93,7 +93,7 @@ const columnsOf = (dialog: Dialog<Asked>): Column<Destination>[] => [
   },
 ];
 
-function reasonOf(destination: Destination, dialog: Dialog<Asked>) {
+function reasonOf(destination: Destination, dialog: Dialog<OpenDestinationDialog>) {
   const why = reasons[destination.databaseUse];
   if (why === null) return null;
   return (

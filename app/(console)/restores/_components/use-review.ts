@@ -9,7 +9,7 @@ import { useCanAll } from "#app/_client/use-can-all.ts";
 import { useFollowed } from "#app/_client/use-followed.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Verdict } from "#core/platform/access/contract.ts";
+import type { AccessDecision } from "#core/platform/access/contract.ts";
 import type { DatacenterHealth, DatacenterList } from "#core/platform/clusters/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import { startPreflight } from "../actions.ts";
@@ -34,7 +34,7 @@ export type ReviewState = {
   /** A missing target may still be on its way. */
   isLoading: boolean;
   /** Whether the viewer may restore this snapshot into this target. */
-  can: Verdict;
+  can: AccessDecision;
   /** The snapshot or preflight couldn't be loaded. */
   error: Error | null;
   startError: Error | null;

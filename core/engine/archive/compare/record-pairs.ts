@@ -15,13 +15,13 @@ export function pairRecords(unpaired: Unpaired): ReadonlyMap<OtherRecord, string
   return new Map([...providerStates(unpaired), ...tokens(unpaired), ...intentions(unpaired)]);
 }
 
-type Found = readonly (readonly [OtherRecord, string])[];
+type ExplainedRecords = readonly (readonly [OtherRecord, string])[];
 
 const of = (records: readonly OtherRecord[], ...kinds: readonly string[]): OtherRecord[] =>
   records.filter(({ kind }) => kinds.includes(kind));
 
 /** The built-in CA finds its key by a hash of its settings, and newer versions include more of them. */
-function providerStates({ gone, made }: Unpaired): Found {
+function providerStates({ gone, made }: Unpaired): ExplainedRecords {
   const why = "the key of the built-in CA has a different ID";
   const content = ({ fields }: OtherRecord) => canonicalRecord({ ...fields, ID: "" }, {}).content;
   return of(gone, "ca-provider-state").flatMap((before) => {
@@ -33,7 +33,7 @@ function providerStates({ gone, made }: Unpaired): Found {
 }
 
 /** Tokens from before 1.4 had no accessor. The first leader adds one and keeps the secret. */
-function tokens({ gone, made }: Unpaired): Found {
+function tokens({ gone, made }: Unpaired): ExplainedRecords {
   const why = "tokens created before 1.4 now have an AccessorID";
   const bySecret = new Map(of(made, "acl-token").map((one) => [textOf(one.fields, "SecretID"), one]));
   return of(gone, "acl-legacy", "acl-token").flatMap((before) => {
@@ -55,7 +55,7 @@ function mayTheSame(before: RecordFields, after: RecordFields): boolean {
 }
 
 /** Since 1.9, all intentions with the same destination are one config entry. Its sources keep the old IDs. */
-function intentions({ gone, made }: Unpaired): Found {
+function intentions({ gone, made }: Unpaired): ExplainedRecords {
   const before = new Map(of(gone, "intention").map((one) => [textOf(one.fields, "ID"), one]));
   if (before.size === 0) return [];
   const found: (readonly [OtherRecord, string])[] = [];

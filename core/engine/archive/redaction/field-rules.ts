@@ -15,12 +15,12 @@ import { holdsPrivateKeys } from "./secret-shapes.ts";
  * separately, so that the names of headers and settings stay readable. `whole`: as a single value. A row of a table:
  * everything except what it excludes.
  */
-export type Verdict = "open" | "closed" | "whole" | SecretField;
+export type FieldTreatment = "open" | "closed" | "whole" | SecretField;
 
 /** The rules for one kind. Created once per kind, because a snapshot can have a million services. */
 export type FieldRules = {
   /** @param names from the record's top to the field, lists left out */
-  readonly verdict: (names: readonly string[], owner: RecordFields, value: FieldValue) => Verdict;
+  readonly verdict: (names: readonly string[], owner: RecordFields, value: FieldValue) => FieldTreatment;
 };
 
 const rulesByKind = new Map<RecordKind, FieldRules>();
@@ -41,7 +41,7 @@ function createRules(kind: RecordKind): FieldRules {
     const lower = name.toLowerCase();
     return rows.filter(({ path }) => path.at(-1) === lower);
   });
-  const verdict = (names: readonly string[], owner: RecordFields, value: FieldValue): Verdict => {
+  const verdict = (names: readonly string[], owner: RecordFields, value: FieldValue): FieldTreatment => {
     const name = names.at(-1) ?? "";
     if (openAtTop !== undefined && names.length === 1 && !isListed(openAtTop, name)) return "whole";
     for (const { row, path } of rowsByName.get(name)) {
@@ -74,7 +74,7 @@ class BoundedMemo<Answer> {
   }
 }
 
-function systemMetadataVerdict(owner: RecordFields): Verdict {
+function systemMetadataVerdict(owner: RecordFields): FieldTreatment {
   return typeof owner.Key === "string" && harmlessSystemMetadata.includes(owner.Key) ? "open" : "closed";
 }
 

@@ -1,7 +1,7 @@
 // Browser-safe.
 import { newFields } from "../records/new-fields.ts";
 import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
-import { type FieldRules, isListed, rulesFor, type Verdict } from "./field-rules.ts";
+import { type FieldRules, type FieldTreatment, isListed, rulesFor } from "./field-rules.ts";
 import { isList } from "./redacted-value.ts";
 import { opaqueKinds } from "./secret-fields.ts";
 import { looksSecret } from "./secret-shapes.ts";
@@ -26,7 +26,7 @@ export function replaceSecrets(kind: RecordKind, fields: RecordFields, replace: 
   return walkObject({ rules: rulesFor(kind), isOpaque, replace, path: [], names: [] }, fields, "open");
 }
 
-function walkObject(walk: Walk, fields: RecordFields, state: Verdict): RecordFields {
+function walkObject(walk: Walk, fields: RecordFields, state: FieldTreatment): RecordFields {
   let copy: Record<string, FieldValue> | null = null;
   // Fields have no prototype or a plain one, so there are no inherited names. This is much faster than a list of pairs.
   for (const name in fields) {
@@ -50,14 +50,14 @@ function childState(
   name: string,
   value: FieldValue,
   owner: RecordFields,
-  state: Verdict,
-): Verdict {
+  state: FieldTreatment,
+): FieldTreatment {
   if (state === "closed" || state === "whole") return state;
   if (typeof state === "object" && !isListed(state.except ?? [], name)) return "closed";
   return walk.rules.verdict(walk.names, owner, value);
 }
 
-function walkValue(walk: Walk, value: FieldValue, state: Verdict): FieldValue {
+function walkValue(walk: Walk, value: FieldValue, state: FieldTreatment): FieldValue {
   if (isEmpty(value)) return value;
   if (state === "whole" || walk.path.length > depthMax) return walk.replace(value, [...walk.path]);
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) {
@@ -74,7 +74,7 @@ function walkValue(walk: Walk, value: FieldValue, state: Verdict): FieldValue {
 }
 
 /** The exceptions of a row only apply to objects. */
-function isSecret(walk: Walk, value: FieldValue, state: Verdict): boolean {
+function isSecret(walk: Walk, value: FieldValue, state: FieldTreatment): boolean {
   if (state !== "open") return true;
   if (value instanceof Uint8Array) return walk.isOpaque;
   return typeof value === "string" && looksSecret(value);

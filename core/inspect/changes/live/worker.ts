@@ -29,7 +29,7 @@ export type LiveDeps = CheckDeps & {
   log: Logger;
 };
 
-type Known = {
+type CheckState = {
   memory: Memory;
   pace: Pace;
   /** Why the next check shouldn't wait for its time. */
@@ -48,16 +48,16 @@ export function createLiveChecks(deps: LiveDeps) {
   const { store, clock, log } = deps;
   const stopping = new AbortController();
   const check = createCheck(deps, stopping.signal);
-  const known = new Map<string, Known>();
+  const states = new Map<string, CheckState>();
   let restoring: ReadonlySet<string> = new Set();
 
-  function knownOf(key: string): Known {
-    const found = known.get(key) ?? { memory: emptyMemory(), pace: firstPace, news: null, running: null };
-    known.set(key, found);
+  function stateOf(key: string): CheckState {
+    const found = states.get(key) ?? { memory: emptyMemory(), pace: firstPace, news: null, running: null };
+    states.set(key, found);
     return found;
   }
 
-  async function checkOrFail(dc: CheckedDatacenter, one: Known, occasion: Occasion): Promise<Outcome> {
+  async function checkOrFail(dc: CheckedDatacenter, one: CheckState, occasion: Occasion): Promise<Outcome> {
     const { memory } = one;
     try {
       return await check(dc, memory, occasion, () => restoring.has(keyOf(dc)) || one.news === "restored");
@@ -71,7 +71,7 @@ export function createLiveChecks(deps: LiveDeps) {
     }
   }
 
-  async function run(dc: CheckedDatacenter, one: Known, occasion: Occasion): Promise<void> {
+  async function run(dc: CheckedDatacenter, one: CheckState, occasion: Occasion): Promise<void> {
     const startedMs = clock.monotonicMs();
     const outcome = await checkOrFail(dc, one, occasion);
     const nowMs = clock.monotonicMs();
@@ -101,11 +101,11 @@ export function createLiveChecks(deps: LiveDeps) {
 
   /** Keeps the names of open pages longest, and drops the largest sets first. Their index still spares a listing. */
   function dropNames(): void {
-    const bytesOf = ({ memory }: Known) =>
+    const bytesOf = ({ memory }: CheckState) =>
       [...memory.listings.values()].reduce((sum, { names }) => sum + (names?.bytes() ?? 0), 0);
     const nowMs = clock.monotonicMs();
-    const isWatched = ({ pace }: Known) => Number(pace.watchedUntilMs > nowMs);
-    const idle = [...known.values()].filter(({ running }) => running === null);
+    const isWatched = ({ pace }: CheckState) => Number(pace.watchedUntilMs > nowMs);
+    const idle = [...states.values()].filter(({ running }) => running === null);
     let bytes = idle.reduce((sum, one) => sum + bytesOf(one), 0);
     if (bytes <= namesBytesMax) return;
     for (const one of idle.sort((a, b) => isWatched(a) - isWatched(b) || bytesOf(b) - bytesOf(a))) {
@@ -117,7 +117,7 @@ export function createLiveChecks(deps: LiveDeps) {
     }
   }
 
-  function begin(dc: CheckedDatacenter, one: Known, occasion: Occasion): Promise<void> {
+  function begin(dc: CheckedDatacenter, one: CheckState, occasion: Occasion): Promise<void> {
     if (one.news !== null) one.memory.basis = null;
     one.news = null;
     one.running = run(dc, one, occasion)
@@ -132,7 +132,7 @@ export function createLiveChecks(deps: LiveDeps) {
     return one.running;
   }
 
-  function occasionOf({ pace, news }: Known, nowMs: number): Occasion | null {
+  function occasionOf({ pace, news }: CheckState, nowMs: number): Occasion | null {
     if (news === "restored") return news;
     const isRested = news === "snapshots" && nowMs >= pace.pausedUntilMs;
     if (isRested || isDue(pace, nowMs)) return nowMs < pace.watchedUntilMs ? "watched" : "due";
@@ -145,10 +145,11 @@ export function createLiveChecks(deps: LiveDeps) {
     if (restoring.size > 0) onRestores();
     const nowMs = clock.monotonicMs();
     const datacenters = new Map(deps.datacenters().map((dc) => [keyOf(dc), dc]));
-    for (const [key, { running }] of known) if (running === null && !datacenters.has(key)) known.delete(key);
-    const free = atOnce - [...known.values()].filter(({ running }) => running !== null).length;
+    for (const [key, { running }] of states)
+      if (running === null && !datacenters.has(key)) states.delete(key);
+    const free = atOnce - [...states.values()].filter(({ running }) => running !== null).length;
     const due = [...datacenters].flatMap(([key, dc]) => {
-      const one = knownOf(key);
+      const one = stateOf(key);
       const occasion = one.running !== null || restoring.has(key) ? null : occasionOf(one, nowMs);
       return occasion === null ? [] : [{ dc, one, occasion, rank: occasion === "due" ? 1 : 0 }];
     });
@@ -160,7 +161,7 @@ export function createLiveChecks(deps: LiveDeps) {
   /** A datacenter isn't checked while Snapkeep writes to it, and at once afterwards. */
   async function noteRestores(): Promise<void> {
     restoring = await deps.restoringDatacenters();
-    for (const key of restoring) knownOf(key).news = "restored";
+    for (const key of restoring) stateOf(key).news = "restored";
   }
   const onRestores = (): void =>
     void noteRestores().catch((error: unknown) => log.warn({ err: error }, "restores could not be read"));
@@ -173,15 +174,15 @@ export function createLiveChecks(deps: LiveDeps) {
   });
 
   return {
-    memoryOf: (dc: Datacenter): Memory => known.get(keyOf(dc))?.memory ?? emptyMemory(),
+    memoryOf: (dc: Datacenter): Memory => states.get(keyOf(dc))?.memory ?? emptyMemory(),
     /** The datacenter's page is open. */
     watch(dc: Datacenter): void {
-      const one = knownOf(keyOf(dc));
+      const one = stateOf(keyOf(dc));
       one.pace = { ...one.pace, watchedUntilMs: clock.monotonicMs() + watchedForMs };
     },
     /** A snapshot was compared with the one before it. */
     onSnapshot(dc: Datacenter): void {
-      knownOf(keyOf(dc)).news ??= "snapshots";
+      stateOf(keyOf(dc)).news ??= "snapshots";
     },
     /** A restore or partial restore has changed its state. */
     onRestores,
@@ -189,7 +190,7 @@ export function createLiveChecks(deps: LiveDeps) {
     async checkAll(): Promise<void> {
       await noteRestores();
       for (const dc of deps.datacenters()) {
-        const one = knownOf(keyOf(dc));
+        const one = stateOf(keyOf(dc));
         while (one.running !== null) await one.running;
         if (!restoring.has(keyOf(dc))) await begin(dc, one, one.news === "restored" ? one.news : "due");
       }
@@ -201,7 +202,7 @@ export function createLiveChecks(deps: LiveDeps) {
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();
-      await Promise.all([...known.values()].map(({ running }) => running));
+      await Promise.all([...states.values()].map(({ running }) => running));
     },
   };
 }

@@ -4,7 +4,7 @@ import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { damagedLine, unreadableLine } from "./archive-lines.ts";
-import type { Found, PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
+import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { isEmpty } from "./empty-target.ts";
 import { readImpact } from "./impact.ts";
 import { pass } from "./line.ts";
@@ -49,7 +49,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     snapshot: SnapshotDetail,
     current: DatacenterHealth,
     context: PreflightContext,
-  ): Promise<Found & { liveBytes: number | null }> {
+  ): Promise<PreflightFindings & { liveBytes: number | null }> {
     const none = { impact: null, liveIndex: null, comparisonId: null };
     const records = snapshot.records.reduce((sum, record) => sum + record.count, 0);
     const verified = pass(

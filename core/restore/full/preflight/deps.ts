@@ -28,7 +28,7 @@ export type PreflightContext = {
   /** Gets the comparison, for the progress. */
   onComparison: (id: string) => void;
 };
-export type Found = {
+export type PreflightFindings = {
   lines: CheckResult[];
   impact: Impact | null;
   liveIndex: number | null;

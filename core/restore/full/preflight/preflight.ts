@@ -3,7 +3,7 @@ import { allEnded } from "#core/kernel/all-ended.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
 import { ageLine, damagedLine } from "./archive-lines.ts";
-import type { Found, PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
+import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { diskSpaceLine } from "./disk-space-line.ts";
 import { markExpected } from "./empty-target.ts";
 import { type CheckResult, inOrder } from "./line.ts";
@@ -73,7 +73,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     });
   }
 
-  async function runAll(target: PreflightTarget, context: PreflightContext): Promise<Found> {
+  async function runAll(target: PreflightTarget, context: PreflightContext): Promise<PreflightFindings> {
     const snapshot = await snapshots.get(target.snapshotId);
     context.onPhase("target");
     const facts = await factsOf(target.snapshotId).catch(async (error: unknown) => {

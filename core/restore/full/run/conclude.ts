@@ -1,9 +1,9 @@
 import { type Outcome, readPrimary } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import {
+  type ExaminationResult,
   type Examined,
   examine,
-  type Found,
   holds,
   pause,
   type Unexamined,
@@ -126,7 +126,7 @@ export function createConclusion(deps: RunDeps) {
 
   async function keepFinding(
     { row, job }: Restoring,
-    found: Found | Unexamined,
+    found: ExaminationResult | Unexamined,
     workloads: WorkloadImpact | undefined,
   ): Promise<Outcome> {
     if ("problem" in found) {

@@ -1,6 +1,6 @@
 import { type ConsulClient, readTokenSelf } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { Found, Unexamined } from "#core/restore/verdict/index.ts";
+import type { ExaminationResult, Unexamined } from "#core/restore/verdict/index.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import type { Secrets } from "./deps.ts";
 import { acceptedOf } from "./outcome-words.ts";
@@ -21,7 +21,7 @@ export type Looked = {
 export async function tellToken(
   deps: { store: RestoreStore; client: () => Promise<ConsulClient>; steps: Steps },
   { row, secrets, tokens, previousToken }: Looked,
-  found: Found | Unexamined,
+  found: ExaminationResult | Unexamined,
 ): Promise<void> {
   const { steps, store } = deps;
   if (!acceptedOf(row).includes("token")) return;
