@@ -21,8 +21,8 @@ import { createFailureLog } from "./failure-log.ts";
 import { signatureOf } from "./instance-signature.ts";
 import { createMatchEndpoint } from "./match-endpoint.ts";
 import { createMetrics } from "./metrics.ts";
-import { createOpenActs } from "./open-acts.ts";
 import { createOpenApi } from "./open-api.ts";
+import { createOpenIntents } from "./open-intents.ts";
 import { databaseOf } from "./open-records.ts";
 import { createOperations, type ExecuteByName, type Operations } from "./operations.ts";
 import { noteProviderChange } from "./provider-change.ts";
@@ -80,13 +80,13 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     run(operations[name], caller, input, request);
 
   const reserve = createDiskReserve(base, options.reserveBytesMax);
-  const openActs = createOpenActs(services);
+  const openIntents = createOpenIntents(services);
   const chainWatch = createChainWatch({ ...base, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
   const databaseOrigin = await checkDatabaseOrigin(services);
   await clusters.syncEnvironment(env);
   if (base.mayBeNew) await findUnrecordedCopies({ ...services, store: stores.copies });
   await upgradeLosses({ ...base, store: services.stores.lossRows });
-  await endInterrupted(services, openActs);
+  await endInterrupted(services, openIntents);
   if (options.lease !== undefined) await removeDeletedElsewhere(base);
   const scheduler = createScheduler(services, execute, options);
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
@@ -101,7 +101,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   });
   await noteProviderChange(base, execute);
   await scheduler.cleanUpAfterCrash();
-  const workers = createWorkers({ ...services, scheduler, reserve, openActs, chainWatch, repeats });
+  const workers = createWorkers({ ...services, scheduler, reserve, openIntents, chainWatch, repeats });
   workers.start();
 
   const sessions = createSessions(base);

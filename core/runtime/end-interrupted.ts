@@ -1,4 +1,4 @@
-import type { createOpenActs } from "./open-acts.ts";
+import type { createOpenIntents } from "./open-intents.ts";
 import type { Services } from "./services.ts";
 
 /**
@@ -7,7 +7,7 @@ import type { Services } from "./services.ts";
  */
 export async function endInterrupted(
   { comparisons, drills, log, partialRestores, restores, snapshots }: Services,
-  openActs: ReturnType<typeof createOpenActs>,
+  openIntents: ReturnType<typeof createOpenIntents>,
 ): Promise<void> {
   await comparisons.sweep();
   const snapshotsLeft = await snapshots.cleanUpAfterCrash();
@@ -16,10 +16,13 @@ export async function endInterrupted(
     ...snapshotsLeft,
     recoveries: await partialRestores.resumeInterrupted(),
     drills: await drills.cleanUpAfterCrash(),
-    restores: restoresLeft.settled + restoresLeft.openActs.size,
+    restores: restoresLeft.settled + restoresLeft.openIntents.size,
   };
   // If a row couldn't be updated, its audit entry stays open until the next start.
-  const recovered = { ...settled, acts: settled.left > 0 ? 0 : await openActs.settle(restoresLeft.openActs) };
+  const recovered = {
+    ...settled,
+    acts: settled.left > 0 ? 0 : await openIntents.settle(restoresLeft.openIntents),
+  };
   if (Object.values(recovered).some((count) => count > 0))
     log.warn({ recovered }, "cleaned up after the previous process");
 }

@@ -62,9 +62,9 @@ it("a problem with the archive folder is reported", async () => {
 
 it("records that can't be written are no reason for a new process; ones that hang for two minutes are", async () => {
   const { db, readiness, pass } = await open();
-  let letGo = () => {};
+  let release = () => {};
   const letsGo = new Promise<void>((resolve) => {
-    letGo = resolve;
+    release = resolve;
   });
   let held: Promise<void> | null = null;
   await new Promise<void>((begun) => {
@@ -77,7 +77,7 @@ it("records that can't be written are no reason for a new process; ones that han
   expect(await readiness.alive()).toEqual([]);
   pass(121_000);
   expect(await readiness.alive()).toEqual(["The database has not responded for two minutes."]);
-  letGo();
+  release();
   await held;
   expect(await asked).toEqual([]);
   pass(6_000);

@@ -7,7 +7,7 @@ type Worker = { start?: () => unknown; stop: () => Promise<unknown> };
 type Deps = Services & {
   scheduler: Scheduler;
   reserve: Worker;
-  openActs: Worker;
+  openIntents: Worker;
   chainWatch: Worker;
   repeats: Worker;
 };
@@ -43,7 +43,7 @@ export function createWorkers(deps: Deps) {
     [
       deps.drills,
       deps.reserve,
-      deps.openActs,
+      deps.openIntents,
       deps.chainWatch,
       deps.snapshots,
       deps.partialRestores,

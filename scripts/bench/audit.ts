@@ -222,7 +222,9 @@ async function verifying() {
   };
 }
 
-const openActsMs = [await timed(() => audit.openActs()), await timed(() => audit.openActs())].map(Math.round);
+const openActsMs = [await timed(() => audit.openIntents()), await timed(() => audit.openIntents())].map(
+  Math.round,
+);
 const facetsMs = Number((await timed(() => audit.facets())).toFixed(2));
 const result = {
   entries,

@@ -144,7 +144,7 @@ export async function fillLog(
   const names = [...hashedColumns, "hash", "seal"];
   const [entryValue, ...values] = names.map((_, at) => `"row"."value" ->> ${at}`);
   const insertSql = `INSERT INTO "AuditEntry" (${names.map((name) => `"${name}"`).join(", ")})
-    SELECT CAST(${entryValue} AS INTEGER), ${values.join(", ")} FROM ${db.words.elements("?", "row")}`;
+    SELECT CAST(${entryValue} AS INTEGER), ${values.join(", ")} FROM ${db.dialect.elements("?", "row")}`;
   let { entry, hash } = after;
   let batch: unknown[] = [];
   const flush = async () => {

@@ -2,11 +2,12 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { timelineHref } from "#app/_client/datacenter-url.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { plainText } from "#app/_ui/table/arrange.ts";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { utcShort } from "#app/_ui/text/format-time.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { areas, settings } from "./areas.ts";
@@ -118,7 +119,7 @@ function nearOf(lower: string, datacenters: readonly DatacenterHealth[]): Datace
 
 const allNear = (words: string, count: number): Find => ({
   id: "datacenters",
-  label: `All ${formatCount(count, "datacenter")} with ${words}`,
+  label: `All ${countOf(count, "datacenter")} with ${words}`,
   hint: "overview",
   href: withQuery("/", { filter: words }),
 });
@@ -174,5 +175,5 @@ function missingHint({ isFolder, missing }: FoundKey, now: number): string | nul
   const since = `gone since ${utcShort(missing.last.takenAt, now)}`;
   if (!isFolder) return since;
   const { keys, of } = missing;
-  return `${formatNumber(keys)} of ${formatCount(of, "key")} ${keys === 1 ? "is" : "are"} ${since}`;
+  return `${formatNumber(keys)} of ${countOf(of, "key")} ${keys === 1 ? "is" : "are"} ${since}`;
 }

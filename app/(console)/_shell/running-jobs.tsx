@@ -5,10 +5,11 @@ import { runningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-que
 import { Link } from "#app/_ui/controls/link.tsx";
 import { jobWords } from "#app/_ui/restores/job-words.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { formatCount, percentOf } from "#app/_ui/text/format.ts";
+import { percentOf } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 
 type Job = { href: string; text: string };
 
@@ -30,7 +31,7 @@ export function RunningJobs() {
   const [first] = jobs;
   if (first === undefined) return null;
   const one = jobs.length === 1;
-  const text = one ? first.text : formatCount(jobs.length, "job running", "jobs running");
+  const text = one ? first.text : countOf(jobs.length, "job running", "jobs running");
   return (
     <Link href={one ? first.href : listOf(jobs)} className="nowrap" aria-label={text}>
       <StateBadge state="running" word={<Short text={text} />} />

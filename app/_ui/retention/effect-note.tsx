@@ -1,6 +1,7 @@
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { Effect } from "#core/backup/retention/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 
 type Props = {
   effect: Effect;
@@ -15,11 +16,11 @@ export function EffectNote({ effect: { deleted, freedBytes, kept }, isChanged, w
   if (deleted === 0) {
     return (
       <Note tone="good" title={isChanged ? "Saving won't delete anything." : "Nothing is due for deletion."}>
-        {`${formatCount(kept, ...words)} will be kept.`}
+        {`${countOf(kept, ...words)} will be kept.`}
       </Note>
     );
   }
-  const what = `${formatCount(deleted, ...words)}, ${formatBytes(freedBytes)}`;
+  const what = `${countOf(deleted, ...words)}, ${formatBytes(freedBytes)}`;
   return (
     <Note
       tone="warn"

@@ -71,11 +71,6 @@ export function formatDigest(digest: string | null | undefined): string {
   return digest.length <= 9 ? digest : `${digest.slice(0, 4)}…${digest.slice(-4)}`;
 }
 
-/** `1 snapshot`, `1,204 snapshots`. */
-export function formatCount(count: number, one: string, many = `${one}s`): string {
-  return `${formatNumber(count)} ${count === 1 ? one : many}`;
-}
-
 /** A label in the middle of a sentence: `config entries`, but `ACL tokens` and `ID`. */
 export function inSentence(label: string): string {
   return label.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase());

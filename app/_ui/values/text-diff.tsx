@@ -1,6 +1,6 @@
 "use client";
 import { type ReactNode, useState } from "react";
-import { formatCount } from "../text/format.ts";
+import { countOf } from "#core/kernel/words.ts";
 import css from "./text-diff.module.css";
 import {
   cutLine,
@@ -40,7 +40,7 @@ export function TextDiff({ hunks, view, label }: Props) {
       ))}
       {!all && count > linesMax && (
         <button type="button" className={css.all} onClick={() => setAll(true)}>
-          Show {formatCount(count - linesMax, "more line")}
+          Show {countOf(count - linesMax, "more line")}
         </button>
       )}
     </section>
@@ -49,7 +49,7 @@ export function TextDiff({ hunks, view, label }: Props) {
 
 function Gap({ lines }: { lines: number }) {
   if (lines === 0) return null;
-  return <div className={css.gap}>{formatCount(lines, "unchanged line")}</div>;
+  return <div className={css.gap}>{countOf(lines, "unchanged line")}</div>;
 }
 
 function Unified({ lines }: { lines: readonly TextDiffLine[] }) {
@@ -109,7 +109,7 @@ function Words({ line }: { line: TextDiffLine }) {
         // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never move
         return <mark key={index}>{text}</mark>;
       })}
-      {more > 0 && <em>… {formatCount(more, "more character")}</em>}
+      {more > 0 && <em>… {countOf(more, "more character")}</em>}
     </>
   );
 }

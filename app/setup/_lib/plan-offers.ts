@@ -1,8 +1,9 @@
 import type { SettingsPart } from "#app/_client/settings-url.ts";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import type { Effect } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import { objectiveWords } from "#core/kernel/time-words.ts";
+import { countOf } from "#core/kernel/words.ts";
 
 export type PlanFacts = {
   /** The parts that the cluster, or one of its datacenters, has settings for. */
@@ -44,7 +45,7 @@ function retentionOffer({ deleted, kept, freedBytes }: Effect): PlanOffer {
   const { last, hourly, daily, weekly, monthly } = usualRules;
   const rules = `Snapkeep keeps the latest ${last} snapshots, and ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly ones.`;
   if (deleted + kept === 0) return { state: "preselected", text: rules };
-  const existing = formatCount(deleted + kept, "existing snapshot");
+  const existing = countOf(deleted + kept, "existing snapshot");
   if (deleted === 0)
     return {
       state: "preselected",

@@ -1,4 +1,4 @@
-import type { Database, SqlWords, Tx } from "#core/engine/db/index.ts";
+import type { Database, SqlDialect, Tx } from "#core/engine/db/index.ts";
 import { badCopyStates, type CopyState } from "./names.ts";
 
 type Destination = Scope & { id: string; since: Date; createdAt: Date };
@@ -33,14 +33,14 @@ const longAgo = "0001-01-01T00:00:00.000";
  * Selects the bad copies `c` with their destinations `d`, and the waiting ones that meet a condition. Nothing can replace a
  * copy that only a destination's own rules keep, so its loss is reported for seven days. The index skips all good copies.
  */
-export const badCopiesSql = ({ indexedBy }: SqlWords, waiting: string): string =>
+export const badCopiesSql = ({ indexedBy }: SqlDialect, waiting: string): string =>
   `FROM "Destination" AS "d" CROSS JOIN "Copy" AS "c" ${indexedBy("Copy_destinationId_state_takenAt_idx")}
   WHERE "destinationId" = "d"."id" AND "state" IN ('unreadable', 'damaged', 'gone', 'waiting')
     AND ("state" = 'unreadable' OR ("state" IN ('damaged', 'gone') AND "rulesJson" IS NOT NULL AND NOT "isFound" AND "attempts" < 7)
       OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone') OR ("state" = 'waiting' AND ${waiting}))))`;
 
 /** Counts archives and copies per datacenter. */
-export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" | "words">) {
+export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
   return {
     /** Good snapshots by datacenter. @param offHostIds the destinations that outlive this host. */
     datacenters: (offHostIds: readonly string[], now: Date) =>
@@ -48,7 +48,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
         `SELECT "clusterId", "datacenter", MAX("clusterName") AS "clusterName", COUNT(*) AS "snapshots",
           MAX(CASE WHEN "state" = 'verified' AND "takenAt" <= ? THEN "takenAt" END) AS "latestAt",
           COUNT(*) FILTER (WHERE NOT EXISTS (SELECT 1 FROM "Copy" AS "c" WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good'
-            AND "c"."destinationId" IN (${words.texts("?")}))) AS "onlyHere"
+            AND "c"."destinationId" IN (${dialect.texts("?")}))) AS "onlyHere"
         FROM "Snapshot" AS "s" WHERE "state" IN ('verified', 'stale')
         GROUP BY "clusterId", "datacenter" ORDER BY "datacenter" IS NULL, MAX("clusterName"), "datacenter"`,
         now,
@@ -69,10 +69,10 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
         `SELECT CAST("g"."value" ->> 'position' AS INTEGER) AS "position", COUNT(*) AS "behind",
           COUNT(*) FILTER (WHERE "c"."state" IN ('damaged', 'gone', 'unreadable')) AS "bad",
           COUNT(*) FILTER (WHERE "c"."id" IS NULL OR "c"."attempts" > 0) AS "tried"
-        FROM ${words.elements("?", "g")}
-        JOIN "Snapshot" AS "s" ON ${words.sameName('"s"."clusterId"', `"g"."value" ->> 'clusterId'`)}
-          AND ${words.sameName('"s"."datacenter"', `"g"."value" ->> 'datacenter'`)}
-          AND "s"."takenAt" > ${words.toTime(`"g"."value" ->> 'latestAt'`)} AND "s"."state" = 'verified'
+        FROM ${dialect.elements("?", "g")}
+        JOIN "Snapshot" AS "s" ON ${dialect.sameName('"s"."clusterId"', `"g"."value" ->> 'clusterId'`)}
+          AND ${dialect.sameName('"s"."datacenter"', `"g"."value" ->> 'datacenter'`)}
+          AND "s"."takenAt" > ${dialect.toTime(`"g"."value" ->> 'latestAt'`)} AND "s"."state" = 'verified'
         LEFT JOIN "Copy" AS "c" ON "c"."snapshotId" = "s"."id" AND "c"."destinationId" = "g"."value" ->> 'destinationId'
         WHERE "c"."state" IS DISTINCT FROM 'expired' GROUP BY "g"."value" ->> 'position'`,
         JSON.stringify(
@@ -86,7 +86,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
           SELECT "destinationId", "c"."clusterId", "clusterName", "c"."datacenter", "state", "takenAt", "text", "said", "nextTryAt",
             COUNT(*) OVER "same" AS "copies", CAST(SUM("bytes") OVER "same" AS BIGINT) AS "bytes",
             ROW_NUMBER() OVER (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state" ORDER BY "takenAt" DESC) AS "position"
-          ${badCopiesSql(words, `("attempts" > 0 OR "d"."failingSince" IS NOT NULL)`)}
+          ${badCopiesSql(dialect, `("attempts" > 0 OR "d"."failingSince" IS NOT NULL)`)}
           WINDOW "same" AS (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state")) AS "bad"
         WHERE "position" = 1 ORDER BY "state", "takenAt" DESC`),
     /** Matching good snapshots from before the destination was added, without a copy there. */

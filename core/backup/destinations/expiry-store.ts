@@ -10,11 +10,11 @@ import type { CopyState } from "./names.ts";
 const notGoodSql = `'waiting', 'copying', ${badSql}`;
 
 /** Reads the copies that retention judges, and records its deletions. */
-export function createExpiryStore({ prisma, words }: Pick<Database, "prisma" | "words">) {
+export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
   /** The copies of a datacenter in a destination that its rules apply to. */
   async function heldIn(destinationId: string, dc: Datacenter, clock: SeenClock) {
     const params = [destinationId, dc.clusterId, dc.datacenter];
-    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(words), ...params);
+    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(dialect), ...params);
     return withClocks(parseHeldCopies(found?.json ?? "[]", dc), {
       wallMs: clock.nowMs(),
       seenMs: clock.seenMs(),
@@ -25,7 +25,10 @@ export function createExpiryStore({ prisma, words }: Pick<Database, "prisma" | "
     heldIn,
     /** The same for all datacenters. Each has its own history, so one is read at a time. */
     async *held(destinationId: string, clock: SeenClock) {
-      for (const dc of await prisma.$queryRawUnsafe<Datacenter[]>(heldDatacentersSql(words), destinationId)) {
+      for (const dc of await prisma.$queryRawUnsafe<Datacenter[]>(
+        heldDatacentersSql(dialect),
+        destinationId,
+      )) {
         const copies = await heldIn(destinationId, dc, clock);
         if (copies.length > 0) yield { ...dc, copies };
       }
@@ -35,7 +38,7 @@ export function createExpiryStore({ prisma, words }: Pick<Database, "prisma" | "
       // The inner query reads only indexes, and finds few.
       prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Copy" WHERE "id" IN (
-            SELECT "id" FROM "Copy" ${words.indexedBy("Copy_clusterId_datacenter_destinationId_idx")}
+            SELECT "id" FROM "Copy" ${dialect.indexedBy("Copy_clusterId_datacenter_destinationId_idx")}
               WHERE ("clusterId" IS NULL OR "datacenter" IS NULL) AND "destinationId" = ?
             UNION SELECT "id" FROM "Copy" WHERE "destinationId" = ? AND "state" IN (${notGoodSql}) AND ${rulesJson === null})
           AND NOT "isFound" AND "leftSeenAt" <= ? AND "state" <> 'expired'

@@ -14,17 +14,17 @@ export type KnownObject = Pick<CopyRecord, (typeof compared)[number]> & {
 };
 
 /** The queries for comparing a destination with the database, and the rows of files that Snapkeep found there. */
-export function createFoundStore({ prisma, words }: Database) {
+export function createFoundStore({ prisma, dialect }: Database) {
   /** As one JSON text, which is many times faster than Prisma's objects. */
   async function objects(ids: readonly string[]): Promise<KnownObject[]> {
-    const row = words.jsonObject({
+    const row = dialect.jsonObject({
       ...Object.fromEntries(compared.map((name) => [name, `"${name}"`])),
       bytes: '"bytes"',
-      copiedAt: words.jsonTime('"copiedAt"'),
-      hasLeft: words.jsonFlag('"leftAt" IS NOT NULL'),
+      copiedAt: dialect.jsonTime('"copiedAt"'),
+      hasLeft: dialect.jsonFlag('"leftAt" IS NOT NULL'),
     });
     const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
-      `SELECT ${words.jsonText(words.jsonList(row))} AS "json" FROM "Copy" WHERE "id" IN (${words.texts("?")})`,
+      `SELECT ${dialect.jsonText(dialect.jsonList(row))} AS "json" FROM "Copy" WHERE "id" IN (${dialect.texts("?")})`,
       JSON.stringify(ids),
     );
     return parseTransientJson(found?.json ?? "[]");

@@ -1,4 +1,4 @@
-import type { SqlWords } from "#core/engine/db/index.ts";
+import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { CopyState } from "./names.ts";
@@ -81,7 +81,7 @@ const dates = [
 ];
 const ends = [`"c"."leftAt"`, `"c"."leftSeenAt"`, `"c"."lockedUntil"`, `"c"."nextTryAt"`];
 
-const columns = ({ jsonArray, jsonFlag, jsonTime }: SqlWords): string =>
+const columns = ({ jsonArray, jsonFlag, jsonTime }: SqlDialect): string =>
   jsonArray(
     ...[`"c"."id"`, `"c"."snapshotId"`, `"c"."state"`, `"c"."bytes"`],
     jsonArray(...flags.map(jsonFlag)),
@@ -92,13 +92,13 @@ const columns = ({ jsonArray, jsonFlag, jsonTime }: SqlWords): string =>
 /** The datacenters with copies in a destination. */
 export const heldDatacentersSql = ({
   unindexed,
-}: SqlWords): string => `SELECT DISTINCT "clusterId", "datacenter" FROM "Copy"
+}: SqlDialect): string => `SELECT DISTINCT "clusterId", "datacenter" FROM "Copy"
   WHERE "clusterId" IS NOT NULL AND "datacenter" IS NOT NULL AND ${unindexed('"destinationId"')} = ? ORDER BY 1, 2`;
 
 /** The copies of one of them. As one text, because reading rows would take ten times as long. */
 export const heldSql = (
-  words: SqlWords,
-): string => `SELECT ${words.jsonText(words.jsonList(columns(words)))} AS "json"
+  dialect: SqlDialect,
+): string => `SELECT ${dialect.jsonText(dialect.jsonList(columns(dialect)))} AS "json"
   FROM "Copy" AS "c" LEFT JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
   WHERE "c"."destinationId" = ? AND "c"."state" <> 'copying' AND NOT "c"."isFound"
     AND "c"."clusterId" = ? AND "c"."datacenter" = ?`;

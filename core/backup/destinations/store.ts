@@ -15,13 +15,13 @@ export type CopyRecord = Copy;
 export type { DestinationRecord };
 export type CopyStore = ReturnType<typeof createCopyStore>;
 
-export function createCopyStore({ prisma, words }: Database) {
+export function createCopyStore({ prisma, dialect }: Database) {
   return {
-    ...createCoverageStore({ prisma, words }),
+    ...createCoverageStore({ prisma, dialect }),
     ...createDestinationStore({ prisma }),
-    ...createExpiryStore({ prisma, words }),
+    ...createExpiryStore({ prisma, dialect }),
     ...createLocationStore({ prisma }),
-    ...createWorkStore({ prisma, words }),
+    ...createWorkStore({ prisma, dialect }),
 
     async create(rows: Prisma.CopyCreateManyInput[]): Promise<void> {
       const where = { id: { in: rows.map(({ snapshotId }) => snapshotId) } };
@@ -66,7 +66,7 @@ export function createCopyStore({ prisma, words }: Database) {
       prisma.$queryRawUnsafe<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>(
         `SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
         ${badCopiesSql(
-          words,
+          dialect,
           `("copiedAt" IS NULL OR "attempts" > 0) AND COALESCE("startedAt", "takenAt") < ?
           AND "updatedAt" < ? AND COALESCE("placedAt", "updatedAt") < ?`,
         )} LIMIT ${atOnce}`,
@@ -90,7 +90,7 @@ export function createCopyStore({ prisma, words }: Database) {
     async forgetLocks(destinationId: string): Promise<void> {
       // Few copies have failed attempts, so only their index is used.
       const failed = await prisma.$queryRawUnsafe<{ id: string }[]>(
-        `SELECT "id" FROM "Copy" ${words.indexedBy("Copy_attempts_idx")}
+        `SELECT "id" FROM "Copy" ${dialect.indexedBy("Copy_attempts_idx")}
           WHERE "attempts" > 0 AND "destinationId" = ? AND "state" = 'good' LIMIT 1`,
         destinationId,
       );

@@ -8,7 +8,7 @@ const tooLate = (now: Date): Date => new Date(now.getTime() + 2 * dayMs);
 const isDue = (now: Date) => [{ nextTryAt: { lte: now } }, { nextTryAt: { gt: tooLate(now) } }];
 
 /** Finds the copier's work: what to write, read again, repair, remove locally or download. */
-export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "words">) {
+export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
   return {
     /**
      * Good snapshots that a destination should have but doesn't, newest first. Archives of other programs don't count
@@ -25,7 +25,7 @@ export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "wo
     /** Those of these snapshots that have no copy in a destination, and are too old for `missing`. */
     olderAmong: ({ id, since, createdAt }: DestinationRecord, ids: readonly string[]) =>
       prisma.$queryRawUnsafe<{ id: string }[]>(
-        `SELECT "id" FROM "Snapshot" AS "s" WHERE "id" IN (${words.texts("?")})
+        `SELECT "id" FROM "Snapshot" AS "s" WHERE "id" IN (${dialect.texts("?")})
           AND "archiveSha256" IS NOT NULL AND "foundIn" IS NULL
           AND NOT (COALESCE("seenAt" >= ?, FALSE) OR "startedAt" >= ?)
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ? AND "snapshotId" = "s"."id" AND NOT "isFound")`,
@@ -36,7 +36,7 @@ export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "wo
       ),
     /** Which of these snapshots, or of all with null, a destination is for, and no destination has a good copy of. */
     async waitingForFirst(ids: readonly string[] | null): Promise<ReadonlySet<string>> {
-      const isAsked = ids === null ? "TRUE" : `"s"."id" IN (${words.texts("?")})`;
+      const isAsked = ids === null ? "TRUE" : `"s"."id" IN (${dialect.texts("?")})`;
       const found = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "s"."id" FROM "Snapshot" AS "s" WHERE ${isAsked} AND "s"."archiveSha256" IS NOT NULL
           AND NOT EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "h" ON "h"."id" = "c"."destinationId"
@@ -73,7 +73,7 @@ export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "wo
       /** Reads only an index, in its order, because usually no copy is due. */
       const oldest = async (condition: string, ...params: Date[]) => {
         const [found] = await prisma.$queryRawUnsafe<{ id: string }[]>(
-          `SELECT "id" FROM "Copy" ${words.indexedBy("Copy_counts_idx")} WHERE "destinationId" = ? AND ${condition}
+          `SELECT "id" FROM "Copy" ${dialect.indexedBy("Copy_counts_idx")} WHERE "destinationId" = ? AND ${condition}
             ORDER BY "checkedAt" NULLS FIRST LIMIT 1`,
           ...[destinationId, ...params],
         );
@@ -115,7 +115,7 @@ export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "wo
         `SELECT "Copy"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy"
         WHERE "s"."id" IN (SELECT "id" FROM "Snapshot" WHERE "foundIn" = ?
             UNION SELECT "id" FROM "Snapshot" WHERE "takenAt" < ?)
-          AND "s"."id" = "snapshotId" AND ${words.unindexed('"destinationId"')} = ? AND "Copy"."state" = 'good' AND "s"."state" IN ('verified', 'stale')
+          AND "s"."id" = "snapshotId" AND ${dialect.unindexed('"destinationId"')} = ? AND "Copy"."state" = 'good' AND "s"."state" IN ('verified', 'stale')
           AND "s"."awayAt" IS NULL AND NOT "s"."pinned"
           AND CASE WHEN "isFound" THEN "s"."foundIn" = "destinationId" AND "Copy"."id" <> "destinationId" || '/' || "s"."id"
             ELSE "s"."takenAt" < ? END

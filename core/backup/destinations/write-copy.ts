@@ -16,10 +16,10 @@ import type { Ownership } from "./ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 import { copyTo, removeBefore } from "./transfer.ts";
 
-/** After that, an unreachable destination is tried twice a day, without an end. */
-const waitsMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minuteMs);
-/** After this many failures, a file that is there but can't be read is no longer expected to pass. */
-const readsMost = 3;
+/** The last delay repeats, so an unreachable destination is tried twice a day for as long as it takes. */
+const retryDelaysMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minuteMs);
+/** After this many failures, a file that is there but can't be read is recorded as unreadable. */
+const failedReadsMax = 3;
 
 export type CopyWriterDeps = {
   store: CopyStore;
@@ -30,12 +30,12 @@ export type CopyWriterDeps = {
   clock: Clock;
   log: Logger;
 };
-type Written = Stored & { objectName?: string; copiedAt: Date };
+type WrittenCopy = Stored & { objectName?: string; copiedAt: Date };
 /** Passes the bytes of an archive to `put`. */
-type Source = (put: (bytes: Readable) => Promise<void>) => Promise<void>;
+type ArchiveSource = (put: (bytes: Readable) => Promise<void>) => Promise<void>;
 
 const fromVersion =
-  (driver: Driver, name: string, version: string | null): Source =>
+  (driver: Driver, name: string, version: string | null): ArchiveSource =>
   async (put) => {
     const bytes = await driver.open(name, version);
     if (bytes === null) throw new AppError({ code: "storage_failed", userMessage: "The copy is missing." });
@@ -49,9 +49,9 @@ export function createCopyWriter(
   const { store, drivers, ownership, deletion, snapshots, checks, locks, clock, log } = deps;
   const now = (): Date => new Date(clock.nowMs());
   /** Snapshots that are currently read, and the destination that reads them. */
-  const busy = new Map<string, string>();
+  const destinationBySnapshot = new Map<string, string>();
   snapshots.addChangeGuard(async (id) => {
-    const name = busy.get(id);
+    const name = destinationBySnapshot.get(id);
     return name === undefined ? null : `It is currently being copied to ${name}. Try again in a moment.`;
   });
   const snapshotOf = ({ snapshotId }: CopyRecord) =>
@@ -67,13 +67,13 @@ export function createCopyWriter(
     failure: AppError,
   ): Promise<void> {
     const { userMessage: text, said } = failure;
-    const again = { state: "waiting", text, said } as const;
+    const waiting = { state: "waiting", text, said } as const;
     // A stop says nothing about the destination.
-    if (driver.signal.aborted) return void (await store.update(copy.id, { ...again, nextTryAt: now() }));
+    if (driver.signal.aborted) return void (await store.update(copy.id, { ...waiting, nextTryAt: now() }));
     log.warn({ snapshotId: copy.snapshotId, destination: name, reason: fullText(failure) }, "copy failed");
-    const waitMs = waitsMs[Math.min(copy.attempts, waitsMs.length - 1)] ?? dayMs;
+    const waitMs = retryDelaysMs[Math.min(copy.attempts, retryDelaysMs.length - 1)] ?? dayMs;
     const nextTryAt = new Date(clock.nowMs() + waitMs);
-    await store.update(copy.id, { ...again, attempts: copy.attempts + 1, nextTryAt });
+    await store.update(copy.id, { ...waiting, attempts: copy.attempts + 1, nextTryAt });
     await store.noteFailing(id, now());
   }
 
@@ -81,20 +81,22 @@ export function createCopyWriter(
    * Reads the known version, or else what the name leads to, or else what its deletion has hidden. A bucket that was
    * restored or replicated has the file, but not its version.
    */
-  async function read(
+  async function readExisting(
     driver: Driver,
     copy: CopyRecord,
-  ): Promise<{ found: CopyCondition | AppError; version: string | null }> {
+  ): Promise<{ condition: CopyCondition | AppError; version: string | null }> {
     const readVersion = async (version: string | null) => ({
       version,
-      found: await deletion.readCopy(driver, { ...copy, version }).catch((error: unknown) => {
-        if (copy.attempts + 1 < readsMost || copy.copiedAt === null || driver.signal.aborted) throw error;
+      condition: await deletion.readCopy(driver, { ...copy, version }).catch((error: unknown) => {
+        if (copy.attempts + 1 < failedReadsMax || copy.copiedAt === null || driver.signal.aborted)
+          throw error;
         return toAppError(error);
       }),
     });
-    const known = await readVersion(copy.version);
-    const current = known.found === "gone" && copy.version !== null ? await readVersion(null) : known;
-    if (current.found !== "gone" || copy.isFound) return current;
+    const recorded = await readVersion(copy.version);
+    const current =
+      recorded.condition === "gone" && copy.version !== null ? await readVersion(null) : recorded;
+    if (current.condition !== "gone" || copy.isFound) return current;
     const hidden = await hiddenVersionOf(driver, copy.objectName);
     return hidden === null ? current : readVersion(hidden);
   }
@@ -104,34 +106,34 @@ export function createCopyWriter(
     destination: DestinationRecord,
     driver: Driver,
     copy: CopyRecord,
-  ): Promise<Written | null> {
+  ): Promise<WrittenCopy | null> {
     const snapshot = await snapshotOf(copy);
     // The file of another program or installation is only read.
     const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
     const isLocal = canWrite && !isRemoteOnly(snapshot);
-    const fromArchive: Source = async (put) =>
+    const fromArchive: ArchiveSource = async (put) =>
       isLocal
         ? put(await (await snapshots.openArchive(copy.snapshotId)).open())
         : deps.fromCopies(copy.snapshotId, put, copy.id);
     if (isLocal && copy.copiedAt === null) return write(destination, driver, copy, fromArchive);
-    const { found, version } = await read(driver, copy);
-    if (found === "good") {
+    const { condition, version } = await readExisting(driver, copy);
+    if (condition === "good") {
       const lock = await locks.read(driver, { ...copy, version });
       return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? now(), ...lock };
     }
-    if (found === "hidden") {
+    if (condition === "hidden") {
       // Downloads need the version for as long as writing fails.
       await store.update(copy.id, { version });
       return write(destination, driver, { ...copy, version }, fromVersion(driver, copy.objectName, version));
     }
-    if (typeof found === "string" && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
+    if (typeof condition === "string" && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
       return write(destination, driver, copy, fromArchive);
     if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
-    else await checks.noteBad({ ...copy, state: "copying" }, found);
+    else await checks.noteBad({ ...copy, state: "copying" }, condition);
     return null;
   }
 
-  async function write(destination: DestinationRecord, driver: Driver, row: CopyRecord, from: Source) {
+  async function write(destination: DestinationRecord, driver: Driver, row: CopyRecord, from: ArchiveSource) {
     const mustEncrypt = drivers.isEncrypted(destination) && !row.objectName.endsWith(encryptedSuffix);
     const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
     const options = await locks.first(destination, copy);
@@ -151,17 +153,21 @@ export function createCopyWriter(
     /** @returns whether the destination worked. */
     async copyOne(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
       const { id, snapshotId } = copy;
-      busy.set(snapshotId, destination.name);
+      destinationBySnapshot.set(snapshotId, destination.name);
       await store.update(id, { state: "copying" });
       try {
         const written = await readOrWrite(destination, driver, copy);
         if (written === null) return true;
         // If the disk was unmounted since the last check, this copy is in the folder below it, not on the disk.
         const isDisk = destination.kind === "folder";
-        const held = isDisk ? await ownership.whyHeld(destination, driver, { atOnce: true }) : null;
-        if (held !== null) {
-          const isBelow = written.objectName !== undefined;
-          await store.update(id, { state: "waiting", text: held, ...(isBelow && { copiedAt: null }) });
+        const holdReason = isDisk ? await ownership.whyHeld(destination, driver, { atOnce: true }) : null;
+        if (holdReason !== null) {
+          const isBelowMountPoint = written.objectName !== undefined;
+          await store.update(id, {
+            state: "waiting",
+            text: holdReason,
+            ...(isBelowMountPoint && { copiedAt: null }),
+          });
           return false;
         }
         await store.update(id, {
@@ -179,7 +185,7 @@ export function createCopyWriter(
         await noteFailure(destination, driver, copy, toAppError(error));
         return false;
       } finally {
-        busy.delete(snapshotId);
+        destinationBySnapshot.delete(snapshotId);
       }
     },
   };

@@ -4,8 +4,8 @@ import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { type BackupCriteria, candidatesOf, othersLines, timesOf, unsignedWarning } from "./candidates.ts";
+import type { NewFiles } from "./create-data-folder.ts";
 import { databaseName } from "./held.ts";
-import type { Landing } from "./land.ts";
 import { NotSigned, type Reading } from "./read-part.ts";
 import { isDiskFull, type ReadDatabase, readDatabase, readFiles, reasonOf, utc } from "./read-series.ts";
 import { changesName, type Series, seriesIn, shortInstallation } from "./series.ts";
@@ -91,15 +91,15 @@ export async function chooseSeries(
   }
 
   return {
-    async restore(landing: Landing): Promise<{ names: string[]; backup: ChosenBackup }> {
+    async restore(newFiles: NewFiles): Promise<{ names: string[]; backup: ChosenBackup }> {
       for (const series of candidates) {
         // The recovery kit authenticates an encrypted series.
         const its = series.isEncrypted || series.owner === null ? null : key;
-        const reading = { driver, series, landing, onBytes, key: its, until: asked.until };
+        const reading = { driver, series, newFiles, onBytes, key: its, until: asked.until };
         const read = await tryDatabase(reading);
-        await landing.drop(changesName);
+        await newFiles.drop(changesName);
         if (read === null) {
-          await landing.drop(databaseName);
+          await newFiles.drop(databaseName);
           continue;
         }
         const files = await readFiles(reading, read);

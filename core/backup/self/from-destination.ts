@@ -6,8 +6,8 @@ import type { Env } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
+import { createDataFolder } from "./create-data-folder.ts";
 import { databaseName, keyName } from "./held.ts";
-import { landDataFolder } from "./land.ts";
 import { restoredKey, restoredNote } from "./restored.ts";
 import { listWithHidden } from "./with-hidden.ts";
 
@@ -34,12 +34,12 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
   });
   const contents = await listWithHidden(opened);
   const chosen = await chooseSeries({ ...contents, where }, options);
-  const { dataFolder, names, backup } = await landDataFolder(
+  const { dataFolder, names, backup } = await createDataFolder(
     { env, withArchives: false },
-    async (landing) => {
-      const restored = await chosen.restore(landing);
+    async (newFiles) => {
+      const restored = await chosen.restore(newFiles);
       const note = restoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
-      noteInCopy(landing.unfinished(databaseName), restoredKey, note);
+      noteInCopy(newFiles.unfinished(databaseName), restoredKey, note);
       return restored;
     },
   );

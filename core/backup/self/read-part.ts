@@ -5,8 +5,8 @@ import { buffer } from "node:stream/consumers";
 import { createGunzip } from "node:zlib";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { NewFiles } from "./create-data-folder.ts";
 import { anchorsName, databaseName, keyName } from "./held.ts";
-import type { Landing } from "./land.ts";
 import {
   aboutName,
   blockBytes,
@@ -23,7 +23,7 @@ import { entriesOf } from "./tar-entries.ts";
 export type Reading = {
   driver: Driver;
   series: Series;
-  landing: Landing;
+  newFiles: NewFiles;
   /** The instance key that must have signed each part; null: signatures aren't checked. */
   key: Pick<SecretBox, "sign"> | null;
   /** Later parts are left out. */
@@ -45,7 +45,7 @@ export async function applyPart(
   reading: Reading,
   { name: objectName, part }: Part,
 ): Promise<ReadPart | null> {
-  const { driver, series, landing, key, until } = reading;
+  const { driver, series, newFiles, key, until } = reading;
   const source = await driver.open(objectName);
   if (source === null) throw new Error(`${objectName} is missing`);
   source.on("data", (chunk: Buffer) => reading.onBytes(chunk.length));
@@ -61,7 +61,7 @@ export async function applyPart(
   for await (const entry of entriesOf(pipeline(source, createGunzip(), () => undefined))) {
     const { name } = entry.header;
     if (name === (part === 0 ? databaseName : changesName)) {
-      sums.set(name, await landing.write(name, entry));
+      sums.set(name, await newFiles.write(name, entry));
       continue;
     }
     if (!small.includes(name)) throw new Error(`it contains ${name}`);
@@ -77,16 +77,16 @@ export async function applyPart(
   if (signature !== null && !isSame(Buffer.from(signature), beside.get(signatureName))) throw new NotSigned();
   if (!sums.has(part === 0 ? databaseName : changesName) || (part === 0) !== (about.blocks === null))
     throw new Error(`${objectName} isn't part ${part} of a backup`);
-  if (about.blocks !== null) await applyChanges(landing, about, about.blocks);
+  if (about.blocks !== null) await applyChanges(newFiles, about, about.blocks);
   return { about, beside };
 }
 
 const isSame = (one: Buffer, other: Buffer | undefined): boolean =>
   one.length === other?.length && timingSafeEqual(one, other);
 
-async function applyChanges(landing: Landing, about: PartAbout, blocks: readonly number[]): Promise<void> {
-  const database = await open(landing.unfinished(databaseName), "r+");
-  const changes = await open(landing.unfinished(changesName), "r");
+async function applyChanges(newFiles: NewFiles, about: PartAbout, blocks: readonly number[]): Promise<void> {
+  const database = await open(newFiles.unfinished(databaseName), "r+");
+  const changes = await open(newFiles.unfinished(changesName), "r");
   try {
     let from = 0;
     for (const block of blocks) {
@@ -101,5 +101,5 @@ async function applyChanges(landing: Landing, about: PartAbout, blocks: readonly
     await changes.close();
     await database.close();
   }
-  await landing.drop(changesName);
+  await newFiles.drop(changesName);
 }

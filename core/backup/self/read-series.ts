@@ -37,7 +37,7 @@ export async function readDatabase(reading: Reading): Promise<ReadDatabase | nul
 
 /** Applies the first parts, up to an unreadable one. */
 async function applyParts(reading: Reading, most: number): Promise<Applied | null> {
-  for (const name of [databaseName, changesName]) await reading.landing.drop(name);
+  for (const name of [databaseName, changesName]) await reading.newFiles.drop(name);
   let last: Applied | null = null;
   for (const [at, part] of reading.series.parts.slice(0, most).entries()) {
     try {
@@ -55,8 +55,8 @@ async function applyParts(reading: Reading, most: number): Promise<Applied | nul
   return last;
 }
 
-async function examine({ landing }: Reading, about: PartAbout): Promise<ReturnType<typeof examineCopy>> {
-  const file = landing.unfinished(databaseName);
+async function examine({ newFiles }: Reading, about: PartAbout): Promise<ReturnType<typeof examineCopy>> {
+  const file = newFiles.unfinished(databaseName);
   const sumOfSums = createHash("sha256");
   for await (const block of createReadStream(file, { highWaterMark: blockBytes }))
     sumOfSums.update(
@@ -69,13 +69,13 @@ async function examine({ landing }: Reading, about: PartAbout): Promise<ReturnTy
 }
 
 /** Writes the files beside a database. @returns their names, and what is wrong with the others. */
-export async function readFiles({ driver, series, landing }: Reading, { about, beside }: ReadPart) {
+export async function readFiles({ driver, series, newFiles }: Reading, { about, beside }: ReadPart) {
   const names: string[] = [];
   const faults: string[] = [];
   for (const name of [anchorsName, keyName]) {
     const content = beside.get(name);
     if (content === undefined) continue;
-    await landing.write(name, Readable.from([content]));
+    await newFiles.write(name, Readable.from([content]));
     names.push(name);
   }
   for (const file of about.files.filter(({ name }) => isHeldName(name) && isSentName(name))) {
@@ -84,11 +84,11 @@ export async function readFiles({ driver, series, landing }: Reading, { about, b
       if (isDiskFull(error)) throw error;
       return "";
     };
-    const sum = source === null ? null : await landing.write(file.name, source).catch(unreadable);
+    const sum = source === null ? null : await newFiles.write(file.name, source).catch(unreadable);
     if (sum === file.sha256) names.push(file.name);
     else {
       faults.push(`${file.name} is ${sum === null ? "missing" : "damaged"}.`);
-      await landing.drop(file.name);
+      await newFiles.drop(file.name);
     }
   }
   return { names, faults };

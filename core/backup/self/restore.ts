@@ -3,8 +3,8 @@ import path from "node:path";
 import { noteInCopy, openFault } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { createDataFolder } from "./create-data-folder.ts";
 import { archivesName, databaseName, isHeldName, keyName, sumsName } from "./held.ts";
-import { landDataFolder } from "./land.ts";
 import { restoredKey, restoredNote } from "./restored.ts";
 import { entriesOf } from "./tar-entries.ts";
 
@@ -17,7 +17,7 @@ type Options = { env: Env; file: string; withArchives: boolean; onBytes: (bytes:
  */
 export async function restoreBackup({ env, file, withArchives, onBytes }: Options): Promise<RestoreReport> {
   try {
-    const { names, dataFolder } = await landDataFolder({ env, withArchives }, async (landing) => {
+    const { names, dataFolder } = await createDataFolder({ env, withArchives }, async (newFiles) => {
       const sums = new Map<string, string>();
       let list = "";
       for await (const entry of entriesIn(file, onBytes)) {
@@ -26,14 +26,14 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
         if (name === sumsName) {
           for await (const chunk of entry) list += chunk.toString("latin1");
         } else if (withArchives || !name.startsWith(`${archivesName}/`)) {
-          sums.set(name, await landing.write(name, entry));
+          sums.set(name, await newFiles.write(name, entry));
         } else entry.resume();
       }
       const names = checkedNames(file, list, sums, withArchives);
-      for (const name of sums.keys()) if (!names.includes(name)) await landing.drop(name);
+      for (const name of sums.keys()) if (!names.includes(name)) await newFiles.drop(name);
       // A rehearsal doesn't get production's archive folder, so it uses the copies.
       const note = restoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
-      noteInCopy(landing.unfinished(databaseName), restoredKey, note);
+      noteInCopy(newFiles.unfinished(databaseName), restoredKey, note);
       return { names };
     });
     return {

@@ -70,7 +70,7 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
       code: "invalid_input",
       userMessage: `${file} is a folder. Enter a file name.`,
     });
-  const letGo = lockBackup(path.join(dataFolder, "backup.lock"));
+  const unlock = lockBackup(path.join(dataFolder, "backup.lock"));
   const [partial, copy] = [`${file}.partial`, `${file}.records`];
   let tar: TarFile | null = null;
   try {
@@ -89,7 +89,7 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
     throw isAppError(error) || !(error instanceof Error && "code" in error) ? error : openFault(file, error);
   } finally {
     for (const left of [copy, `${copy}.partial`]) await rm(left, { force: true });
-    letGo();
+    unlock();
   }
 }
 

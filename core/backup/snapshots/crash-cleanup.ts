@@ -102,7 +102,7 @@ async function settleCutOff(deps: Deps, row: SnapshotRecord): Promise<void> {
 async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   await deps.deletion.removeSnapshot(row.id);
   // The row has the correlation ID of its creation. That of the deletion is in the audit log.
-  const began = (await deps.audit.openActs()).filter(
+  const began = (await deps.audit.openIntents()).filter(
     (act) => act.action === "snapshot.delete" && act.target.id === row.id,
   );
   for (const act of began) await deps.audit.write(act, "ok", "finished after a restart");

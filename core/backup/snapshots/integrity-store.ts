@@ -10,7 +10,7 @@ const missing = { state: "corrupt", failureCode: missingCode } as const;
 
 /** Which archives should be on the archive disk, and which of them are due to be verified. */
 export function createIntegrityStore(db: Database) {
-  const { prisma, words } = db;
+  const { prisma, dialect } = db;
   const { ask, askJson } = createAsk(prisma);
 
   return {
@@ -56,7 +56,7 @@ export function createIntegrityStore(db: Database) {
     /** For an archive folder that lacks archives: except for these, snapshots with a good or unread copy exist only there. */
     leaveToCopies: (now: Date, present: readonly string[]) =>
       prisma.$executeRawUnsafe(
-        `UPDATE "Snapshot" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND "id" NOT IN (${words.texts("?")})
+        `UPDATE "Snapshot" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND "id" NOT IN (${dialect.texts("?")})
           AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id"
             AND ("state" = 'good' OR ("state" IN ('waiting', 'copying') AND "copiedAt" IS NOT NULL)))`,
         now,
@@ -64,13 +64,13 @@ export function createIntegrityStore(db: Database) {
       ),
     /** Snapshots that exist only as copies. As one text, because there may be a hundred thousand. */
     async remoteOnlyIds(): Promise<ReadonlySet<string>> {
-      const text = `SELECT ${words.jsonText(words.jsonList('"id"'))} AS "json" FROM "Snapshot"
+      const text = `SELECT ${dialect.jsonText(dialect.jsonList('"id"'))} AS "json" FROM "Snapshot"
         WHERE "awayAt" IS NOT NULL AND ${isKeptSql}`;
       return new Set((await askJson<string[]>({ text, params: [] })).flat());
     },
     /** Which of these IDs have no row. */
     async withoutRow(ids: readonly string[]): Promise<string[]> {
-      const text = `SELECT "value" FROM (${words.texts("?")}) AS "given"
+      const text = `SELECT "value" FROM (${dialect.texts("?")}) AS "given"
         WHERE NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "given"."value")`;
       const found: { value: string }[][] = [];
       for (let at = 0; at < ids.length; at += idsAtOnce)

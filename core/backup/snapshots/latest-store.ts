@@ -34,13 +34,13 @@ const toPairs = (datacenters: readonly Datacenter[]): string =>
 const toIso = (stored: string): string => new Date(stored).toISOString();
 
 /** The latest snapshots of many datacenters in one query, by `keyOf`. Uploads don't count. */
-export function createLatestStore({ prisma, words }: Database) {
+export function createLatestStore({ prisma, dialect }: Database) {
   const { askJson } = createAsk(prisma);
-  const index = words.indexedBy(byDatacenter);
-  const row = words.jsonObject({
+  const index = dialect.indexedBy(byDatacenter);
+  const row = dialect.jsonObject({
     ...Object.fromEntries(columns.map((name) => [name, `"${name}"`])),
-    takenAt: words.jsonTime('"takenAt"'),
-    verifiedAt: words.jsonTime('"verifiedAt"'),
+    takenAt: dialect.jsonTime('"takenAt"'),
+    verifiedAt: dialect.jsonTime('"verifiedAt"'),
   });
 
   /** One step in an index for each datacenter. */
@@ -48,9 +48,9 @@ export function createLatestStore({ prisma, words }: Database) {
     (condition: string, indexed = "", origin = isTaken) =>
     async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
       const rows = await askJson<Datacenter & Latest>({
-        text: `SELECT ${words.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
+        text: `SELECT ${dialect.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
           SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${origin} AND ${condition} ${newestFirst} LIMIT 1)
-          FROM ${words.elements("?", "dc")})`,
+          FROM ${dialect.elements("?", "dc")})`,
         params: [time, toPairs(datacenters)],
       });
       return new Map(
@@ -94,11 +94,11 @@ export function createLatestStore({ prisma, words }: Database) {
       period: Span,
       most: number,
     ): Promise<Map<string, number[]>> {
-      const sizes = `(SELECT ${words.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}
+      const sizes = `(SELECT ${dialect.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}
         WHERE ${inDatacenter} AND ${isTaken} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
-      const found = words.jsonArray(words.json('"dc"."value"'), words.json(sizes));
+      const found = dialect.jsonArray(dialect.json('"dc"."value"'), dialect.json(sizes));
       const rows = await askJson<[[string, string], number[]]>({
-        text: `SELECT ${words.jsonText(found)} AS "json" FROM ${words.elements("?", "dc")}`,
+        text: `SELECT ${dialect.jsonText(found)} AS "json" FROM ${dialect.elements("?", "dc")}`,
         params: [...period, toPairs(datacenters)],
       });
       return new Map(rows.map(([[clusterId, datacenter], its]) => [keyOf({ clusterId, datacenter }), its]));

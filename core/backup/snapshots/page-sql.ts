@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { SqlWords } from "#core/engine/db/index.ts";
+import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { keptStates, type listInput } from "./contract.ts";
 
@@ -24,10 +24,10 @@ function any(parts: readonly Sql[]): Sql {
 
 const everyRow = all([]);
 /** The index contains all filtered columns. The rows are ten times as large. Counting every row needs neither. */
-const from = (words: SqlWords, { text }: Sql): string =>
+const from = (dialect: SqlDialect, { text }: Sql): string =>
   text === everyRow.text
     ? `FROM "Snapshot"`
-    : `FROM "Snapshot" ${words.indexedBy("Snapshot_search_idx")} WHERE ${text}`;
+    : `FROM "Snapshot" ${dialect.indexedBy("Snapshot_search_idx")} WHERE ${text}`;
 /** As defined in the index. */
 const searched = [
   { column: "note", isNullable: false },
@@ -38,7 +38,7 @@ const searched = [
 ];
 
 /** Which rows a filter leaves of those in reach. */
-export function matchingSql(words: SqlWords, filter: Filter, reach: Reach): Sql {
+export function matchingSql(dialect: SqlDialect, filter: Filter, reach: Reach): Sql {
   const { clusterId, datacenter, state, source, pinned, q } = filter;
   const same = Object.entries({ clusterId, datacenter, state, source }).flatMap(([column, value]) =>
     value === undefined ? [] : [sql(`"${column}" = ?`, value)],
@@ -49,7 +49,7 @@ export function matchingSql(words: SqlWords, filter: Filter, reach: Reach): Sql 
     ...(filter.from === undefined ? [] : [sql(`"takenAt" >= ?`, new Date(filter.from))]),
     ...(filter.to === undefined ? [] : [sql(`"takenAt" < ?`, new Date(filter.to))]),
     ...(reach === null ? [] : [any(reach.map(inScopeSql))]),
-    ...(q === undefined || q === "" ? [] : [textSql(words, q)]),
+    ...(q === undefined || q === "" ? [] : [textSql(dialect, q)]),
   ]);
 }
 
@@ -60,13 +60,13 @@ const inScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; datac
   ]);
 
 /** Any part of a text, or the beginning of an id or a checksum, or a Raft index as a whole. */
-function textSql(words: SqlWords, q: string): Sql {
+function textSql(dialect: SqlDialect, q: string): Sql {
   const digits = q.replace(/,/g, "");
   const checksum = q.replace(/\s/g, "");
   return any([
-    sql(`${words.joined(...searched)} ${words.like} ?`, `%${q}%`),
-    sql(`"id" ${words.like} ?`, `${q}%`),
-    ...(/^[0-9a-f]+$/i.test(checksum) ? [sql(`"archiveSha256" ${words.like} ?`, `${checksum}%`)] : []),
+    sql(`${dialect.joined(...searched)} ${dialect.like} ?`, `%${q}%`),
+    sql(`"id" ${dialect.like} ?`, `${q}%`),
+    ...(/^[0-9a-f]+$/i.test(checksum) ? [sql(`"archiveSha256" ${dialect.like} ?`, `${checksum}%`)] : []),
     ...(/^\d{1,15}$/.test(digits) ? [sql(`"raftIndex" = ?`, Number(digits))] : []),
   ]);
 }
@@ -78,18 +78,18 @@ function beyondSql({ takenAt, id, direction }: Cursor): Sql {
 }
 
 /** The ids behind a cursor, in its direction's order. */
-export function idsSql(words: SqlWords, matching: Sql, cursor: Cursor | null, limit: number): Sql {
+export function idsSql(dialect: SqlDialect, matching: Sql, cursor: Cursor | null, limit: number): Sql {
   const wanted = cursor === null ? matching : all([beyondSql(cursor), matching]);
   const order = cursor?.direction === "newer" ? `"takenAt", "id"` : `"takenAt" DESC, "id" DESC`;
-  return sql(`SELECT "id" ${from(words, wanted)} ORDER BY ${order} LIMIT ${limit}`, ...wanted.params);
+  return sql(`SELECT "id" ${from(dialect, wanted)} ORDER BY ${order} LIMIT ${limit}`, ...wanted.params);
 }
 
 /** The number of matches, and how many of them are newer than the first row of a page. null: it is the first page. */
-export function countsSql(words: SqlWords, matching: Sql, first: Position | null): Sql {
+export function countsSql(dialect: SqlDialect, matching: Sql, first: Position | null): Sql {
   const newer = first === null ? null : beyondSql({ ...first, direction: "newer" });
   const offset = newer === null ? "0" : `count(*) FILTER (WHERE ${newer.text})`;
   return sql(
-    `SELECT count(*) AS "total", ${offset} AS "offset" ${from(words, matching)}`,
+    `SELECT count(*) AS "total", ${offset} AS "offset" ${from(dialect, matching)}`,
     ...(newer?.params ?? []),
     ...matching.params,
   );

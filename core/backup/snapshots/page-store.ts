@@ -9,7 +9,7 @@ import { newestFirst } from "./row-filters.ts";
 
 /** The list of snapshots, page by page. */
 export function createPageStore(db: Database) {
-  const { prisma, words } = db;
+  const { prisma, dialect } = db;
   const { ask } = createAsk(prisma);
 
   async function storedIn(reach: Reach) {
@@ -19,10 +19,10 @@ export function createPageStore(db: Database) {
 
   return {
     async page(input: z.output<typeof listInput>, reach: Reach) {
-      const matching = matchingSql(words, input, reach);
+      const matching = matchingSql(dialect, input, reach);
       const cursor = input.cursor === undefined ? null : parseCursor(input.cursor);
       const backwards = cursor?.direction === "newer";
-      const found = await ask<{ id: string }>(idsSql(words, matching, cursor, input.limit + 1));
+      const found = await ask<{ id: string }>(idsSql(dialect, matching, cursor, input.limit + 1));
       const ids = found.slice(0, input.limit).map(({ id }) => id);
       const rows = await prisma.snapshot.findMany({ where: { id: { in: ids } }, orderBy: newestFirst });
       const first = rows[0];
@@ -31,7 +31,7 @@ export function createPageStore(db: Database) {
         isAll || first === undefined
           ? [{ total: found.length, offset: 0 }]
           : await ask<{ total: bigint; offset: bigint }>(
-              pageCountsSql(words, matching, cursor === null ? null : first),
+              pageCountsSql(dialect, matching, cursor === null ? null : first),
             );
       const { total, offset } = { total: Number(counts?.total), offset: Number(counts?.offset) };
       const stored = await storedIn(reach);

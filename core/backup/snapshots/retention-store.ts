@@ -37,7 +37,7 @@ type KeptColumns = [
 
 /** What retention reads about snapshots and their pins. */
 export function createRetentionStore(db: Database) {
-  const { prisma, words } = db;
+  const { prisma, dialect } = db;
   const { askJson } = createAsk(prisma);
 
   return {
@@ -46,18 +46,18 @@ export function createRetentionStore(db: Database) {
      * programs. There may be a hundred thousand, so this reads only the needed columns.
      */
     async keptOf({ clusterId, datacenter }: Datacenter): Promise<KeptSnapshot[]> {
-      const columns = words.jsonArray(
+      const columns = dialect.jsonArray(
         '"id"',
         '"state"',
-        ...['"takenAt"', '"startedAt"', '"seenAt"'].map(words.jsonTime),
+        ...['"takenAt"', '"startedAt"', '"seenAt"'].map(dialect.jsonTime),
         ...[`"mode" = 'file'`, '"pinned"', `"drillState" = 'passed' OR "restoredAt" IS NOT NULL`].map(
           (flag) => `CAST(${flag} AS INTEGER)`,
         ),
         'CASE WHEN "awayAt" IS NULL THEN "archiveBytes" ELSE 0 END',
         '"source"',
       );
-      const text = `SELECT ${words.jsonText(words.jsonList(columns))} AS "json" FROM "Snapshot"
-        WHERE "clusterId" = ? AND "datacenter" = ? AND ${words.unindexed('"foundIn"')} IS NULL AND ${isKeptSql}`;
+      const text = `SELECT ${dialect.jsonText(dialect.jsonList(columns))} AS "json" FROM "Snapshot"
+        WHERE "clusterId" = ? AND "datacenter" = ? AND ${dialect.unindexed('"foundIn"')} IS NULL AND ${isKeptSql}`;
       const [found = []] = await askJson<KeptColumns[]>({ text, params: [clusterId, datacenter] });
       return found.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source]) => ({
         id,

@@ -48,7 +48,7 @@ export async function storeArchive(options: {
       return await deliverUnstored({
         failure,
         unwritten,
-        source: goingOn(source),
+        source: leftOpen(source),
         delivery,
         signal,
         onBytes,
@@ -70,7 +70,7 @@ export async function storeArchive(options: {
   const verifying = feed(thread, archive.growing, delivery);
   try {
     if (archive.growing !== undefined) await delivery?.follow(archive.growing.path);
-    for await (const chunk of goingOn(source)) {
+    for await (const chunk of leftOpen(source)) {
       signal.throwIfAborted();
       onBytes(chunk.length);
       await Promise.all([archive.write(chunk), verifying.write(chunk)]);
@@ -92,7 +92,7 @@ export async function storeArchive(options: {
 }
 
 /** Continues a source without closing it at the end, so that the next reader can continue, too. */
-const goingOn = (source: AsyncIterator<Buffer>): AsyncIterable<Buffer> => ({
+const leftOpen = (source: AsyncIterator<Buffer>): AsyncIterable<Buffer> => ({
   [Symbol.asyncIterator]: () => ({ next: () => source.next() }),
 });
 

@@ -1,4 +1,4 @@
-import type { SqlWords } from "#core/engine/db/index.ts";
+import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { Sql } from "./page-sql.ts";
 
@@ -55,19 +55,19 @@ export function partsOf([from, to]: Span, parts: number): string {
 }
 
 /** Selects from a datacenter's snapshots in a period. Ignores uploads, which say nothing about its state. */
-const inPart = (words: SqlWords, answer: string, condition: string): string =>
+const inPart = (dialect: SqlDialect, answer: string, condition: string): string =>
   `(SELECT ${answer} FROM "Snapshot" WHERE "clusterId" = "dc"."clusterId" AND "datacenter" = "dc"."datacenter" AND "mode" <> 'file'
-      AND "takenAt" >= ${words.toTime(`"part"."value" ->> 0`)} AND "takenAt" < ${words.toTime(`"part"."value" ->> 1`)} AND ${condition})`;
+      AND "takenAt" >= ${dialect.toTime(`"part"."value" ->> 0`)} AND "takenAt" < ${dialect.toTime(`"part"."value" ->> 1`)} AND ${condition})`;
 
 /** A JSON array with one answer per part. */
 const forEachPart = (
-  words: SqlWords,
+  dialect: SqlDialect,
   answer: string,
   { clusterId, datacenter }: Datacenter,
   parts: string,
 ): Sql => ({
-  text: `SELECT ${words.jsonText(words.jsonList(answer))} AS "json"
-    FROM (SELECT ? AS "clusterId", ? AS "datacenter") AS "dc", ${words.elements("?", "part")}`,
+  text: `SELECT ${dialect.jsonText(dialect.jsonList(answer))} AS "json"
+    FROM (SELECT ? AS "clusterId", ? AS "datacenter") AS "dc", ${dialect.elements("?", "part")}`,
   params: [clusterId, datacenter, parts],
 });
 
@@ -79,36 +79,36 @@ export type Counts = [good: number, stale: Some, failed: Some];
  * The number of good, stale and failed snapshots. Each of these is a range of an index, which takes a third of the time
  * of one pass over all states.
  */
-export function countsSql(words: SqlWords, dc: Datacenter, parts: string): Sql {
-  const some = words.jsonArray("count(*)", words.jsonTime('max("takenAt")'));
-  const answer = words.jsonArray(
-    inPart(words, "count(*)", `"state" = 'verified'`),
-    words.json(inPart(words, some, `"state" = 'stale'`)),
-    words.json(inPart(words, some, `"state" IN ('failed', 'corrupt')`)),
+export function countsSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
+  const some = dialect.jsonArray("count(*)", dialect.jsonTime('max("takenAt")'));
+  const answer = dialect.jsonArray(
+    inPart(dialect, "count(*)", `"state" = 'verified'`),
+    dialect.json(inPart(dialect, some, `"state" = 'stale'`)),
+    dialect.json(inPart(dialect, some, `"state" IN ('failed', 'corrupt')`)),
   );
-  return forEachPart(words, answer, dc, parts);
+  return forEachPart(dialect, answer, dc, parts);
 }
 
 export type Size = [takenAt: string, archiveBytes: number, raftIndex: number | null];
-const size = (words: SqlWords) =>
-  words.jsonArray(words.jsonTime('"takenAt"'), '"archiveBytes"', '"raftIndex"');
+const size = (dialect: SqlDialect) =>
+  dialect.jsonArray(dialect.jsonTime('"takenAt"'), '"archiveBytes"', '"raftIndex"');
 const hasSize = `"archiveBytes" IS NOT NULL`;
 
 /** The first `most` snapshots with a size in a period, as one JSON array. */
 export const sizesSql = (
-  words: SqlWords,
+  dialect: SqlDialect,
   { clusterId, datacenter }: Datacenter,
   [from, to]: Span,
   most: number,
 ): Sql => ({
-  text: `SELECT ${words.jsonText(words.jsonList(size(words)))} AS "json" FROM (
+  text: `SELECT ${dialect.jsonText(dialect.jsonList(size(dialect)))} AS "json" FROM (
     SELECT "takenAt", "archiveBytes", "raftIndex" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "mode" <> 'file'
       AND "takenAt" >= ? AND "takenAt" < ? AND ${hasSize} ORDER BY "takenAt", "id" LIMIT ${most}) AS "sized"`,
   params: [clusterId, datacenter, from, to],
 });
 
 /** The latest snapshot with a size in each part, or null. */
-export function newestSizesSql(words: SqlWords, dc: Datacenter, parts: string): Sql {
-  const newest = inPart(words, size(words), `${hasSize} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`);
-  return forEachPart(words, words.json(newest), dc, parts);
+export function newestSizesSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
+  const newest = inPart(dialect, size(dialect), `${hasSize} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`);
+  return forEachPart(dialect, dialect.json(newest), dc, parts);
 }

@@ -23,7 +23,7 @@ const latestAttempts = 10;
 
 /** What the overview says of each datacenter's snapshots. */
 export function createSummaryStore(db: Database) {
-  const { prisma, words } = db;
+  const { prisma, dialect } = db;
   const latest = createLatestStore(db);
   const { ask, askJson } = createAsk(prisma);
 
@@ -86,16 +86,16 @@ export function createSummaryStore(db: Database) {
     },
     /** The number of good, stale and failed snapshots in each part of a period. */
     async counts(dc: Datacenter, period: Span, parts: number): Promise<Counts[]> {
-      const [counts = []] = await askJson<Counts[]>(countsSql(words, dc, partsOf(period, parts)));
+      const [counts = []] = await askJson<Counts[]>(countsSql(dialect, dc, partsOf(period, parts)));
       return counts;
     },
     /** The sizes in a period, oldest first. If there are more than `most`, the latest one in each part of it. */
     async sizes(dc: Datacenter, period: Span, most: number) {
-      const [all = []] = await askJson<(Size | null)[]>(sizesSql(words, dc, period, most + 1));
+      const [all = []] = await askJson<(Size | null)[]>(sizesSql(dialect, dc, period, most + 1));
       const [found = []] =
         all.length <= most
           ? [all]
-          : await askJson<(Size | null)[]>(newestSizesSql(words, dc, partsOf(period, most)));
+          : await askJson<(Size | null)[]>(newestSizesSql(dialect, dc, partsOf(period, most)));
       return found
         .filter((one) => one !== null)
         .map(([takenAt, archiveBytes, raftIndex]) => ({

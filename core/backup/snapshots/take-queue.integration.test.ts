@@ -3,7 +3,7 @@ import { openRestoreFixture, quickRestores } from "#testing/fixtures/restore-fix
 import { waitFor } from "#testing/wait-for.ts";
 
 let fixture: Awaited<ReturnType<typeof openRestoreFixture>>;
-let letGo: () => void = () => undefined;
+let release: () => void = () => undefined;
 
 const take = () => fixture.snapkeep().beginTake({ datacenter: "dc2" });
 const inPhase = (id: string, phase: string) =>
@@ -13,10 +13,10 @@ const inPhase = (id: string, phase: string) =>
     return row.progress.phase === phase ? row : null;
   });
 
-/** Blocks two snapshots of dc2 in the middle until `letGo`, which is the maximum in parallel. */
+/** Blocks two snapshots of dc2 in the middle until `release`, which is the maximum in parallel. */
 async function holdTwo(): Promise<string[]> {
   const until = new Promise<void>((resolve) => {
-    letGo = resolve;
+    release = resolve;
   });
   const stall = { kind: "at-response-byte", atByte: 1_000, run: () => until } as const;
   // Blocks any number of requests: waiting snapshots send theirs only when all may continue.
@@ -34,7 +34,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  letGo();
+  release();
   await fixture?.close();
 });
 
@@ -49,7 +49,7 @@ it("a third snapshot waits and shows it, can be cancelled, and has the time of i
     failureText: "Cancelled by ada. Nothing was stored.",
   });
   const goneOnMs = Date.now();
-  letGo();
+  release();
   for (const one of [...held, id])
     expect(await fixture.snapkeep().waitForSnapshot(one)).toMatchObject({ state: "verified" });
   const row = await fixture.snapkeep().snapshotRow(id);
@@ -60,7 +60,7 @@ it("a stop cancels a waiting snapshot, with the reason", async () => {
   await holdTwo();
   const id = await take();
   await inPhase(id, "waiting");
-  await fixture.startAgain(() => letGo());
+  await fixture.startAgain(() => release());
   expect(await fixture.snapkeep().snapshotRow(id)).toMatchObject({
     state: "failed",
     failureText: "Snapkeep stopped before the snapshot was complete. Nothing was stored.",

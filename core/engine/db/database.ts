@@ -7,8 +7,8 @@ import { keepingStatements } from "./kept-statements.ts";
 import { applyMigrations, assertMigrated } from "./migrations.ts";
 import { busyTimeoutMs } from "./once-unlocked.ts";
 import { createGate, oneAtATime, takingTurns } from "./one-at-a-time.ts";
-import type { SqlWords } from "./sql-words.ts";
-import { sqliteWords } from "./sqlite-words.ts";
+import type { SqlDialect } from "./sql-dialect.ts";
+import { sqliteDialect } from "./sqlite-dialect.ts";
 
 /** The client or one of its open transactions. */
 export type Tx = Prisma.TransactionClient;
@@ -19,7 +19,7 @@ export type ActContext = OperationContext<Tx>;
 export type Database = {
   prisma: PrismaClient;
   /** The differences of this database for SQL that works on both. */
-  words: SqlWords;
+  dialect: SqlDialect;
   /** Runs `work` in a transaction: all changes are committed, or none. */
   transaction<T>(work: (tx: Tx) => Promise<T>): Promise<T>;
   /** Whether the caller is inside a transaction. */
@@ -65,7 +65,7 @@ export async function openDatabase(options: {
   await prisma.$queryRawUnsafe("PRAGMA foreign_keys = ON");
   return {
     prisma,
-    words: sqliteWords,
+    dialect: sqliteDialect,
     transaction: (work) => prisma.$transaction(work),
     isInTransaction: () => gate.current() === "transaction",
     migration,

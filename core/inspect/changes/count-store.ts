@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import type { Database, SqlWords } from "#core/engine/db/index.ts";
+import type { Database, SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { parseTransientJson, storedJson } from "#core/kernel/stored-json.ts";
 import type { Counted } from "./rule.ts";
@@ -20,13 +20,13 @@ const isUsual = `(change."removalId" IS NULL OR EXISTS (SELECT 1 FROM "Loss"
   WHERE "Loss"."id" = change."removalId" AND ("Loss"."endedAt" IS NULL OR "Loss"."markedBy" IS NOT NULL)))`;
 const newestChangeFirst = `ORDER BY change."takenAt" DESC, change."id" DESC`;
 
-const countedSql = (words: SqlWords, condition: string) => `
-  SELECT ${words.jsonText(words.jsonList(words.jsonArray('"id"', words.jsonTime('"takenAt"'), '"countsJson"')))} AS "json" FROM (
+const countedSql = (dialect: SqlDialect, condition: string) => `
+  SELECT ${dialect.jsonText(dialect.jsonList(dialect.jsonArray('"id"', dialect.jsonTime('"takenAt"'), '"countsJson"')))} AS "json" FROM (
     SELECT change."id", change."takenAt", change."countsJson" FROM "SnapshotChange" change
     WHERE change."clusterId" = ? AND change."datacenter" = ? AND ${isCounted} AND ${condition} ${newestChangeFirst}`;
 
 /** For each datacenter of a JSON list, its latest kept snapshot and the counts of the latest one in a period. */
-function latestWithSampleSql({ elements, json, jsonArray, jsonList, jsonText }: SqlWords): string {
+function latestWithSampleSql({ elements, json, jsonArray, jsonList, jsonText }: SqlDialect): string {
   const latest = (value: string, condition: string) =>
     `(SELECT ${value} FROM "SnapshotChange" change WHERE change."clusterId" = "dc"."value" ->> 'clusterId'
       AND change."datacenter" = "dc"."value" ->> 'datacenter' AND ${isCounted} AND ${condition} ${newestChangeFirst} LIMIT 1)`;
@@ -44,7 +44,7 @@ function toCounted([id, takenAt, countsJson]: CountRow): CountedSnapshot[] {
 }
 
 /** Reads the numbers of records that were stored with the summaries. */
-export function createCountStore({ prisma, words }: Database) {
+export function createCountStore({ prisma, dialect }: Database) {
   /** As one text, because there can be a snapshot for every minute of a month. */
   async function rowsOf(text: string, params: readonly unknown[]): Promise<CountRow[]> {
     const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(`${text}) AS "counted"`, ...params);
@@ -61,14 +61,14 @@ export function createCountStore({ prisma, words }: Database) {
     history: (dc: Datacenter, { since, until, restoreId }: { since: Date; until: Date; restoreId: string }) =>
       counted(
         countedSql(
-          words,
+          dialect,
           `change."takenAt" >= ? AND change."takenAt" < ? AND (${isUsual} OR change."removalId" = ?)`,
         ),
         [dc.clusterId, dc.datacenter, since, until, restoreId],
       ),
     /** The latest of these snapshots up to a time. */
     latestUntil: (dc: Datacenter, until: Date) =>
-      counted(`${countedSql(words, `change."takenAt" <= ? AND ${isUsual}`)} LIMIT 1`, [
+      counted(`${countedSql(dialect, `change."takenAt" <= ? AND ${isUsual}`)} LIMIT 1`, [
         dc.clusterId,
         dc.datacenter,
         until,
@@ -78,7 +78,7 @@ export function createCountStore({ prisma, words }: Database) {
       // The first one is usually wanted, and a full page would search the summaries of a whole year.
       for (let offset = 0, size = 1; ; offset += size, size = keptPage) {
         const params = [clusterId, datacenter, size, offset];
-        const found = await rowsOf(`${countedSql(words, isKept)} LIMIT ? OFFSET ?`, params);
+        const found = await rowsOf(`${countedSql(dialect, isKept)} LIMIT ? OFFSET ?`, params);
         yield* found.flatMap(toCounted);
         if (found.length < size) return;
       }
@@ -92,7 +92,7 @@ export function createCountStore({ prisma, words }: Database) {
         datacenters.map(({ clusterId, datacenter }) => ({ clusterId, datacenter })),
       );
       const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
-        latestWithSampleSql(words),
+        latestWithSampleSql(dialect),
         since,
         until,
         list,

@@ -1,5 +1,5 @@
 import type { Loss, Prisma, SnapshotChange } from "#core/engine/db/generated/client.ts";
-import type { Database, SqlWords, Tx } from "#core/engine/db/index.ts";
+import type { Database, SqlDialect, Tx } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
@@ -36,13 +36,13 @@ const damagedSql = `
   LIMIT 500`;
 
 /** Snapshots of a cluster that were counted before all of these were. */
-const uncountedSql = (words: SqlWords): string => `
+const uncountedSql = (dialect: SqlDialect): string => `
   SELECT change."id" FROM "SnapshotChange" change JOIN "Snapshot" ON "Snapshot"."id" = change."id"
   WHERE change."clusterId" = ? AND change."takenAt" >= ? AND change."isTaken" AND "Snapshot"."recordChangesJson" IS NOT NULL
-    AND EXISTS (SELECT 1 FROM (${words.texts("?")}) AS "wanted" WHERE "value" NOT IN (${words.names('change."countsJson"')}))
+    AND EXISTS (SELECT 1 FROM (${dialect.texts("?")}) AS "wanted" WHERE "value" NOT IN (${dialect.names('change."countsJson"')}))
   LIMIT 500`;
 
-export function createChangeStore({ prisma, words }: Database) {
+export function createChangeStore({ prisma, dialect }: Database) {
   const whereOf = ({ clusterId, datacenter, since }: ChangeFilter) => ({
     ...(clusterId === undefined ? {} : { clusterId }),
     ...(datacenter === undefined ? {} : { datacenter }),
@@ -122,7 +122,7 @@ export function createChangeStore({ prisma, words }: Database) {
     async countAlso(clusterId: string, names: readonly string[], since: Date): Promise<void> {
       for (;;) {
         const params = [clusterId, since, JSON.stringify(names)];
-        const found = await prisma.$queryRawUnsafe<{ id: string }[]>(uncountedSql(words), ...params);
+        const found = await prisma.$queryRawUnsafe<{ id: string }[]>(uncountedSql(dialect), ...params);
         if (found.length === 0) return;
         await compareAgain(found.map(({ id }) => id));
       }

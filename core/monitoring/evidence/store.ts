@@ -53,9 +53,9 @@ const boundsIn = (table: string, { from, until }: Span) =>
   [from, until].map((at) => (hasTextTimes(table) ? toStoredTime(at) : at));
 
 /** Reads the data of a period, in slices of time. Writes nothing. */
-export function createEvidenceStore({ prisma, words }: Database) {
-  const { jsonFlag, unindexed } = words;
-  const time = (column: string): string => words.jsonTime(`"row"."${column}"`);
+export function createEvidenceStore({ prisma, dialect }: Database) {
+  const { jsonFlag, unindexed } = dialect;
+  const time = (column: string): string => dialect.jsonTime(`"row"."${column}"`);
   const within = ({ from, until }: Span) => ({ gte: from, lt: until });
 
   /** As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index. */
@@ -63,9 +63,9 @@ export function createEvidenceStore({ prisma, words }: Database) {
     <Row>(table: string, timeColumn: string, values: readonly string[], condition = "true") =>
     async (slice: Span, scope: ScopeFilter): Promise<Row[]> => {
       const given = Object.entries(scope).filter(([, value]) => value !== undefined);
-      const list = words.jsonList(words.jsonArray('"clusterId"', '"datacenter"', ...values));
+      const list = dialect.jsonList(dialect.jsonArray('"clusterId"', '"datacenter"', ...values));
       const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
-        `SELECT ${words.jsonText(list)} AS "json" FROM "${table}" AS "row"
+        `SELECT ${dialect.jsonText(list)} AS "json" FROM "${table}" AS "row"
         WHERE "${timeColumn}" >= ? AND "${timeColumn}" < ? AND ${condition}
         ${given.map(([column]) => `AND ${unindexed(`"${column}"`)} = ?`).join(" ")}`,
         ...boundsIn(table, slice),
@@ -79,7 +79,7 @@ export function createEvidenceStore({ prisma, words }: Database) {
     async (span) => {
       const end = hasTextTimes(table) ? `"${column}"` : time(column);
       const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
-        `SELECT ${words.jsonText(words.jsonArray(end))} AS "json" FROM (SELECT "${column}" FROM "${table}"
+        `SELECT ${dialect.jsonText(dialect.jsonArray(end))} AS "json" FROM (SELECT "${column}" FROM "${table}"
         WHERE "${column}" >= ? AND "${column}" < ? ORDER BY "${column}" LIMIT 1 OFFSET ${rows}) AS "row"`,
         ...boundsIn(table, span),
       );

@@ -56,7 +56,7 @@ export function createSettingsReader(deps: {
       ...toDestination(row, drivers.knownConfigOf(row)),
       recoveryKit: drivers.kitOf(row),
       // Snapkeep doesn't back up PostgreSQL.
-      getsDatabase: db.words.database === "sqlite" && getsDatabase(row),
+      getsDatabase: db.dialect.database === "sqlite" && getsDatabase(row),
     })),
     channels: (await alerts.channels()).map((row) => toChannel(row, knownChannelConfig(box, row))),
   });

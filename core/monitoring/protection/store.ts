@@ -24,7 +24,7 @@ export type LatestRun = { state: RunState; dueAt: Date };
 export type ProtectionStore = ReturnType<typeof createProtectionStore>;
 
 /** Each function is one query, however many datacenters there are. */
-export function createProtectionStore({ prisma, words }: Database) {
+export function createProtectionStore({ prisma, dialect }: Database) {
   return {
     marks: async (tx: Tx = prisma): Promise<Marks> => storedMarks.readOr(await readSetting(tx, marksKey), {}),
     putMarks: (all: Marks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(all)),
@@ -35,9 +35,9 @@ export function createProtectionStore({ prisma, words }: Database) {
       upTo: Date,
     ): Promise<(LatestRun & Datacenter)[]> => {
       const rows = await prisma.$queryRawUnsafe<(Datacenter & { state: RunState; dueAt: string | Date })[]>(
-        `SELECT "r"."clusterId", "r"."datacenter", "r"."state", "r"."dueAt" FROM ${words.elements("?", "p")}
+        `SELECT "r"."clusterId", "r"."datacenter", "r"."state", "r"."dueAt" FROM ${dialect.elements("?", "p")}
         JOIN "ScheduleRun" AS "r" ON "r"."id" = (
-          SELECT "id" FROM "ScheduleRun" ${words.indexedBy("ScheduleRun_scheduleId_datacenter_dueAt_idx")}
+          SELECT "id" FROM "ScheduleRun" ${dialect.indexedBy("ScheduleRun_scheduleId_datacenter_dueAt_idx")}
           WHERE "scheduleId" = "p"."value" ->> 'scheduleId' AND "datacenter" = "p"."value" ->> 'datacenter'
             AND "dueAt" <= ? AND "state" NOT IN ('running', 'skipped')
           ORDER BY "dueAt" DESC LIMIT 1)`,
@@ -54,13 +54,13 @@ export function createProtectionStore({ prisma, words }: Database) {
     async latestCopies(datacenters: readonly Datacenter[], destinationIds: readonly string[], upTo: Date) {
       type Row = Datacenter & { destinationId: string; takenAt: string | Date };
       const rows = await prisma.$queryRawUnsafe<Row[]>(
-        `SELECT "o"."clusterId", "o"."datacenter", "o"."destinationId", "o"."takenAt" FROM ${words.elements("?", "p")}
+        `SELECT "o"."clusterId", "o"."datacenter", "o"."destinationId", "o"."takenAt" FROM ${dialect.elements("?", "p")}
         JOIN "Copy" AS "o" ON "o"."id" = (
-          SELECT "c"."id" FROM "Snapshot" AS "s" ${words.indexedBy(byDatacenter)}
-          CROSS JOIN "Copy" AS "c" ${words.indexedBy("Copy_snapshotId_idx")}
+          SELECT "c"."id" FROM "Snapshot" AS "s" ${dialect.indexedBy(byDatacenter)}
+          CROSS JOIN "Copy" AS "c" ${dialect.indexedBy("Copy_snapshotId_idx")}
           WHERE "s"."clusterId" = "p"."value" ->> 'clusterId' AND "s"."datacenter" = "p"."value" ->> 'datacenter'
             AND "s"."takenAt" <= ? AND "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isStale"
-            AND "c"."leftAt" IS NULL AND ${words.unindexed('"c"."destinationId"')} IN (${words.texts("?")})
+            AND "c"."leftAt" IS NULL AND ${dialect.unindexed('"c"."destinationId"')} IN (${dialect.texts("?")})
             AND ${notReplacedSql('"s"."id"')}
           ORDER BY "s"."takenAt" DESC LIMIT 1)`,
         JSON.stringify(datacenters.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }))),
@@ -74,7 +74,7 @@ export function createProtectionStore({ prisma, words }: Database) {
     async lastDeliveries(channelIds: readonly string[]) {
       type Row = { channelId: string; state: ColumnTypes["Delivery"]["state"]; at: string | Date };
       const rows = await prisma.$queryRawUnsafe<Row[]>(
-        `SELECT "d"."channelId", "d"."state", "d"."at" FROM (${words.texts("?")}) AS "c"
+        `SELECT "d"."channelId", "d"."state", "d"."at" FROM (${dialect.texts("?")}) AS "c"
         JOIN "Delivery" AS "d" ON "d"."id" = (
           SELECT "id" FROM "Delivery" WHERE "channelId" = "c"."value" AND "attempts" > 0
           ORDER BY "at" DESC, "id" DESC LIMIT 1)`,

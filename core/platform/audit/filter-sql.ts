@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { SqlWords } from "#core/engine/db/index.ts";
+import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { auditFilter } from "./contract.ts";
 import { toStoredTime } from "./rows.ts";
 
@@ -81,7 +81,7 @@ export function notBeyondSql(cursor: Cursor | null, direction: Direction): Sql[]
  * A condition that is checked row by row, written so that the database doesn't choose its index instead of the
  * driver's.
  */
-export function residualSql({ unindexed, texts }: SqlWords, { column, values }: Condition): Sql {
+export function residualSql({ unindexed, texts }: SqlDialect, { column, values }: Condition): Sql {
   const value = unindexed(`"${column}"`);
   return values.length === 1
     ? sql(`${value} = ?`, [...values])

@@ -34,7 +34,7 @@ export function createFolderFiles({
   folder: string;
   host?: string | undefined;
 }) {
-  const isOnly = store.words.database === "sqlite";
+  const isOnly = store.dialect.database === "sqlite";
   let identified: Promise<string> | null = null;
 
   async function readKnown(): Promise<FolderRegister | null> {

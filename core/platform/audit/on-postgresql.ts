@@ -1,4 +1,4 @@
-import { postgresqlWords } from "#core/engine/db/index.ts";
+import { postgresqlDialect } from "#core/engine/db/index.ts";
 import { type CanonicalFields, columnOf, entryOf, hashedColumns } from "./canonical.ts";
 import { type Direction, sql, toWords } from "./filter-sql.ts";
 import { type OnDatabase, searchedColumns } from "./on-database.ts";
@@ -14,10 +14,10 @@ const appendSql = `WITH "added" AS (INSERT INTO "AuditEntry" (${added.map((name)
   "searchable" AS (INSERT INTO "AuditSearch" ("entry", "words") SELECT "entry", ?::tsvector FROM "added")
   UPDATE "AuditHead" SET "entry" = "added"."entry", "hash" = ?, "seal" = ? FROM "added" WHERE "id" = 1`;
 
-const unsearchableSql = `SELECT ${storedRowSql(postgresqlWords)} AS "json" FROM "AuditEntry"
+const unsearchableSql = `SELECT ${storedRowSql(postgresqlDialect)} AS "json" FROM "AuditEntry"
   WHERE "entry" > (SELECT coalesce(max("entry"), 0) FROM "AuditSearch") ORDER BY "entry" LIMIT 2000`;
 const fillSql = `INSERT INTO "AuditSearch" ("entry", "words")
-  SELECT ("row"."value" ->> 0)::integer, ("row"."value" ->> 1)::tsvector FROM ${postgresqlWords.elements("?", "row")}`;
+  SELECT ("row"."value" ->> 0)::integer, ("row"."value" ->> 1)::tsvector FROM ${postgresqlDialect.elements("?", "row")}`;
 
 /**
  * The search table stores the words of each entry with their positions. They are split here, because PostgreSQL's rules
@@ -72,7 +72,7 @@ export const onPostgresql: OnDatabase = {
   },
 
   rareMatchesSql(phrase, plan) {
-    const found = walks(postgresqlWords, plan, []).map((where) =>
+    const found = walks(postgresqlDialect, plan, []).map((where) =>
       sql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
     );
     if (found.length === 0) return sql(`SELECT '[]' AS "json"`);
@@ -94,7 +94,7 @@ const matchesSql = (phrase: string, { low, high }: Range, direction: Direction, 
     [phrase, low, high],
   );
 
-const entriesSql = `${postgresqlWords.jsonText(postgresqlWords.jsonList(`"entry"`))} AS "json"`;
+const entriesSql = `${postgresqlDialect.jsonText(postgresqlDialect.jsonList(`"entry"`))} AS "json"`;
 
 /** Separates columns, so that no phrase matches across them. Stored texts never contain it. */
 const gap = "\0";

@@ -1,4 +1,4 @@
-import { sqliteWords } from "#core/engine/db/index.ts";
+import { sqliteDialect } from "#core/engine/db/index.ts";
 import { hashedColumns } from "./canonical.ts";
 import { sql, toWords } from "./filter-sql.ts";
 import { type OnDatabase, searchedColumns } from "./on-database.ts";
@@ -47,7 +47,7 @@ export const onSqlite: OnDatabase = {
 
   /** Reads the matches of the search only once. */
   rareMatchesSql(phrase, plan) {
-    const found = walks(sqliteWords, plan, []).map((where) =>
+    const found = walks(sqliteDialect, plan, []).map((where) =>
       sql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
     );
     if (found.length === 0) return sql(`SELECT '[]' AS "json"`);

@@ -1,4 +1,4 @@
-import type { SqlWords } from "#core/engine/db/index.ts";
+import type { SqlDialect } from "#core/engine/db/index.ts";
 import { countMax } from "./contract.ts";
 import {
   all,
@@ -24,7 +24,7 @@ const orders = { older: newestFirst, newer: `ORDER BY "at", "entry"` };
 
 /** The number of matches per condition, up to a limit. Each count uses only the index. */
 export function sizesSql(
-  { jsonText, jsonArray }: SqlWords,
+  { jsonText, jsonArray }: SqlDialect,
   conditions: readonly Condition[],
   filter: Filter,
 ): Sql {
@@ -58,9 +58,9 @@ export function toPlan(conditions: readonly Condition[], sizes: readonly number[
 }
 
 /** One query per value of the driver. Each is sorted, but the combination has to be sorted again. */
-export function walks(words: SqlWords, plan: Plan, extra: readonly Sql[]): Sql[] {
+export function walks(dialect: SqlDialect, plan: Plan, extra: readonly Sql[]): Sql[] {
   const { driver } = plan;
-  const beside = [...plan.time, ...extra, ...plan.residual.map((one) => residualSql(words, one))];
+  const beside = [...plan.time, ...extra, ...plan.residual.map((one) => residualSql(dialect, one))];
   if (driver === null) return [all(beside)];
   return driver.values.map((value) => all([sql(`"${driver.column}" = ?`, [value]), ...beside]));
 }
@@ -69,14 +69,19 @@ export function walks(words: SqlWords, plan: Plan, extra: readonly Sql[]): Sql[]
 const stretchRows = 4_000;
 
 /** The cursor at the end of the driver's next group of rows; no row if there are fewer. */
-export function stretchSql(words: SqlWords, plan: Plan, cursor: Cursor | null, direction: Direction): Sql {
+export function stretchSql(
+  dialect: SqlDialect,
+  plan: Plan,
+  cursor: Cursor | null,
+  direction: Direction,
+): Sql {
   const order = orders[direction];
-  const parts = walks(words, { ...plan, residual: [] }, beyondSql(cursor, direction)).map((where) =>
+  const parts = walks(dialect, { ...plan, residual: [] }, beyondSql(cursor, direction)).map((where) =>
     walkSql(`"at", "entry"`, where, order, stretchRows),
   );
   if (parts.length === 0) return sql(`SELECT 'null' AS "json"`);
   return sql(
-    `SELECT ${words.jsonText(words.jsonObject({ at: `"at"`, entry: `"entry"` }))} AS "json"
+    `SELECT ${dialect.jsonText(dialect.jsonObject({ at: `"at"`, entry: `"entry"` }))} AS "json"
       FROM (${parts.map((part) => part.text).join(" UNION ALL ")}) AS "walks" ${order} LIMIT 1 OFFSET ${stretchRows - 1}`,
     parts.flatMap((part) => part.params),
   );
@@ -91,7 +96,7 @@ const walkSql = (columns: string, where: Sql, order: string, limit: number): Sql
 
 /** The rows between two cursors in the direction's order, without the first cursor's row. */
 export function pageSql(
-  words: SqlWords,
+  dialect: SqlDialect,
   plan: Plan,
   { from, through }: { from: Cursor | null; through: Cursor | null },
   direction: Direction,
@@ -99,12 +104,12 @@ export function pageSql(
 ): Sql {
   const order = orders[direction];
   const extra = [...beyondSql(from, direction), ...notBeyondSql(through, direction)];
-  const hits = walks(words, plan, extra).map((where) => walkSql(`"at", "entry"`, where, order, limit));
+  const hits = walks(dialect, plan, extra).map((where) => walkSql(`"at", "entry"`, where, order, limit));
   if (hits.length === 0) return sql(`SELECT '' AS "json" WHERE false`);
   const union = hits.map((hit) => hit.text).join(" UNION ALL ");
   return sql(
     // Every match has its row. With any other join, SQLite might read the whole log.
-    `SELECT ${storedRowSql(words)} AS "json" FROM
+    `SELECT ${storedRowSql(dialect)} AS "json" FROM
       (SELECT "entry" AS "hit" FROM (${union}) AS "walks" ${order} LIMIT ${limit}) AS "hits"
       LEFT JOIN "AuditEntry" ON "entry" = "hit" ${order}`,
     hits.flatMap((hit) => hit.params),
@@ -115,12 +120,12 @@ export function pageSql(
  * Counts the plan's matches, newest first, up to `countMax`. Conditions without an index are only checked for a limited
  * number of rows. Returns [found, checked].
  */
-export function countSql(words: SqlWords, plan: Plan, newerThan: Cursor | null): Sql {
-  const checked = all(plan.residual.map((one) => residualSql(words, one)));
+export function countSql(dialect: SqlDialect, plan: Plan, newerThan: Cursor | null): Sql {
+  const checked = all(plan.residual.map((one) => residualSql(dialect, one)));
   // Which rows are looked at only matters where some don't count. PostgreSQL might sort for it.
   const order = plan.residual.length === 0 ? "" : newestFirst;
   const lean = { ...plan, residual: [] };
-  const sources = walks(words, lean, beyondSql(newerThan, "newer")).map((where) =>
+  const sources = walks(dialect, lean, beyondSql(newerThan, "newer")).map((where) =>
     sql(
       `SELECT "good" FROM (SELECT ${checked.text} AS "good" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${countMax + 1}) AS "walk"`,
       [...checked.params, ...where.params],
@@ -128,7 +133,7 @@ export function countSql(words: SqlWords, plan: Plan, newerThan: Cursor | null):
   );
   if (sources.length === 0) return sql(`SELECT '[0,0]' AS "json"`);
   return sql(
-    `SELECT ${words.jsonText(words.jsonArray(`count(*) FILTER (WHERE "good")`, "count(*)"))} AS "json" FROM
+    `SELECT ${dialect.jsonText(dialect.jsonArray(`count(*) FILTER (WHERE "good")`, "count(*)"))} AS "json" FROM
       (SELECT "good" FROM (${sources.map((source) => source.text).join(" UNION ALL ")}) AS "walks" LIMIT ${countMax + 1}) AS "some"`,
     sources.flatMap((source) => source.params),
   );
@@ -141,7 +146,7 @@ export type Range = { low: number; high: number };
 const unsureEntries = 1_000;
 
 /** The range of entries in the filter's time, as an array; null if there are none. */
-export function rangeSql({ jsonText, jsonArray }: SqlWords, { from, to }: Filter): Sql {
+export function rangeSql({ jsonText, jsonArray }: SqlDialect, { from, to }: Filter): Sql {
   const end = (want: "min" | "max", where: Sql | undefined, order: string) =>
     where === undefined
       ? sql(`(SELECT ${want}("entry") FROM "AuditEntry")`)
@@ -156,24 +161,24 @@ export function rangeSql({ jsonText, jsonArray }: SqlWords, { from, to }: Filter
 
 /** Applies the other conditions to these entries, sorted by entry. */
 export function leftOfSql(
-  words: SqlWords,
+  dialect: SqlDialect,
   plan: Plan,
   entries: readonly number[],
   direction: Direction,
 ): Sql {
   const checks = plan.driver === null ? plan.residual : [plan.driver, ...plan.residual];
-  const where = all([...plan.time, ...checks.map((one) => residualSql(words, one))]);
+  const where = all([...plan.time, ...checks.map((one) => residualSql(dialect, one))]);
   return sql(
-    `SELECT ${words.jsonText(words.jsonList(`"entry"`))} AS "json" FROM (SELECT "entry" FROM "AuditEntry"
-      WHERE "entry" IN (${words.integers("?")}) AND ${where.text.replaceAll('"at"', words.unindexed('"at"'))}
+    `SELECT ${dialect.jsonText(dialect.jsonList(`"entry"`))} AS "json" FROM (SELECT "entry" FROM "AuditEntry"
+      WHERE "entry" IN (${dialect.integers("?")}) AND ${where.text.replaceAll('"at"', dialect.unindexed('"at"'))}
       ORDER BY "entry" ${direction === "older" ? "DESC" : "ASC"}) AS "left"`,
     [JSON.stringify(entries), ...where.params],
   );
 }
 
-export const rowsSql = (words: SqlWords, entries: readonly number[]): Sql =>
+export const rowsSql = (dialect: SqlDialect, entries: readonly number[]): Sql =>
   sql(
-    `SELECT ${storedRowSql(words)} AS "json" FROM "AuditEntry" WHERE "entry" IN (${words.integers("?")})
+    `SELECT ${storedRowSql(dialect)} AS "json" FROM "AuditEntry" WHERE "entry" IN (${dialect.integers("?")})
       ORDER BY "entry" DESC`,
     [JSON.stringify(entries)],
   );

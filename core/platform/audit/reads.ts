@@ -34,15 +34,17 @@ export type AuditReads = ReturnType<typeof createReads>;
 
 /** Everything that looks into the log. */
 export function createReads(store: AuditStore) {
-  const { ask, words } = store;
+  const { queryJson, dialect } = store;
 
   async function planOf(filter: Filter): Promise<{ plan: Plan; rare: boolean }> {
     const actions =
-      filter.action?.endsWith(".") === true ? await ask<string[]>(valuesSql(words, "action", 1_000)) : [];
+      filter.action?.endsWith(".") === true
+        ? await queryJson<string[]>(valuesSql(dialect, "action", 1_000))
+        : [];
     const conditions = toConditions(filter, actions);
     const searched = (filter.q ?? "") !== "";
     const compare = conditions.length > 1 || (conditions.length === 1 && searched);
-    const sizes = compare ? await ask<number[]>(sizesSql(words, conditions, filter)) : [];
+    const sizes = compare ? await queryJson<number[]>(sizesSql(dialect, conditions, filter)) : [];
     return {
       plan: toPlan(conditions, sizes, filter),
       rare: compare && Math.min(...sizes) <= countMax,
@@ -59,9 +61,9 @@ export function createReads(store: AuditStore) {
       const through =
         plan.residual.length === 0
           ? null
-          : await ask<Cursor | null>(stretchSql(words, plan, from, direction));
+          : await queryJson<Cursor | null>(stretchSql(dialect, plan, from, direction));
       found.push(
-        ...(await store.rows(pageSql(words, plan, { from, through }, direction, limit - found.length))),
+        ...(await store.rows(pageSql(dialect, plan, { from, through }, direction, limit - found.length))),
       );
       if (through === null || found.length >= limit) return found;
       from = through;
@@ -73,12 +75,12 @@ export function createReads(store: AuditStore) {
     const found = await rowsNextTo(plan, { cursor, direction, limit: limit + 1 });
     const rows = found.slice(0, limit);
     if (direction === "newer") rows.reverse();
-    const [matching, looked] = await ask<[number, number]>(countSql(words, plan, null));
+    const [matching, looked] = await queryJson<[number, number]>(countSql(dialect, plan, null));
     const first = rows[0];
     const [before] =
       cursor === null || first === undefined
         ? [0]
-        : await ask<[number, number]>(countSql(words, plan, toCursor(first)));
+        : await queryJson<[number, number]>(countSql(dialect, plan, toCursor(first)));
     return {
       rows,
       more: found.length > limit,
@@ -93,12 +95,13 @@ export function createReads(store: AuditStore) {
     if ((filter.q ?? "") === "") return walk(plan, where);
     const bound = where.cursor?.entry ?? null;
     const { entries, ...found } = await search(store, filter, { plan, rare, bound, ...where });
-    return { ...found, rows: await store.rows(rowsSql(words, entries)) };
+    return { ...found, rows: await store.rows(rowsSql(dialect, entries)) };
   }
 
   async function withEnds(entries: readonly AuditEntry[]): Promise<Row[]> {
     const begun = entries.filter(({ outcome }) => outcome === "intent");
-    const ends = begun.length === 0 ? [] : await ask<[string, string, number][]>(endsSql(words, begun));
+    const ends =
+      begun.length === 0 ? [] : await queryJson<[string, string, number][]>(endsSql(dialect, begun));
     const endOf = new Map(
       ends.map(([correlationId, action, entry]) => [`${correlationId} ${action}`, entry]),
     );
@@ -118,7 +121,7 @@ export function createReads(store: AuditStore) {
       const [first, last] = [found.rows[0], found.rows.at(-1)];
       const older = backwards || found.more;
       const newerOnes = backwards ? found.more : cursor !== null;
-      const [all] = await ask<[number]>(sizeOfLogSql(words));
+      const [all] = await queryJson<[number]>(sizeOfLogSql(dialect));
       return {
         rows: await withEnds(found.rows.map(toEntry)),
         total: found.total,
@@ -136,17 +139,17 @@ export function createReads(store: AuditStore) {
       if ((filter.q ?? "") === "") return rowsNextTo(plan, { cursor, direction: "older", limit });
       const bound = cursor?.entry ?? null;
       const { entries } = await search(store, filter, { plan, rare, bound, direction: "older", limit });
-      return store.rows(rowsSql(words, entries));
+      return store.rows(rowsSql(dialect, entries));
     },
 
     /** @throws AppError `not_found` */
     async get(entry: number): Promise<Detail> {
-      const [row] = await store.rows(oneSql(words, entry));
+      const [row] = await store.rows(oneSql(dialect, entry));
       if (row === undefined)
         throw new AppError({ code: "not_found", userMessage: "Audit log entry not found." });
       const [[before], [after], segments] = await Promise.all([
-        store.rows(oneSql(words, entry - 1)),
-        store.rows(oneSql(words, entry + 1)),
+        store.rows(oneSql(dialect, entry - 1)),
+        store.rows(oneSql(dialect, entry + 1)),
         store.segments(),
       ]);
       const shown = toEntry(row);
@@ -159,19 +162,21 @@ export function createReads(store: AuditStore) {
           previous: before === undefined ? null : entry - 1,
           next: after === undefined ? null : entry + 1,
         },
-        correlated: (await store.rows(correlatedSql(words, shown.correlationId, correlatedMax))).map(toEntry),
+        correlated: (await store.rows(correlatedSql(dialect, shown.correlationId, correlatedMax))).map(
+          toEntry,
+        ),
       };
     },
 
     async facets(): Promise<Omit<AuditFacets, "beginsAt">> {
-      const actors = await ask<string[]>(valuesSql(words, "actorName", facetValuesMax));
-      return { actors, actions: await ask<string[]>(valuesSql(words, "action", facetValuesMax)) };
+      const actors = await queryJson<string[]>(valuesSql(dialect, "actorName", facetValuesMax));
+      return { actors, actions: await queryJson<string[]>(valuesSql(dialect, "action", facetValuesMax)) };
     },
 
     /** When Snapkeep was first used: the time of the first entry, even if it is archived. null: it is unknown. */
     async beginsAt(): Promise<string | null> {
       const { first, segments } = await store.bounds();
-      const [row] = first === null ? [] : await store.rows(oneSql(words, first));
+      const [row] = first === null ? [] : await store.rows(oneSql(dialect, first));
       const at = new Date(segments[0]?.firstAt ?? (row === undefined ? "" : toEntry(row).at));
       return Number.isNaN(at.getTime()) ? null : at.toISOString();
     },
@@ -179,13 +184,13 @@ export function createReads(store: AuditStore) {
     /** All entries of these actions, oldest first. */
     async correlated(correlationIds: readonly string[]): Promise<AuditEntry[]> {
       const found = await Promise.all(
-        correlationIds.map((id) => store.rows(correlatedSql(words, id, correlatedMax))),
+        correlationIds.map((id) => store.rows(correlatedSql(dialect, id, correlatedMax))),
       );
       return found.flat().map(toEntry);
     },
 
     async activity(snapshotId: string): Promise<{ events: AuditEntry[]; more: boolean }> {
-      const rows = await store.rows(activitySql(words, snapshotId, activityMax + 1));
+      const rows = await store.rows(activitySql(dialect, snapshotId, activityMax + 1));
       return { events: rows.slice(0, activityMax).map(toEntry), more: rows.length > activityMax };
     },
   };

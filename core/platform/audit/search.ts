@@ -4,7 +4,7 @@ import type { Direction, Filter } from "./filter-sql.ts";
 import { leftOfSql, type Plan, type Range, rangeSql } from "./page-sql.ts";
 import type { AuditStore } from "./store.ts";
 
-type Store = Pick<AuditStore, "ask" | "words" | "on">;
+type Store = Pick<AuditStore, "queryJson" | "dialect" | "onDatabase">;
 export type SearchResult = {
   entries: number[];
   more: boolean;
@@ -40,7 +40,7 @@ export async function search(
   filter: Filter,
   { plan, rare, ...page }: Page & { plan: Plan; rare: boolean },
 ): Promise<SearchResult> {
-  const [low, high] = await store.ask<[number | null, number | null]>(rangeSql(store.words, filter));
+  const [low, high] = await store.queryJson<[number | null, number | null]>(rangeSql(store.dialect, filter));
   if (low === null || high === null)
     return { entries: [], more: false, total: 0, totalIsExact: true, offset: 0 };
   const asked = { plan, range: { low, high } };
@@ -59,16 +59,16 @@ export async function search(
 }
 
 async function knownOf(
-  { ask, words, on }: Store,
+  { queryJson, dialect, onDatabase }: Store,
   filter: Filter,
   { plan, range }: Search,
   rare: boolean,
 ): Promise<CachedSearch> {
-  const { whole: word, open } = on.phrasesOf(filter);
+  const { whole: word, open } = onDatabase.phrasesOf(filter);
   const isAll = plan.driver === null && plan.residual.length + plan.time.length === 0;
   // If a rare condition could be used instead, find out whether the text has more matches than that.
   const most = isAll || rare ? countMax : matchMax;
-  const newest = (phrase: string) => on.matches(ask, phrase, range, "older", most + 1);
+  const newest = (phrase: string) => onDatabase.matches(queryJson, phrase, range, "older", most + 1);
   let phrase = word;
   let matching = await newest(phrase);
   // Treats a very frequent word as complete, because reading all words with this beginning would take long.
@@ -79,10 +79,10 @@ async function knownOf(
   const isWhole = matching.length <= most;
   if (isAll) return { phrase, matching, left: matching, looked: matching.length, whole: isWhole };
   if (rare && matching.length > countMax) {
-    const left = await ask<number[]>(on.rareMatchesSql(phrase, plan));
+    const left = await queryJson<number[]>(onDatabase.rareMatchesSql(phrase, plan));
     return { phrase, matching: left, left, looked: left.length, whole: true };
   }
-  const left = await ask<number[]>(leftOfSql(words, plan, matching.slice(0, lookMax), "older"));
+  const left = await queryJson<number[]>(leftOfSql(dialect, plan, matching.slice(0, lookMax), "older"));
   return { phrase, matching, left, looked: Math.min(matching.length, lookMax), whole: isWhole };
 }
 
@@ -103,7 +103,7 @@ async function pageOf(store: Store, asked: Search, known: CachedSearch, page: Pa
   for (let from = looked; found.length <= page.limit && from < matching.length; from += lookMax) {
     const next = matching.slice(from, from + lookMax).filter((entry) => entry < bound);
     if (next.length > 0)
-      found.push(...(await store.ask<number[]>(leftOfSql(store.words, asked.plan, next, "older"))));
+      found.push(...(await store.queryJson<number[]>(leftOfSql(store.dialect, asked.plan, next, "older"))));
     await nextTurn();
   }
   const end = matching.at(-1);
@@ -116,7 +116,7 @@ async function pageOf(store: Store, asked: Search, known: CachedSearch, page: Pa
 
 /** Reads the matches of the text from an entry on until the page is full. */
 async function walk(
-  { ask, words, on }: Store,
+  { queryJson, dialect, onDatabase }: Store,
   { plan, range }: Search,
   phrase: string,
   from: number,
@@ -127,8 +127,8 @@ async function walk(
   for (let at = from; ; ) {
     if (direction === "older") left.high = Math.min(left.high, at - 1);
     else left.low = Math.max(left.low, at + 1);
-    const matching = await on.matches(ask, phrase, left, direction, countMax);
-    found.push(...(await ask<number[]>(leftOfSql(words, plan, matching, direction))));
+    const matching = await onDatabase.matches(queryJson, phrase, left, direction, countMax);
+    found.push(...(await queryJson<number[]>(leftOfSql(dialect, plan, matching, direction))));
     const last = matching.at(-1);
     if (last === undefined || matching.length < countMax || found.length > limit) return found;
     at = last;

@@ -209,7 +209,7 @@ describe("open acts", () => {
     await fixture.audit.write(actOf({ correlationId: "x-b" }), "intent");
     await fixture.audit.write(actOf({ correlationId: "x-b" }), "ok");
     await fixture.audit.write(actOf({ correlationId: "x-c" }), "intent");
-    const open = await fixture.audit.openActs();
+    const open = await fixture.audit.openIntents();
     expect(open.map((act) => act.correlationId)).toEqual(["x-a", "x-c"]);
     expect(open[0]).toMatchObject({
       action: "snapshot.pin",
@@ -222,13 +222,13 @@ describe("open acts", () => {
   it("stay open over restarts, and are not looked for again below the oldest", async () => {
     await fixture.audit.write(actOf({ correlationId: "x-a" }), "intent");
     await fixture.audit.write(actOf({ correlationId: "x-a" }), "ok");
-    expect(await fixture.audit.openActs()).toEqual([]);
+    expect(await fixture.audit.openIntents()).toEqual([]);
     await fixture.audit.write(actOf({ correlationId: "x-b" }), "intent");
     await fixture.audit.write(actOf({ correlationId: "x-c" }), "intent");
     const later = await fixture.another();
-    expect((await later.audit.openActs()).map((act) => act.correlationId)).toEqual(["x-b", "x-c"]);
+    expect((await later.audit.openIntents()).map((act) => act.correlationId)).toEqual(["x-b", "x-c"]);
     await later.audit.write(actOf({ correlationId: "x-b" }), "unknown");
-    expect((await later.audit.openActs()).map((act) => act.correlationId)).toEqual(["x-c"]);
+    expect((await later.audit.openIntents()).map((act) => act.correlationId)).toEqual(["x-c"]);
     expect(await later.db.prisma.setting.findMany()).toEqual([{ key: "audit.openFrom", value: "4" }]);
   });
 });

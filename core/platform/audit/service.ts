@@ -132,10 +132,10 @@ export function createAuditService(deps: AuditDeps) {
      * Actions without an outcome, with the data for their outcome entry. They are in progress or were interrupted by a
      * crash.
      */
-    async openActs(): Promise<AuditSubject[]> {
+    async openIntents(): Promise<AuditSubject[]> {
       const from = Number((await store.setting(openFromKey)) ?? 0);
       const { head } = await store.bounds();
-      const intents = (await store.rows(openIntentsSql(store.words, from))).map(toEntry);
+      const intents = (await store.rows(openIntentsSql(store.dialect, from))).map(toEntry);
       const openFrom = intents[0]?.entry ?? (head?.entry ?? 0) + 1;
       if (openFrom > from) await store.putSetting(openFromKey, String(openFrom));
       return intents.map(toOpenAct);

@@ -2,7 +2,7 @@ import {
   type ColumnTypes,
   type Database,
   readSetting,
-  type SqlWords,
+  type SqlDialect,
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
@@ -69,7 +69,7 @@ const putSegmentSql = `INSERT INTO "AuditSegment" (${segmentColumns.map((name) =
   ON CONFLICT ("firstEntry") DO UPDATE SET ${segmentColumns.map((name) => `"${name}" = excluded."${name}"`).join(", ")}`;
 
 /** SQL that reads heads and segments. */
-function createEndsSql({ json, jsonText, jsonArray, jsonObject, jsonList }: SqlWords) {
+function createBoundsSql({ json, jsonText, jsonArray, jsonObject, jsonList }: SqlDialect) {
   const head = jsonObject({ entry: `"entry"`, hash: `"hash"`, seal: `"seal"` });
   const segment = jsonObject(Object.fromEntries(segmentColumns.map((name) => [name, `"${name}"`])));
   // SQLite treats the result of a subquery as text unless `json` is used.
@@ -97,15 +97,15 @@ function createEndsSql({ json, jsonText, jsonArray, jsonObject, jsonList }: SqlW
  * @param assertKey throws if a rotation has replaced the key of `seals`
  */
 export function createAuditStore(db: Database, seals: Seals, assertKey?: () => Promise<void>) {
-  const { words } = db;
-  const on: OnDatabase = words.database === "sqlite" ? onSqlite : onPostgresql;
-  const endsSql = createEndsSql(words);
-  const texts = async (query: Sql, tx: Tx = db.prisma) => {
+  const { dialect } = db;
+  const onDatabase: OnDatabase = dialect.database === "sqlite" ? onSqlite : onPostgresql;
+  const boundsSql = createBoundsSql(dialect);
+  const queryTexts = async (query: Sql, tx: Tx = db.prisma) => {
     const rows = await tx.$queryRawUnsafe<{ json: string }[]>(query.text, ...query.params);
     return rows.map((row) => row.json);
   };
-  const ask = async <T>(query: Sql, tx?: Tx): Promise<T> => {
-    const [text = "null"] = await texts(query, tx);
+  const queryJson = async <T>(query: Sql, tx?: Tx): Promise<T> => {
+    const [text = "null"] = await queryTexts(query, tx);
     return parseTransientJson<T>(text);
   };
 
@@ -115,20 +115,20 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
    */
   let knownHead: Link | null = null;
 
-  async function appendIn(tx: Tx, given: NewAuditEntry): Promise<number> {
+  async function appendIn(tx: Tx, newEntry: NewAuditEntry): Promise<number> {
     if (knownHead !== null) {
       const { hash: previousHash, entry: last } = knownHead;
-      const entry = await appendAt(tx, given, { entry: last + 1, previousHash });
+      const entry = await appendAt(tx, newEntry, { entry: last + 1, previousHash });
       if (entry !== null) return entry;
     }
     const position = await nextPosition(tx);
-    const appended = position.isHead ? await appendAt(tx, given, position) : null;
+    const appended = position.isHead ? await appendAt(tx, newEntry, position) : null;
     if (appended !== null) return appended;
-    const { fields, hash, seal, headSeal } = linked(given, position);
+    const { fields, hash, seal, headSeal } = toChainedRow(newEntry, position);
     const { entry } = position;
     await tx.$executeRawUnsafe(insertSql, ...fields.slice(1), hash, seal);
     await tx.$executeRawUnsafe(putHeadSql, entry, hash, headSeal);
-    await on.fillSearch(tx);
+    await onDatabase.fillSearch(tx);
     knownHead = { entry, hash };
     return entry;
   }
@@ -136,15 +136,15 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
   type ChainPosition = { entry: number; previousHash: string };
 
   /** @returns null if the row doesn't belong there. Nothing is written then. */
-  async function appendAt(tx: Tx, given: NewAuditEntry, position: ChainPosition): Promise<number | null> {
-    const row = linked(given, position);
-    if (!(await on.append(tx, row))) return null;
+  async function appendAt(tx: Tx, newEntry: NewAuditEntry, position: ChainPosition): Promise<number | null> {
+    const row = toChainedRow(newEntry, position);
+    if (!(await onDatabase.append(tx, row))) return null;
     knownHead = { entry: position.entry, hash: row.hash };
     return position.entry;
   }
 
-  function linked(given: NewAuditEntry, { entry, previousHash }: ChainPosition): NewRow {
-    const fields = toFields({ ...storableRow(given), entry });
+  function toChainedRow(newEntry: NewAuditEntry, { entry, previousHash }: ChainPosition): NewRow {
+    const fields = toFields({ ...storableRow(newEntry), entry });
     const hash = chainHash(previousHash, canonicalOf(fields));
     return { fields, hash, seal: seals.row(entry, hash), previousHash, headSeal: seals.head(entry, hash) };
   }
@@ -154,7 +154,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
    * truncated log. Instead, the row starts a new chain, and verifying always finds the break.
    */
   async function nextPosition(tx: Tx): Promise<ChainPosition & { isHead: boolean }> {
-    const [locked] = await texts(endsSql.lockHead, tx);
+    const [locked] = await queryTexts(boundsSql.lockHead, tx);
     if (locked !== undefined) {
       const [head, last] = parseTransientJson<[Head, number | null]>(locked);
       if (head.seal === seals.head(head.entry, head.hash)) {
@@ -164,7 +164,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     }
     // To a process with a replaced key, the head only looks forged. Its row would break the chain forever.
     await assertKey?.();
-    const { last, segments } = await ask<Bounds>(endsSql.bounds, tx);
+    const { last, segments } = await queryJson<Bounds>(boundsSql.bounds, tx);
     return {
       entry: Math.max(last ?? 0, segments.at(-1)?.lastEntry ?? 0) + 1,
       previousHash: firstPreviousHash,
@@ -173,15 +173,15 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
   }
 
   return {
-    ask,
-    words,
-    on,
+    queryJson,
+    dialect,
+    onDatabase,
 
     /** The latest entry up to this one about a restore of the database; null if there is none. */
     async restoredBefore(entry: number): Promise<number | null> {
-      const newest = words.jsonText(words.jsonArray(`max("entry")`));
-      const query = `SELECT ${newest} AS "json" FROM "AuditEntry" WHERE "action" = 'records.restore' AND "entry" <= ${givenEntry}`;
-      const [found] = await ask<[number | null]>(sql(query, [entry]));
+      const latest = dialect.jsonText(dialect.jsonArray(`max("entry")`));
+      const query = `SELECT ${latest} AS "json" FROM "AuditEntry" WHERE "action" = 'records.restore' AND "entry" <= ${givenEntry}`;
+      const [found] = await queryJson<[number | null]>(sql(query, [entry]));
       return found;
     },
 
@@ -191,23 +191,23 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       return db.transaction((own) => appendIn(own, entry));
     },
 
-    rows: async (query: Sql): Promise<StoredRow[]> => (await texts(query)).map(parseStoredRow),
+    rows: async (query: Sql): Promise<StoredRow[]> => (await queryTexts(query)).map(parseStoredRow),
     /** Entries from `first` to `through` in order; at most `limit`. */
     async chainRows(first: number, through: number, limit: number, tx?: Tx): Promise<StoredRow[]> {
       const query = sql(
-        `SELECT ${words.jsonText(words.jsonList(storedRowJson(words)))} AS "json" FROM ${entriesSql(limit)}`,
+        `SELECT ${dialect.jsonText(dialect.jsonList(storedRowJson(dialect)))} AS "json" FROM ${entriesSql(limit)}`,
         [first, through],
       );
-      const [text = "[]"] = await texts(query, tx);
+      const [text = "[]"] = await queryTexts(query, tx);
       return parseStoredRows(text);
     },
     /** The same rows as lines, for the regular check, which rarely finds anything. Rows without a hash have no line. */
     async chainLines(first: number, through: number, limit: number): Promise<string> {
       const query = sql(
-        `SELECT coalesce(string_agg(${chainLineSql(words)}, '\n'), '') AS "json" FROM ${entriesSql(limit)}`,
+        `SELECT coalesce(string_agg(${chainLineSql(dialect)}, '\n'), '') AS "json" FROM ${entriesSql(limit)}`,
         [first, through],
       );
-      return (await texts(query))[0] ?? "";
+      return (await queryTexts(query))[0] ?? "";
     },
     /** The hash of an entry; null if it doesn't exist. */
     async hashOf(entry: number): Promise<string | null> {
@@ -215,13 +215,13 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
         `SELECT coalesce("hash", '') AS "json" FROM "AuditEntry" WHERE "entry" = ${givenEntry}`,
         [entry],
       );
-      return (await texts(query))[0] ?? null;
+      return (await queryTexts(query))[0] ?? null;
     },
     /** Both ends of the log at the same time. */
-    bounds: (tx?: Tx): Promise<Bounds> => ask(endsSql.bounds, tx),
+    bounds: (tx?: Tx): Promise<Bounds> => queryJson(boundsSql.bounds, tx),
     /** Whether there are rows but none has a hash, as before the first start after the upgrade. */
     isUnchained: (): Promise<boolean> =>
-      ask(
+      queryJson(
         sql(`SELECT CASE WHEN EXISTS (SELECT 1 FROM "AuditEntry")
         AND NOT EXISTS (SELECT 1 FROM "AuditEntry" WHERE "hash" IS NOT NULL)
         AND NOT EXISTS (SELECT 1 FROM "AuditSegment") AND NOT EXISTS (SELECT 1 FROM "AuditHead")
@@ -229,7 +229,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       ),
 
     /** Call it after adding entries in another way, for example by copying them from another database. */
-    fillSearch: (): Promise<number> => on.fillSearch(db.prisma),
+    fillSearch: (): Promise<number> => onDatabase.fillSearch(db.prisma),
 
     /** Runs `work` in a transaction with enough time for the whole log. */
     inLongTransaction: <T>(work: (tx: Tx) => Promise<T>): Promise<T> =>
@@ -237,7 +237,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     async putHashes(links: readonly Head[], tx: Tx): Promise<void> {
       await tx.$executeRawUnsafe(
         `UPDATE "AuditEntry" SET "hash" = "link"."value" ->> 'hash', "seal" = "link"."value" ->> 'seal'
-          FROM ${words.elements("?", "link")} WHERE "AuditEntry"."entry" = CAST("link"."value" ->> 'entry' AS BIGINT)`,
+          FROM ${dialect.elements("?", "link")} WHERE "AuditEntry"."entry" = CAST("link"."value" ->> 'entry' AS BIGINT)`,
         JSON.stringify(links),
       );
     },
@@ -245,7 +245,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       await tx.$executeRawUnsafe(putHeadSql, entry, hash, seals.head(entry, hash));
     },
 
-    segments: (): Promise<SegmentRow[]> => ask(endsSql.segments),
+    segments: (): Promise<SegmentRow[]> => queryJson(boundsSql.segments),
     putSegment: (row: SegmentRow): Promise<void> =>
       db.transaction(async (tx) => {
         await assertKey?.();
@@ -253,7 +253,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       }),
     /** Signs the head and the records of segments with another key. Forged ones stay as they are. */
     async sealAgain(next: Seals, tx: Tx): Promise<void> {
-      const { head, segments } = await ask<Bounds>(endsSql.bounds, tx);
+      const { head, segments } = await queryJson<Bounds>(boundsSql.bounds, tx);
       if (head !== null && head.seal === seals.head(head.entry, head.hash))
         await tx.$executeRawUnsafe(putHeadSql, head.entry, head.hash, next.head(head.entry, head.hash));
       for (const one of segments.filter((segment) => segment.seal === seals.segment(segment)))
@@ -269,11 +269,11 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     setting: (key: string) => readSetting(db.prisma, key),
     putSetting: (key: string, value: string) => writeSetting(db.prisma, key, value),
     /** Adds an ending to the keys with this beginning. */
-    renameSettings: (beginning: string, ending: string): Promise<number> =>
+    renameSettings: (prefix: string, suffix: string): Promise<number> =>
       db.prisma.$executeRawUnsafe(
-        `UPDATE "Setting" SET "key" = "key" || ? WHERE substr("key", 1, ${beginning.length}) = ?`,
-        ending,
-        beginning,
+        `UPDATE "Setting" SET "key" = "key" || ? WHERE substr("key", 1, ${prefix.length}) = ?`,
+        suffix,
+        prefix,
       ),
   };
 }

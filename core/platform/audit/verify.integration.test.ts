@@ -59,7 +59,7 @@ const putHead = (ask: Intruder, { entry, hash, seal }: Record<string, unknown>) 
 async function rehash(ask: Intruder, from: number): Promise<string> {
   let hash = firstPreviousHash;
   const rows = await ask(
-    `SELECT ${storedRowSql(fixture.db.words)} AS "json" FROM "AuditEntry" ORDER BY "entry"`,
+    `SELECT ${storedRowSql(fixture.db.dialect)} AS "json" FROM "AuditEntry" ORDER BY "entry"`,
   );
   for (const { json } of rows) {
     const [fields, own] = parseStoredRow(String(json));

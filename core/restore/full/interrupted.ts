@@ -25,11 +25,11 @@ const secrets = { token: undefined, tokenAfter: undefined, areLost: true };
  */
 export async function resumeInterrupted(
   deps: InterruptedDeps,
-): Promise<{ settled: number; openActs: Set<string> }> {
+): Promise<{ settled: number; openIntents: Set<string> }> {
   const { store, checks, jobs } = deps;
   for (const id of await checks.list()) await checks.remove(id);
   await checks.removePartials();
-  const openActs = new Set<string>();
+  const openIntents = new Set<string>();
   let settled = 0;
   for (const row of await store.busy()) {
     await store.endOpenSteps(row.id);
@@ -40,7 +40,7 @@ export async function resumeInterrupted(
     }
     // If the restore had already ended, it was being compared again, which is a separate operation.
     const isAgain = row.finishedAt !== null;
-    if (!isAgain) openActs.add(row.correlationId);
+    if (!isAgain) openIntents.add(row.correlationId);
     const at = new Date(deps.clock.nowMs());
     await store.addEvent({ restoreId: row.id, at, kind: "log", text: snapkeepStopped.line });
     const left = await markInterrupted(deps, row, snapkeepStopped, deps.runner);
@@ -48,7 +48,7 @@ export async function resumeInterrupted(
   }
   for (const row of await store.watching())
     jobs.begin("watching", { row, secrets, subject: restartSubject(row) });
-  return { settled, openActs };
+  return { settled, openIntents };
 }
 
 function restartSubject(row: RestoreRecord, isCheck = false): AuditSubject {

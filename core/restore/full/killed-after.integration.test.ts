@@ -57,7 +57,7 @@ describe("after being killed after the first byte, the datacenter is compared", 
     const held = await fixture.proxy.hold({ afterBytes: 500 }, put);
     const id = await fixture.begin();
     await held.reached;
-    await fixture.killAndStartAgain(fixture.letGo);
+    await fixture.killAndStartAgain(fixture.release);
     const row = await fixture.ended(id);
     expect(row).toMatchObject({ state: "failed", verdict: "safety" });
     expect(row.outcomeText).toMatch(/dc1 still has its previous data\. Nothing was replaced\.$/);

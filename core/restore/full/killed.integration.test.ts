@@ -107,7 +107,7 @@ it("after recording the first byte, of which Consul has received none: it compar
   await held.reached;
   expect(putRequests()).toMatchObject([{ requestBodyBytes: 0 }]);
   expect(await fixture.read(id)).toMatchObject({ cancellable: false });
-  await fixture.killAndStartAgain(fixture.letGo);
+  await fixture.killAndStartAgain(fixture.release);
   const row = await fixture.ended(id);
   expect(row).toMatchObject({ state: "failed", verdict: "safety", consulStatus: null });
   expect(row.outcomeText).toMatch(/dc1 still has its previous data\. Nothing was replaced\.$/);

@@ -139,7 +139,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     },
 
     /** Runs once at start. */
-    async cleanUpAfterCrash(): Promise<{ settled: number; openActs: Set<string> }> {
+    async cleanUpAfterCrash(): Promise<{ settled: number; openIntents: Set<string> }> {
       const left = await resumeInterrupted({ ...deps, jobs });
       return { ...left, settled: left.settled + (await preflights.cleanUpAfterCrash()) };
     },

@@ -28,7 +28,7 @@ export async function readConsequences(
   });
   const apps = await prisma.twoFactor.findMany({ include: { user: true } });
   return {
-    database: db.words.database,
+    database: db.dialect.database,
     /** The file with the new key; null: it is set as SNAPKEEP_SECRET. */
     keyFile: fileOf(markOf(box)),
     /** Oldest first. */

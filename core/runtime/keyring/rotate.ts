@@ -99,7 +99,7 @@ const subjectOfRotation = () => ({
 
 /** SQLite leaves replaced values in free space, and backups in destinations copy that, too. */
 async function compact(db: Database): Promise<string | null> {
-  if (db.words.database !== "sqlite") return null;
+  if (db.dialect.database !== "sqlite") return null;
   try {
     await db.prisma.$executeRawUnsafe("VACUUM");
     await db.prisma.$queryRawUnsafe("PRAGMA wal_checkpoint(TRUNCATE)");

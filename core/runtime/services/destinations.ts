@@ -9,7 +9,7 @@ export type DestinationServices = ReturnType<typeof wireDestinations>;
 /** The destinations and their copies, as users see and change them. */
 export function wireDestinations(deps: SnapshotServices & RetentionServices) {
   const drivers = createDrivers(deps);
-  const backsUpDatabase = deps.db.words.database === "sqlite";
+  const backsUpDatabase = deps.db.dialect.database === "sqlite";
   const backupStates = createBackupStates({ ...deps, drivers });
   const copies = createDestinationService({
     ...deps,

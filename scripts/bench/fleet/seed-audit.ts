@@ -55,9 +55,9 @@ export async function addAuditEntries(db: Database, chainKey: string, history: H
 }
 
 /** Building an index at the end is several times faster. */
-async function withoutIndexes({ prisma, words }: Database, work: () => Promise<void>): Promise<void> {
+async function withoutIndexes({ prisma, dialect }: Database, work: () => Promise<void>): Promise<void> {
   const indexes = await prisma.$queryRawUnsafe<{ name: string; sql: string }[]>(
-    words.database === "sqlite"
+    dialect.database === "sqlite"
       ? `SELECT "name", "sql" FROM "sqlite_schema" WHERE "type" = 'index' AND "name" LIKE 'Audit%_idx'`
       : `SELECT indexname::text AS "name", indexdef AS "sql" FROM pg_indexes WHERE indexname LIKE 'Audit%_idx'`,
   );

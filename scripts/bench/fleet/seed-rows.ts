@@ -23,7 +23,7 @@ const where = { clusterId: `p."clusterId"`, datacenter: "'dc1'" };
 const named = { ...where, clusterName: `p."clusterName"` };
 
 /** Adds rows for each slot and datacenter, with one statement for each table. */
-export async function createRows({ prisma, words }: Database) {
+export async function createRows({ prisma, dialect }: Database) {
   const real = await prisma.snapshot.findFirstOrThrow({ where: { note: "template" } });
   const destinations = await prisma.destination.findMany({ where: { enabled: true } });
   const clusters = new Map((await prisma.cluster.findMany()).map((one) => [one.id, one.name]));
@@ -36,10 +36,10 @@ export async function createRows({ prisma, words }: Database) {
     }),
   );
   const text = (name: string): string => `"e"."value" ->> '${name}' AS "${name}"`;
-  const time = (name: string): string => `${words.toTime(`"e"."value" ->> '${name}'`)} AS "${name}"`;
+  const time = (name: string): string => `${dialect.toTime(`"e"."value" ->> '${name}'`)} AS "${name}"`;
   const tables = `WITH h AS MATERIALIZED (SELECT ${["id", "before", "nameTime", "iso"].map(text)}, ${["at", "beforeAt", "deletedAt"].map(time)}
-      FROM ${words.elements("?", "e")}),
-    p AS MATERIALIZED (SELECT ${["suffix", "clusterId", "clusterName", "scheduleId"].map(text)} FROM ${words.elements("?", "e")})`;
+      FROM ${dialect.elements("?", "e")}),
+    p AS MATERIALIZED (SELECT ${["suffix", "clusterId", "clusterName", "scheduleId"].map(text)} FROM ${dialect.elements("?", "e")})`;
 
   /** @param like the real row that provides all other columns */
   async function add(

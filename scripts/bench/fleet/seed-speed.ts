@@ -10,8 +10,8 @@ const settings = {
 };
 
 /** Turns off what only costs time while a history is added. On PostgreSQL, this concerns the bench's whole server. */
-export async function speedUp({ prisma, words }: Database): Promise<void> {
-  if (words.database === "sqlite") {
+export async function speedUp({ prisma, dialect }: Database): Promise<void> {
+  if (dialect.database === "sqlite") {
     for (const pragma of pragmas) await prisma.$queryRawUnsafe(`PRAGMA ${pragma}`);
     return;
   }
@@ -21,8 +21,8 @@ export async function speedUp({ prisma, words }: Database): Promise<void> {
 }
 
 /** The measurements run with the usual settings. */
-export async function backToNormal({ prisma, words }: Database): Promise<void> {
-  if (words.database === "sqlite") return void (await prisma.$queryRawUnsafe("PRAGMA journal_mode = WAL"));
+export async function backToNormal({ prisma, dialect }: Database): Promise<void> {
+  if (dialect.database === "sqlite") return void (await prisma.$queryRawUnsafe("PRAGMA journal_mode = WAL"));
   for (const sql of ["VACUUM ANALYZE", "ALTER SYSTEM RESET ALL", "SELECT pg_reload_conf()"])
     await prisma.$executeRawUnsafe(sql);
 }

@@ -7,8 +7,10 @@ const tablesSql = {
 };
 
 /** The numbers of rows, and the bytes of each table with its indexes, largest first. */
-export async function readSizes({ prisma, words }: Database) {
-  const tables = await prisma.$queryRawUnsafe<{ table: string; bytes: bigint }[]>(tablesSql[words.database]);
+export async function readSizes({ prisma, dialect }: Database) {
+  const tables = await prisma.$queryRawUnsafe<{ table: string; bytes: bigint }[]>(
+    tablesSql[dialect.database],
+  );
   return {
     snapshots: await prisma.snapshot.count(),
     copies: await prisma.copy.count(),

@@ -5,8 +5,9 @@ import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/text/format.ts";
+import { formatBytes, formatNumber, inSentence } from "#app/_ui/text/format.ts";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import css from "./contents.module.css";
 import { kindsOfType, kindWords, type TableKind } from "./kinds.ts";
 
@@ -48,12 +49,12 @@ export function ContentsPanel({ records: counted, summary, onOpen }: Props) {
   );
   return (
     <Panel className={css.panel}>
-      <PanelHeader title="Contents" sub={`${formatCount(count, "record")}, ${formatBytes(bytes)}`} />
+      <PanelHeader title="Contents" sub={`${countOf(count, "record")}, ${formatBytes(bytes)}`} />
       {leading.length > 0 && table("Contents", leading)}
       {others.length > 0 && (
         <Fold
           look="foot"
-          title={formatCount(others.length, "other record type")}
+          title={countOf(others.length, "other record type")}
           mustOpen={leading.length === 0 || (bytes > 1e6 && (others[0]?.bytes ?? 0) > bytes * largeShare)}
         >
           {table("Other record types", others)}

@@ -2,11 +2,12 @@
 import { IconLock } from "@tabler/icons-react";
 import { useState } from "react";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
-import { formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { fromBase64, showUnseenInLine } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { virtualAddress } from "#core/engine/archive/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { bytesOf, cutBytesOf, type Field, type Fields, isObject, isRedacted } from "./field-values.ts";
 import css from "./records.module.css";
 
@@ -54,9 +55,7 @@ function Entry({ name, value, depth }: { name: string; value: Field; depth: numb
       </li>
     );
   }
-  const size = Array.isArray(value)
-    ? formatCount(entries.length, "item")
-    : formatCount(entries.length, "field");
+  const size = Array.isArray(value) ? countOf(entries.length, "item") : countOf(entries.length, "field");
   return (
     <li>
       <details open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>

@@ -12,10 +12,11 @@ import {
 import { useEffect } from "react";
 import { errorText } from "#app/_ui/status/error-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild } from "#core/inspect/contents/contract.ts";
 import { namespaceWords } from "#core/inspect/contents/names.ts";
+import { countOf } from "#core/kernel/words.ts";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
 
@@ -96,7 +97,7 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
         </span>
       )}
       {closed !== null && <Tag>redacted</Tag>}
-      {child.isFolder && <span className={css.count}>{formatCount(child.keys, "key")}</span>}
+      {child.isFolder && <span className={css.count}>{countOf(child.keys, "key")}</span>}
       <span className={css.size}>{formatBytes(child.valueBytes)}</span>
     </>
   );

@@ -3,8 +3,9 @@ import { useInfiniteQuery } from "@tanstack/react-query";
 import { useCallback, useEffect } from "react";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { KeyTree } from "./key-tree.tsx";
@@ -94,5 +95,5 @@ export function KeySearch({ id, pattern, keys, selected, onSelect }: Props) {
 }
 
 function foundWords(count: number, more: boolean): string {
-  return more ? `${formatNumber(count)} keys so far` : formatCount(count, "key");
+  return more ? `${formatNumber(count)} keys so far` : countOf(count, "key");
 }

@@ -5,9 +5,10 @@ import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { type InView, PartialRestoreBar, prefixOfPattern } from "#app/(console)/recoveries/index.ts";
 import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { ancestorsOf, opensOf } from "./key-path.ts";
 import { KeyTree } from "./key-tree.tsx";
@@ -53,7 +54,7 @@ export function KvPanel({ id, url, wide, onWide }: Props) {
         sub={
           tree.totals === undefined
             ? undefined
-            : `${formatCount(tree.totals.keys, "key")}, ${formatBytes(tree.totals.valueBytes)}`
+            : `${countOf(tree.totals.keys, "key")}, ${formatBytes(tree.totals.valueBytes)}`
         }
       />
       <div className={css.field}>

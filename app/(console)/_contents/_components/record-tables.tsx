@@ -8,8 +8,9 @@ import pageFill from "#app/_ui/layout/page-fill.module.css";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatCount, formatNumber, inSentence } from "#app/_ui/text/format.ts";
+import { formatNumber, inSentence } from "#app/_ui/text/format.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { contentsSummaryQuery, recordsQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { kindWords, type TableKind, tableKinds } from "./kinds.ts";
@@ -133,7 +134,7 @@ function Records({ id, kind, url }: Props) {
         </div>
         <p className={css.foot} role="status">
           {query.data !== undefined &&
-            `${formatCount(rows.length, "record")} ${hasNextPage ? "so far" : "shown"}`}
+            `${countOf(rows.length, "record")} ${hasNextPage ? "so far" : "shown"}`}
         </p>
       </div>
       {url.record !== null && (

@@ -7,11 +7,11 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { topicHref } from "#core/kernel/manual.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { onePerCause } from "#core/monitoring/alerts/names.ts";
 import { isHeartbeat } from "../_lib/channel-words.ts";
@@ -30,7 +30,7 @@ export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
     <Panel>
       <PanelHeader title="Open alerts" actions={<span className="t3 fs12">checked every minute</span>}>
         <Tag>{open.length - notices}</Tag>
-        {notices > 0 && <span className="t3 fs12">and {formatCount(notices, "notice")}</span>}
+        {notices > 0 && <span className="t3 fs12">and {countOf(notices, "notice")}</span>}
       </PanelHeader>
       <ul className={`lines ${css.list} ${css.open}`} aria-label="Open alerts">
         {open.map((alert, index) => (
@@ -104,7 +104,7 @@ function NothingOpen() {
     <AnswerPanel tone={count === 0 ? "warn" : "good"} title="No open alerts">
       {count === 0
         ? "Nobody is notified of new ones. Add a notification channel."
-        : `Snapkeep checks every minute${count === undefined ? "" : ` and notifies ${formatCount(count, "channel")}`}.`}
+        : `Snapkeep checks every minute${count === undefined ? "" : ` and notifies ${countOf(count, "channel")}`}.`}
     </AnswerPanel>
   );
 }

@@ -7,8 +7,9 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { stateSpec } from "#app/_ui/status/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import { formatCount, unknownText } from "#app/_ui/text/format.ts";
+import { unknownText } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
+import { countOf } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { worstFirst } from "#core/monitoring/channels/names.ts";
 import { hears, isHeartbeat } from "../_lib/channel-words.ts";
@@ -24,7 +25,7 @@ export function WatchedPanel() {
   const conditions = [...data.conditions].sort(worstFirst);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (
-    <Fold title="What is monitored" sub={formatCount(conditions.length, "kind of alert", "kinds of alerts")}>
+    <Fold title="What is monitored" sub={countOf(conditions.length, "kind of alert", "kinds of alerts")}>
       <SortableTable
         label="What is monitored"
         name="monitored"

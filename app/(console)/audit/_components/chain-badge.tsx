@@ -3,8 +3,9 @@
 import { Button } from "@mantine/core";
 import { IconLink, IconLinkOff, IconLoader2 } from "@tabler/icons-react";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatCount, formatDigest, formatNumber } from "#app/_ui/text/format.ts";
+import { formatDigest, formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
+import { countOf } from "#core/kernel/words.ts";
 import type { BrokenEntry, ChainReport } from "#core/platform/audit/contract.ts";
 import css from "./audit-head.module.css";
 
@@ -56,10 +57,9 @@ export function ChainFacts({ report }: { report: ChainReport }) {
       )}
       verified <Utc at={report.checkedAt} />
       {durationMs >= 1_000 && ` in ${formatNumber(Math.round(durationMs / 1_000))} s`}
-      {anchors.checked > 0 && `, ${formatCount(anchors.checked, "anchor")}`}
+      {anchors.checked > 0 && `, ${countOf(anchors.checked, "anchor")}`}
       {archivedThrough !== null && `, archived up to entry ${formatNumber(archivedThrough)}`}
-      {archivesElsewhere > 0 &&
-        `, ${formatCount(archivesElsewhere, "archive file")} of other hosts not verified`}
+      {archivesElsewhere > 0 && `, ${countOf(archivesElsewhere, "archive file")} of other hosts not verified`}
     </span>
   );
 }

@@ -1,4 +1,5 @@
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { rowsPerPage } from "./filters.ts";
 
@@ -44,12 +45,12 @@ export function stepFrom(
 /** Counts the rows that the user sees, and explains the numbers that they skip. */
 export function pageWords(page: AuditPage, shownRows: number): string {
   if (shownRows === page.rows.length) return positionWords(page);
-  return `${positionWords(page)} in ${formatCount(shownRows, "row")}. The start of an action shares the row of its result, so numbers are skipped.`;
+  return `${positionWords(page)} in ${countOf(shownRows, "row")}. The start of an action shares the row of its result, so numbers are skipped.`;
 }
 
 /** Counting has a limit. After it, the position of an entry is unknown, too. */
 function positionWords({ offset, rows, total, totalIsExact }: AuditPage): string {
-  const entries = formatCount(rows.length, "entry", "entries");
+  const entries = countOf(rows.length, "entry", "entries");
   if (totalIsExact && rows.length === total) return entries;
   if (!totalIsExact && offset >= total) return `${entries} after the first ${formatNumber(total)}`;
   const span = `${formatNumber(offset + 1)} to ${formatNumber(offset + rows.length)}`;

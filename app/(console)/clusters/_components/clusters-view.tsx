@@ -12,8 +12,8 @@ import { Tip } from "#app/_ui/popups/tip.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import type { ClusterAct } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
@@ -50,11 +50,7 @@ export function ClustersView() {
       <PageHead
         title="Clusters"
         sub={
-          rows === undefined
-            ? undefined
-            : rows.length === 0
-              ? "none yet"
-              : formatCount(rows.length, "cluster")
+          rows === undefined ? undefined : rows.length === 0 ? "none yet" : countOf(rows.length, "cluster")
         }
         actions={rows?.length === 0 ? undefined : add}
       />

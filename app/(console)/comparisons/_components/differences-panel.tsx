@@ -9,9 +9,10 @@ import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { Comparison, DifferenceRow, KindDifference } from "#core/inspect/comparisons/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { differing, isOftenChurn } from "../_lib/kinds.ts";
 import { type ChangeParams, type CompareParams, type ListedChange, listedChanges } from "../_lib/params.ts";
 import { toItems } from "../_lib/rows.ts";
@@ -161,7 +162,7 @@ function Hidden({ kind, onChange }: HiddenProps) {
       <p className="t2">
         {count === 0
           ? `All ${words.many} are identical.`
-          : `${formatCount(count, "change")} to ${words.many} hidden as churn.`}
+          : `${countOf(count, "change")} to ${words.many} hidden as churn.`}
       </p>
       {count > 0 && (
         <>

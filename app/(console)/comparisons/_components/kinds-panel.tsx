@@ -4,9 +4,10 @@ import type { KeyboardEvent } from "react";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { kindTitle } from "#core/engine/archive/names.ts";
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { byConsulWords, differing, hiddenChurn } from "../_lib/kinds.ts";
 import type { ChangeParams, CompareParams } from "../_lib/params.ts";
 import classes from "./kinds-panel.module.css";
@@ -64,7 +65,7 @@ function columnsOf(
 ): Column<Row>[] {
   const most = Math.max(1, ...kinds.map(differing));
   const name = (row: Row) => {
-    if (typeof row === "number") return <span className="t2">{formatCount(row, "other type")}</span>;
+    if (typeof row === "number") return <span className="t2">{countOf(row, "other type")}</span>;
     if (isSame(row))
       return (
         <span className="t2">

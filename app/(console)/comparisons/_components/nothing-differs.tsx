@@ -4,9 +4,10 @@ import { Button } from "@mantine/core";
 import { useQueries } from "@tanstack/react-query";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { hiddenChurn } from "../_lib/kinds.ts";
 import { earlierQueries } from "../_lib/listed.ts";
 import type { ChangeParams } from "../_lib/params.ts";
@@ -36,7 +37,7 @@ export function NothingDiffers({ comparison, onChange }: { comparison: Compariso
         )}
         {formatNumber(same)} {same === 1 ? "record is" : "records are"} identical in A and B.{" "}
         {hidden > 0 &&
-          `${formatCount(hidden, "change")} to sessions, coordinates and indexes ${hidden === 1 ? "is" : "are"} hidden as churn.`}
+          `${countOf(hidden, "change")} to sessions, coordinates and indexes ${hidden === 1 ? "is" : "are"} hidden as churn.`}
       </Empty>
     </Panel>
   );

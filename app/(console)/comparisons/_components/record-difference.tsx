@@ -5,9 +5,9 @@ import { useQuery } from "@tanstack/react-query";
 import { Fragment, useMemo, useState } from "react";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { showUnseen } from "#app/_ui/values/value-view-text.ts";
 import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { toLeaves } from "../_lib/fields.ts";
 import type { Kind } from "../_lib/kinds.ts";
 import type { Change } from "../_lib/rows.ts";
@@ -49,7 +49,7 @@ export function RecordDifferenceBody({ comparisonId, kind, identity, change }: P
       </dl>
       {told.length > 0 && churn.length > 0 && (
         <button type="button" className={classes.moreFields} aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? "Hide" : "Show"} {formatCount(churn.length, "field")} that Consul updates automatically
+          {all ? "Hide" : "Show"} {countOf(churn.length, "field")} that Consul updates automatically
         </button>
       )}
     </>

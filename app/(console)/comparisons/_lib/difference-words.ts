@@ -1,5 +1,5 @@
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
 import type { DifferenceGroup, DifferenceList, LeftOutReason } from "#core/restore/differences/contract.ts";
 
 const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> = {
@@ -14,7 +14,7 @@ const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> 
 
 export function leftOutWords({ leftOut }: DifferenceList): string {
   const rule = "The list leaves out locks, Vault's storage, the catalog and issued tokens.";
-  const counts = leftOut.map(({ reason, count }) => formatCount(count, ...leftOutNouns[reason]));
+  const counts = leftOut.map(({ reason, count }) => countOf(count, ...leftOutNouns[reason]));
   return counts.length === 0 ? rule : `${rule} These differences stay: ${allOf(counts)}.`;
 }
 

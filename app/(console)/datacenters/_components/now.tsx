@@ -3,9 +3,10 @@ import type { ReactNode } from "react";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { formatCount, formatDuration } from "#app/_ui/text/format.ts";
+import { formatDuration } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { countOf } from "#core/kernel/words.ts";
 import type { LiveState, ServerState, Timeline } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
 
@@ -33,7 +34,7 @@ export function Now({ now: { title, detail, checkedAt, keys, healthText, servers
           </span>
         )}
       </span>
-      <span className={css.end}>{keys !== null && formatCount(keys, "key")}</span>
+      <span className={css.end}>{keys !== null && countOf(keys, "key")}</span>
       {detail !== "" && <span className={css.below}>{detail}</span>}
       {healthText !== "" && <span className={css.below}>{healthText}</span>}
       {servers.length > 0 && (

@@ -17,11 +17,11 @@ import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { utcTime } from "#app/_ui/text/format-time.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { contactWords } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
 import { PhraseText } from "./phrase-text.tsx";
@@ -75,7 +75,7 @@ export function Row({ row, view }: Props) {
           {isContactLoud(snapshot) && <StateBadge state="stale" word={contactWords(snapshot)} />}{" "}
           <span className={css.detail}>{row.detail}</span>
         </span>
-        <span className={css.end}>{snapshot.keys !== null && formatCount(snapshot.keys, "key")}</span>
+        <span className={css.end}>{snapshot.keys !== null && countOf(snapshot.keys, "key")}</span>
       </label>
     </li>
   );

@@ -7,7 +7,7 @@ import { withQuery } from "#app/_client/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterPage, Timeline as TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import { looks } from "./action-button.tsx";
 import { FindKey } from "./find-key.tsx";
@@ -63,7 +63,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
       <footer className={split.foot}>
         <span className="grow">
           {first !== undefined &&
-            `${formatCount(first.snapshots, "snapshot")} ${first.key === null ? `in ${periodWords(since)}` : "searched"}`}
+            `${countOf(first.snapshots, "snapshot")} ${first.key === null ? `in ${periodWords(since)}` : "searched"}`}
         </span>
         {list.hasNextPage && (
           <Button {...looks.link} loading={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>

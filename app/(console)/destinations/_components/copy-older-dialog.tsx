@@ -1,8 +1,8 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { copyOlder } from "../actions.ts";
 
 type Props = { destination: Destination; opened: boolean; onClose: () => void };
@@ -13,10 +13,10 @@ export function CopyOlderDialog({ destination: { id, name, older, rules }, ...co
   return (
     <ActionDialog
       {...common}
-      title={`Copy the ${formatCount(older, "existing snapshot")}?`}
+      title={`Copy the ${countOf(older, "existing snapshot")}?`}
       act={copying}
       onAct={copying.mutate}
-      verb={`Copy ${formatCount(older, "snapshot")}`}
+      verb={`Copy ${countOf(older, "snapshot")}`}
       failed="Could not copy them."
     >
       <p>

@@ -3,11 +3,12 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import type { Column } from "#app/_ui/table/column.ts";
-import { formatBytes, formatCount, formatNumber, unknownText } from "#app/_ui/text/format.ts";
+import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Utc, useNow } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { heldWords } from "#core/backup/destinations/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
 import css from "./destinations.module.css";
 
@@ -42,7 +43,7 @@ export const destinationColumns: readonly Column<Destination | Host>[] = [
     rowHead: true,
   },
   column("Copies of", Scope, () => "every datacenter"),
-  column("Good copies", GoodCopies, ({ count }) => formatCount(count, "archive")),
+  column("Good copies", GoodCopies, ({ count }) => countOf(count, "archive")),
   column("Size", Size, ({ bytes, freeBytes }) => (
     <>
       {formatBytes(bytes)}
@@ -126,7 +127,7 @@ function Protection({ destination }: Props) {
   return (
     <>
       {isSealed ? "encrypted" : "not encrypted"}
-      {readable > 0 && <small className="c-warn">except for {formatCount(readable, "file")}</small>}
+      {readable > 0 && <small className="c-warn">except for {countOf(readable, "file")}</small>}
       {lockBy === "rules" && (
         <small>
           {lockedUntil === null ? (
@@ -139,7 +140,7 @@ function Protection({ destination }: Props) {
         </small>
       )}
       {lockBy !== "rules" && Number(lockDays) > 0 && (
-        <small>locked for {formatCount(Number(lockDays), "day")}</small>
+        <small>locked for {countOf(Number(lockDays), "day")}</small>
       )}
     </>
   );
@@ -150,6 +151,6 @@ function ReadBack({ destination: { checkedAt, checkDays, hold } }: Props) {
   if (hold !== null) return <span className="t3">{unknownText}</span>;
   if (checkedAt === null) return <span className="t3">nothing yet</span>;
   const days = Math.floor((now - Date.parse(checkedAt)) / dayMs);
-  if (days <= checkDays) return <>all within {formatCount(checkDays, "day")}</>;
+  if (days <= checkDays) return <>all within {countOf(checkDays, "day")}</>;
   return <span className="c-warn">oldest {days} days ago</span>;
 }

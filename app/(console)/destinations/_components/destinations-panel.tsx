@@ -12,8 +12,8 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, type Host, isHost } from "./destination-columns.tsx";
 import type { Act, OpenDestinationDialog } from "./destination-dialogs.tsx";
@@ -79,12 +79,12 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
   else if (problem !== null) lines.push({ text: problem });
   else if (older > 0 && enabled)
     lines.push({
-      text: `${formatCount(older, "existing snapshot")} not copied.`,
+      text: `${countOf(older, "existing snapshot")} not copied.`,
       act: "older",
       label: "Copy…",
     });
   if (unaccepted > 0) {
-    const text = `${formatCount(unaccepted, "unknown snapshot")} found here. No rule applies until you release what was found.`;
+    const text = `${countOf(unaccepted, "unknown snapshot")} found here. No rule applies until you release what was found.`;
     lines.push({ text, href: "/schedules#kept", label: "Show list" });
   }
   if (lines.length === 0) return null;

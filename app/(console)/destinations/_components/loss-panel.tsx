@@ -4,10 +4,11 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import { formatCount, unknownText } from "#app/_ui/text/format.ts";
+import { unknownText } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
 
@@ -110,6 +111,6 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
 function Lost({ datacenter: { onlyHere, latestAt, latestAwayAt: offHostAt } }: { datacenter: Datacenter }) {
   if (onlyHere === 0) return <span className="t2">Nothing</span>;
   const isSafe = offHostAt !== null && (latestAt === null || offHostAt >= latestAt);
-  if (isSafe) return <span className="t2">{formatCount(onlyHere, "older snapshot")}</span>;
-  return <StateBadge state="atRisk" word={formatCount(onlyHere, "snapshot")} />;
+  if (isSafe) return <span className="t2">{countOf(onlyHere, "older snapshot")}</span>;
+  return <StateBadge state="atRisk" word={countOf(onlyHere, "snapshot")} />;
 }

@@ -3,8 +3,9 @@ import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { kindTitle } from "#core/engine/archive/names.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { DrillReport } from "#core/restore/drills/contract.ts";
 import classes from "./drills.module.css";
 
@@ -18,7 +19,7 @@ export function KindsPanel({ report }: { report: DrillReport }) {
   const kinds = report.kinds.filter(({ wanted, found }) => wanted + found > 0);
   return (
     <Panel>
-      <PanelHeader title="Records by type" sub={`${formatCount(report.wanted, "record")} in the archive`} />
+      <PanelHeader title="Records by type" sub={`${countOf(report.wanted, "record")} in the archive`} />
       <DataTable
         label="Records by type"
         density="compact"

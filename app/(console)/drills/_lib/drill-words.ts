@@ -1,7 +1,8 @@
 import type { Phase } from "#app/_ui/status/phases.tsx";
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
-import { formatCount, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
+import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { DrillPhase, DrillReport, DrillRow, DrillState } from "#core/restore/drills/contract.ts";
 
 const stateNames = {
@@ -61,10 +62,10 @@ function provenWords(report: DrillReport): string {
   ];
   const records =
     equal === wanted
-      ? `All ${formatCount(wanted, "record")} match`
-      : `${formatNumber(equal)} of ${formatCount(wanted, "record")} match, ${others.join(", ")}`;
+      ? `All ${countOf(wanted, "record")} match`
+      : `${formatNumber(equal)} of ${countOf(wanted, "record")} match, ${others.join(", ")}`;
   if (sampledKeys === 0) return `${records}.`;
-  return `${records}. ${formatNumber(sampledEqual)} of ${formatCount(sampledKeys, "sampled value")} match byte for byte.`;
+  return `${records}. ${formatNumber(sampledEqual)} of ${countOf(sampledKeys, "sampled value")} match byte for byte.`;
 }
 
 export const drillPhaseWords = {

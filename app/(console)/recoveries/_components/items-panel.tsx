@@ -24,7 +24,7 @@ import {
   type Show,
   sizeWords,
 } from "../_lib/item-words.ts";
-import { countOf } from "../_lib/partial-restore-words.ts";
+import { countOfSelected } from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery } from "../queries.ts";
 import classes from "./partial-restores.module.css";
 
@@ -36,7 +36,7 @@ export function ItemsPanel({ row }: { row: PartialRestore }) {
   const show = asked !== null && isShow(asked) ? asked : null;
   return (
     <Panel aria-label="Plan">
-      <PanelHeader title="Plan" sub={countOf(row, countWrites(row.counts) + row.counts.unchanged)} />
+      <PanelHeader title="Plan" sub={countOfSelected(row, countWrites(row.counts) + row.counts.unchanged)} />
       <Filters filters={filtersOf(row.counts)} chosen={show} onChoose={(next) => setParams({ show: next })} />
       <Items id={row.id} show={show} />
     </Panel>

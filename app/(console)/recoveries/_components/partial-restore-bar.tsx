@@ -1,8 +1,9 @@
 "use client";
 
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { type Choice, folderChoice, keyChoice, prefixChoice } from "../_lib/choices.ts";
 import { PartialRestoreButton } from "./partial-restore-button.tsx";
 import classes from "./tray.module.css";
@@ -50,7 +51,7 @@ function factsOf(inView: InView): { text: string; isUtf8: boolean; size: string 
     }
     case "folder": {
       const { path, keys, valueBytes } = inView.child;
-      return { ...path, size: `${formatCount(keys, "key")}, ${formatBytes(valueBytes)}` };
+      return { ...path, size: `${countOf(keys, "key")}, ${formatBytes(valueBytes)}` };
     }
     case "prefix":
       return { text: inView.prefix, isUtf8: true, size: "all keys with this prefix" };

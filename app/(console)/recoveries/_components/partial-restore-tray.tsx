@@ -11,9 +11,9 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { PlanInput } from "#core/restore/partial/contract.ts";
 import { type Chosen, clearChosen, unchoose } from "../_lib/chosen-store.ts";
 import { planPartialRestore } from "../actions.ts";
@@ -31,7 +31,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
     <Panel className={classes.tray} aria-label="Partial restore">
       <PanelHeader
         title="Partial restore"
-        sub={<span role="status">{formatCount(chosen.length, "choice")}</span>}
+        sub={<span role="status">{countOf(chosen.length, "choice")}</span>}
         actions={
           <Button size="xs" variant="ghost" onClick={() => clearChosen(row.id)}>
             Clear

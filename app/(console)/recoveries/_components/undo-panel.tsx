@@ -10,7 +10,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
-import { countOf } from "../_lib/partial-restore-words.ts";
+import { countOfSelected } from "../_lib/partial-restore-words.ts";
 
 const UndoDialog = lazy(() => import("./undo-dialog.tsx").then((module) => ({ default: module.UndoDialog })));
 
@@ -25,8 +25,8 @@ export function UndoPanel({ row }: { row: PartialRestore }) {
         {row.canUndo ? (
           <>
             <p className="t2">
-              You can reset {countOf(row, row.counts.applied)} in {row.datacenter} to the previous state until{" "}
-              <Utc at={row.valuesKeptUntil} as="day" />. Anything changed since is skipped.
+              You can reset {countOfSelected(row, row.counts.applied)} in {row.datacenter} to the previous
+              state until <Utc at={row.valuesKeptUntil} as="day" />. Anything changed since is skipped.
             </p>
             <GuardedButton
               permission="restore.run"

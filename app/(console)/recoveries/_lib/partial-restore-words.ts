@@ -1,7 +1,7 @@
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
-import { allOf } from "#core/kernel/words.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
 import type {
   Missing,
   PartialRestore,
@@ -46,9 +46,9 @@ function nounOf(selections: readonly PlannedSelection[]): readonly [one: string,
 type Chosen = { counts: PartialRestoreCounts; selections: readonly PlannedSelection[] };
 
 /** The count with its noun: `15 keys`. */
-export function countOf({ selections }: Pick<Chosen, "selections">, count: number): string {
+export function countOfSelected({ selections }: Pick<Chosen, "selections">, count: number): string {
   const [one, many] = nounOf(selections);
-  return formatCount(count, one, many);
+  return countOf(count, one, many);
 }
 
 /** `12 keys to create, 3 to change, 40 unchanged`. */
@@ -63,7 +63,7 @@ export function planWords({ counts, selections }: Chosen): string {
   if (parts.length === 0) return "Nothing to restore";
   return parts
     .map(({ count, words }, at) =>
-      at === 0 ? `${countOf({ selections }, count)} ${words}` : `${formatNumber(count)} ${words}`,
+      at === 0 ? `${countOfSelected({ selections }, count)} ${words}` : `${formatNumber(count)} ${words}`,
     )
     .join(", ");
 }
@@ -73,16 +73,17 @@ export function partialRestoreSentence(
   row: Pick<PartialRestore, "counts" | "selections" | "datacenter">,
 ): string {
   const { create, update, delete: deleted } = row.counts;
-  if (deleted > 0 && create + update === 0) return `Delete ${countOf(row, deleted)} in ${row.datacenter}`;
+  if (deleted > 0 && create + update === 0)
+    return `Delete ${countOfSelected(row, deleted)} in ${row.datacenter}`;
   const what =
     deleted > 0
       ? `${formatNumber(create + update)} and delete ${formatNumber(deleted)}`
-      : countOf(row, create + update);
+      : countOfSelected(row, create + update);
   return `Restore ${what} in ${row.datacenter}`;
 }
 
 export function undoSentence(row: Pick<PartialRestore, "counts" | "selections" | "datacenter">): string {
-  return `Undo ${countOf(row, row.counts.applied)} in ${row.datacenter}`;
+  return `Undo ${countOfSelected(row, row.counts.applied)} in ${row.datacenter}`;
 }
 
 type Row = Pick<PartialRestore, "state" | "counts" | "selections" | "datacenter"> &
@@ -116,22 +117,22 @@ function stateVerdict(row: Row): string {
       return `Restoring to ${datacenter}`;
     case "applied":
       if (counts.delete > 0)
-        return `${countOf(row, counts.applied - counts.delete)} restored and ${formatNumber(counts.delete)} deleted in ${datacenter}`;
+        return `${countOfSelected(row, counts.applied - counts.delete)} restored and ${formatNumber(counts.delete)} deleted in ${datacenter}`;
       return countWrites(counts) === 0
         ? `Nothing to restore${counts.unchanged > 0 ? ": everything already matched" : ""}`
-        : `${countOf(row, counts.applied)} restored in ${datacenter}`;
+        : `${countOfSelected(row, counts.applied)} restored in ${datacenter}`;
     case "partial":
-      return `Only ${countOf(row, counts.applied)} restored`;
+      return `Only ${countOfSelected(row, counts.applied)} restored`;
     case "failed":
       return "Nothing was written";
     case "interrupted":
-      return `Interrupted after ${countOf(row, counts.applied)}`;
+      return `Interrupted after ${countOfSelected(row, counts.applied)}`;
     case "undoing":
       return `Undoing the changes in ${datacenter}`;
     case "undone":
-      return `${countOf(row, counts.undone)} undone`;
+      return `${countOfSelected(row, counts.undone)} undone`;
     case "undone-partial":
-      return `Only ${countOf(row, counts.undone)} undone`;
+      return `Only ${countOfSelected(row, counts.undone)} undone`;
     default:
       return state satisfies never;
   }

@@ -6,10 +6,11 @@ import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { kindTitle } from "#core/engine/archive/names.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 
@@ -95,7 +96,7 @@ function Kinds({ found }: { found: IdentityView }) {
   if (words.length === 0) return null;
   return (
     <p className={`fs12 t2 ${classes.kinds}`}>
-      {formatCount(found.unexplained, "record differs", "records differ")} from the snapshot, e.g.{" "}
+      {countOf(found.unexplained, "record differs", "records differ")} from the snapshot, e.g.{" "}
       {words.join(", ")}.
     </p>
   );

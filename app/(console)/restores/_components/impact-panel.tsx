@@ -10,11 +10,12 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { kindTitle } from "#core/engine/archive/names.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { Impact, Preflight } from "#core/restore/full/contract.ts";
 import {
   fullDiffHref,
@@ -130,7 +131,7 @@ function Keys({ impact }: { impact: Impact }) {
         {impactWords(impact)}
         {impact.replicated > 0 &&
           `, ${formatNumber(impact.replicated)} of them replicated from the primary datacenter again`}
-        {more > 0 && `; ${formatCount(more, "more key")} in the full diff`}
+        {more > 0 && `; ${countOf(more, "more key")} in the full diff`}
       </li>
     </ul>
   );

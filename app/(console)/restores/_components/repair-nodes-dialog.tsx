@@ -10,8 +10,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/full/contract.ts";
 import { reasonCharsMin } from "#core/restore/full/names.ts";
 import { planNodeRepair, repairNodes } from "../actions.ts";
@@ -63,8 +62,8 @@ export function RepairNodesDialog({ row, ...common }: Props) {
 }
 
 function verbOf({ nodes, sessions }: NodeRepairPlan, endSessions: boolean): string {
-  if (nodes.length > 0) return `Repair ${formatCount(nodes.length, "node")}`;
-  return endSessions ? `End ${formatCount(sessions.length, "session")}` : "Repair nodes";
+  if (nodes.length > 0) return `Repair ${countOf(nodes.length, "node")}`;
+  return endSessions ? `End ${countOf(sessions.length, "session")}` : "Repair nodes";
 }
 
 function missingIn(
@@ -118,7 +117,7 @@ function Sessions({ sessions, checked, onChange }: SessionsProps) {
   return (
     <div className="stack" style={{ gap: 8 }}>
       <Checkbox
-        label={`End ${formatCount(sessions.length, "session")} of the old hosts`}
+        label={`End ${countOf(sessions.length, "session")} of the old hosts`}
         description="They have no TTL, so they keep their locks until someone ends them. A lock is free 15 seconds later."
         checked={checked}
         onChange={(event) => onChange(event.currentTarget.checked)}

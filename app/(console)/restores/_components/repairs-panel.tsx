@@ -11,7 +11,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
 import { restorePreviousToken } from "../actions.ts";
@@ -93,9 +93,8 @@ function Nodes({ row }: { row: RestoreDetail }) {
           title={hasMoved ? "Lookups can return hosts that no longer exist." : oldIdsText}
           action={button}
         >
-          The snapshot has brought back {formatCount(staleNodes, "old node")}, and Consul rejects new nodes
-          with the same names.{" "}
-          {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
+          The snapshot has brought back {countOf(staleNodes, "old node")}, and Consul rejects new nodes with
+          the same names. {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
         </Note>
       ) : (
         <Note action={button}>
@@ -103,7 +102,7 @@ function Nodes({ row }: { row: RestoreDetail }) {
         </Note>
       )}
       {unsyncedNodes > 0 && (
-        <Note tone="warn" title={`Waiting for the agents of ${formatCount(unsyncedNodes, "node")}.`}>
+        <Note tone="warn" title={`Waiting for the agents of ${countOf(unsyncedNodes, "node")}.`}>
           {unsyncedText}
         </Note>
       )}

@@ -12,8 +12,8 @@ import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { mergePages } from "../_lib/merge-pages.ts";
 import { isPartial, type ListedRestore, restoreColumns, startOf } from "./restore-columns.tsx";
 import { WaitingAct } from "./restore-row-parts.tsx";
@@ -60,10 +60,7 @@ function Page({ lists, cursor, onCursor }: PageProps) {
   return (
     <>
       {waiting > 0 && (
-        <Note
-          tone="warn"
-          title={`${formatCount(waiting, "restore is", "restores are")} waiting for approval.`}
-        >
+        <Note tone="warn" title={`${countOf(waiting, "restore is", "restores are")} waiting for approval.`}>
           Nothing is sent to Consul until someone else approves.
         </Note>
       )}

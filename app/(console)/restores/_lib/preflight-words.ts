@@ -1,5 +1,6 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type {
   Impact,
   ImpactGroup,
@@ -25,8 +26,8 @@ export function preflightSummary(lines: readonly PreflightLine[]): string {
   const blocks = count("block");
   return [
     `${count("pass")} passed`,
-    formatCount(count("warning"), "warning"),
-    blocks === 0 ? "no blockers" : formatCount(blocks, "blocker"),
+    countOf(count("warning"), "warning"),
+    blocks === 0 ? "no blockers" : countOf(blocks, "blocker"),
   ].join(", ");
 }
 
@@ -90,7 +91,7 @@ export function impactWords({ total }: Impact): string {
   const changed = total.comesBack + total.reverts + total.disappears;
   return changed === 0
     ? "No changes. The live data already matches the snapshot."
-    : `${formatCount(changed, "record")} in total`;
+    : `${countOf(changed, "record")} in total`;
 }
 
 /** Links to the comparison made by the preflight. If it has expired, the page offers a new one. */

@@ -3,8 +3,8 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { utcTime } from "#app/_ui/text/format-time.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { nodeTrouble } from "#core/restore/new-servers/names.ts";
@@ -185,14 +185,14 @@ function outageWords(row: VerdictFacts): string {
 function contentsWords({ againstSnapshot: found }: VerdictFacts): string {
   if (found === null || found.isExact) return "The data matches the snapshot.";
   const since = [
-    found.migrated > 0 ? `${formatCount(found.migrated, "record")} migrated by Consul` : "",
-    found.replicated > 0 ? `${formatCount(found.replicated, "record")} replicated from the primary` : "",
-    found.writtenSince > 0 ? `${formatCount(found.writtenSince, "record")} written since` : "",
-    found.moved > 0 ? `${formatCount(found.moved, "record")} updated by agents` : "",
+    found.migrated > 0 ? `${countOf(found.migrated, "record")} migrated by Consul` : "",
+    found.replicated > 0 ? `${countOf(found.replicated, "record")} replicated from the primary` : "",
+    found.writtenSince > 0 ? `${countOf(found.writtenSince, "record")} written since` : "",
+    found.moved > 0 ? `${countOf(found.moved, "record")} updated by agents` : "",
   ].filter((part) => part !== "");
   const lost =
     found.lost > 0
-      ? ` ${formatCount(found.lost, "record")} lost data that this Consul version drops in every restore.`
+      ? ` ${countOf(found.lost, "record")} lost data that this Consul version drops in every restore.`
       : "";
   return `The data matches the snapshot${since.length === 0 ? "" : `, except for ${since.join(" and ")}`}.${lost}`;
 }

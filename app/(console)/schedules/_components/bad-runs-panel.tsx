@@ -5,9 +5,10 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { RecentRuns } from "#core/backup/schedules/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { runState } from "../_lib/run-words.ts";
 import { recentQuery } from "../queries.ts";
 import css from "./watch.module.css";
@@ -58,7 +59,7 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
     snapshotId === null
       ? `/schedules/runs?${new URLSearchParams({ clusterId, datacenter })}`
       : `/snapshots/${snapshotId}`;
-  const often = runs === 1 ? "" : `${formatCount(runs, "run")}.`;
+  const often = runs === 1 ? "" : `${countOf(runs, "run")}.`;
   return (
     <li>
       <StateText state={name} word={word} className={css.state ?? ""} />

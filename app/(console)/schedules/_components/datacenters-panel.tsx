@@ -9,12 +9,13 @@ import { OutcomeStrip } from "#app/_ui/status/outcome-strip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import { formatBytes, formatCount, formatDuration } from "#app/_ui/text/format.ts";
+import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Until, Utc, useNow } from "#app/_ui/text/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
 import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { runCells, runState } from "../_lib/run-words.ts";
 import { outlookQuery, recentQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
@@ -127,7 +128,7 @@ function Strip({ dc }: RowProps) {
   const cells = runCells(useRecent(dc)?.runs ?? [], now);
   if (cells.length === 0) return null;
   return (
-    <OutcomeStrip cells={cells} label={`${datacenterLabel(dc)}, last ${formatCount(cells.length, "run")}`} />
+    <OutcomeStrip cells={cells} label={`${datacenterLabel(dc)}, last ${countOf(cells.length, "run")}`} />
   );
 }
 
@@ -194,7 +195,7 @@ function Kept({ dc }: { dc: ScheduledDatacenter }) {
   if (kept === undefined || kept.kept === 0) return <span className="t3">nothing yet</span>;
   return (
     <>
-      {formatCount(kept.kept, "snapshot")}
+      {countOf(kept.kept, "snapshot")}
       <small>
         {kept.isOn ? (
           <>

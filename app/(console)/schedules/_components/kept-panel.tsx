@@ -9,9 +9,10 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { KeptList } from "#core/backup/retention/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { keptQuery } from "../queries.ts";
 
 const ReleaseDialog = lazy(() =>
@@ -54,7 +55,7 @@ export function KeptPanel() {
         <Panel id="kept">
           <PanelHeader
             title={title}
-            sub={`${formatCount(data.count, "snapshot")}, ${formatBytes(data.bytes)}`}
+            sub={`${countOf(data.count, "snapshot")}, ${formatBytes(data.bytes)}`}
             actions={
               <GuardedButton permission="destination.manage" size="xs" onClick={() => dialog.open(data)}>
                 Release…

@@ -1,10 +1,11 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { retentionsQuery } from "../queries.ts";
 import css from "./retention.module.css";
 
@@ -41,7 +42,7 @@ function Last({ run: { at, deleted, freedBytes, kept, text } }: { run: Run }) {
       <span>
         {deleted === 0
           ? "Nothing was deleted."
-          : `${formatCount(deleted, "snapshot")}, ${formatBytes(freedBytes)}.`}
+          : `${countOf(deleted, "snapshot")}, ${formatBytes(freedBytes)}.`}
       </span>
       <span className="t3">{formatNumber(kept)} kept.</span>
       {text !== null && <span className="t2">{text}</span>}

@@ -9,10 +9,11 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { Until, Utc } from "#app/_ui/text/time.tsx";
 import { usePin } from "#app/(console)/snapshots/index.ts";
 import type { Outlook } from "#core/backup/retention/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { outlookQuery } from "../queries.ts";
 import css from "./watch.module.css";
 
@@ -29,7 +30,7 @@ export function NextDeletionsPanel() {
     <Panel aria-label="Expires next">
       <PanelHeader
         title="Expires next"
-        {...(count === 0 ? {} : { sub: `by retention, ${formatCount(count, "snapshot")} within 24 h` })}
+        {...(count === 0 ? {} : { sub: `by retention, ${countOf(count, "snapshot")} within 24 h` })}
         actions={
           !isOn ? (
             <GuardedButton permission="schedule.manage" size="xs" href={settingsHref("edit", "retention")}>

@@ -7,10 +7,11 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { totalBytes } from "../_lib/snapshot-words.ts";
 import { deleteSnapshot } from "../actions.ts";
 import classes from "./delete-dialog.module.css";
@@ -91,11 +92,11 @@ function Item({ row, now }: { row: Row; now: number }) {
 /** `dc1 00:02:11`, or the count unless it is exactly one. */
 function whatWords(going: readonly Row[], now: number): string {
   const [only] = going;
-  return only && going.length === 1 ? exactName(only, now) : formatCount(going.length, "snapshot");
+  return only && going.length === 1 ? exactName(only, now) : countOf(going.length, "snapshot");
 }
 
 function archiveWords(going: readonly Row[]): string {
   const kept = going.filter(isKept);
   if (kept.length === 0) return "There is no archive. Only the record of the attempt is deleted.";
-  return `${formatCount(kept.length, "archive")} (${formatBytes(totalBytes(kept))}) will be permanently deleted.`;
+  return `${countOf(kept.length, "archive")} (${formatBytes(totalBytes(kept))}) will be permanently deleted.`;
 }

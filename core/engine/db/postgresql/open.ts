@@ -2,12 +2,12 @@ import type { Database } from "../database.ts";
 import type { PrismaClient } from "../generated/client.ts";
 import { createGate } from "../one-at-a-time.ts";
 import { createConnect, longStatementMs, type Source, withConnection } from "./connect.ts";
+import { postgresqlDialect } from "./dialect.ts";
 import { type Holding, lockingFirst } from "./fence.ts";
 import { loadDriver } from "./load-driver.ts";
 import { assertUsable, migratePostgresql } from "./migrations.ts";
 import { withOneWriter } from "./one-writer.ts";
 import { createPool } from "./pool.ts";
-import { postgresqlWords } from "./words.ts";
 
 /** The longest that a timer can wait. The start of a transaction has its own limits, and waits out an outage. */
 const foreverMs = 2 ** 31 - 1;
@@ -59,7 +59,7 @@ export async function openPostgresql(
   const prisma = withOneWriter(plain, gate);
   return {
     prisma,
-    words: postgresqlWords,
+    dialect: postgresqlDialect,
     transaction: (work) => prisma.$transaction(work),
     isInTransaction: () => gate.current() === "transaction",
     migration: { applied, copy: null },

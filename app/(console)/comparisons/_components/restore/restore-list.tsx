@@ -9,9 +9,9 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { countChosen, nothingChosen, toggleGroups, toSelection } from "../../_lib/difference-choice.ts";
 import { leftOutWords } from "../../_lib/difference-words.ts";
@@ -77,7 +77,7 @@ function Choices({
             loading={plan.isPending}
             onClick={() => target !== null && startPlan(target)}
           >
-            Review {formatCount(count, "change")}
+            Review {countOf(count, "change")}
           </GuardedButton>
           <div className={css.wide}>
             <OwnToken value={token} onChange={setToken} purpose="this plan" />

@@ -8,12 +8,12 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { StateIcon, StateText } from "#app/_ui/status/state-text.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
 import { topicHref } from "#core/kernel/manual.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { AlertGroup } from "#core/monitoring/datacenters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./alert-groups.module.css";
@@ -66,7 +66,7 @@ function Group({ group }: { group: AlertGroup }) {
         {only !== undefined && <Link href={datacenterHref(only)}>{datacenterLabel(only)}</Link>}
         {datacenters.length > 1 && (
           <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {formatCount(datacenters.length, "datacenter")}
+            {countOf(datacenters.length, "datacenter")}
             <IconChevronDown size={12} aria-hidden />
           </button>
         )}

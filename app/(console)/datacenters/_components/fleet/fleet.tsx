@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { Approvals } from "../approvals.tsx";
 import { demoDatacenter, TryIt } from "../try-it.tsx";
@@ -24,7 +24,7 @@ export function Fleet({ list, demo, isOld }: Props) {
       <VerdictHead tone={isOld && tone === "good" ? "neutral" : tone} headline={headline} sentence={sentence}>
         {list.silencedAlerts > 0 && (
           <Button component={Link} href="/alerts" variant="ghost" leftSection={<IconBellOff aria-hidden />}>
-            {formatCount(list.silencedAlerts, "silenced alert")}
+            {countOf(list.silencedAlerts, "silenced alert")}
           </Button>
         )}
       </VerdictHead>

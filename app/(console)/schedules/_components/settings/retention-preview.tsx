@@ -2,10 +2,11 @@
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { EffectNote } from "#app/_ui/retention/effect-note.tsx";
 import { ruleWords } from "#app/_ui/retention/rule-words.ts";
-import { formatAge, formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { formatAge, formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
+import { countOf } from "#core/kernel/words.ts";
 import css from "../retention.module.css";
 
 type Props = { preview: RetentionPreview; isChanged: boolean };
@@ -67,7 +68,7 @@ function Year({ year: { runs, keptRuns, kept }, archiveBytes }: YearProps) {
         <div>
           <dt className="t3">Snapshots kept</dt>
           <dd>
-            <b className="med">{formatCount(keptRuns, "snapshot")}</b> of {formatNumber(runs)} taken per year
+            <b className="med">{countOf(keptRuns, "snapshot")}</b> of {formatNumber(runs)} taken per year
           </dd>
         </div>
         <div>

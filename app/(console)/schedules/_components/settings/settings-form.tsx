@@ -5,9 +5,9 @@ import type { SettingsPart } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import type { Retention } from "#core/backup/retention/contract.ts";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { saveSettings } from "../../_lib/save-settings.ts";
 import {
@@ -75,7 +75,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       verb="Save"
       failed="Could not save all settings."
       blocked={hasNewRules && !preview.isCurrent ? "Waiting for the preview of retention" : null}
-      hint={deleted > 0 && `Retention will delete ${formatCount(deleted, "snapshot")}.`}
+      hint={deleted > 0 && `Retention will delete ${countOf(deleted, "snapshot")}.`}
     >
       <TargetFields
         dc={dc}

@@ -8,9 +8,10 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Optional } from "#app/_ui/controls/optional.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
 import { addFiles, closeUpload, isMoving, type UploadItem, useUploads } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
@@ -140,12 +141,12 @@ function hintWords(items: readonly UploadItem[], moving: boolean, finished: bool
   if (finished) {
     const stored = items.filter((item) => item.phase === "stored").length;
     return stored === items.length
-      ? `${formatCount(stored, "archive")} stored`
+      ? `${countOf(stored, "archive")} stored`
       : `${stored} of ${items.length} stored`;
   }
   if (items.length === 0) return "Archives are stored only after their checksums match.";
   const bytes = items.reduce((sum, item) => sum + item.file.size, 0);
-  return `${formatCount(items.length, "file")}, ${formatBytes(bytes)}`;
+  return `${countOf(items.length, "file")}, ${formatBytes(bytes)}`;
 }
 
 /** Only quarters, so that screen readers don't announce every percent. */

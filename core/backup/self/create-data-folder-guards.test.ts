@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { expect, it, onTestFinished } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { type Landing, landDataFolder } from "./land.ts";
+import { createDataFolder, type NewFiles } from "./create-data-folder.ts";
 import { journalName } from "./leftovers.ts";
 
 function folderWith(files: readonly string[], renamed: readonly string[] = []): string {
@@ -18,12 +18,15 @@ function folderWith(files: readonly string[], renamed: readonly string[] = []): 
     writeFileSync(path.join(folder, journalName), renamed.map((name) => path.join(folder, name)).join("\n"));
   return folder;
 }
-const land = (folder: string, meanwhile: (landing: Landing) => Promise<unknown> = async () => null) =>
-  landDataFolder({ env: readEnv({ SNAPKEEP_DATA: folder }, false), withArchives: true }, async (landing) => {
-    await landing.write("snapkeep.db", Readable.from([Buffer.from("new")]));
-    await meanwhile(landing);
-    return { names: ["snapkeep.db"] };
-  });
+const create = (folder: string, meanwhile: (newFiles: NewFiles) => Promise<unknown> = async () => null) =>
+  createDataFolder(
+    { env: readEnv({ SNAPKEEP_DATA: folder }, false), withArchives: true },
+    async (newFiles) => {
+      await newFiles.write("snapkeep.db", Readable.from([Buffer.from("new")]));
+      await meanwhile(newFiles);
+      return { names: ["snapkeep.db"] };
+    },
+  );
 
 it.each<[string, string[], string[]]>([
   ["while it had the database open", ["snapkeep.db.restoring", "snapkeep.db.restoring-wal"], []],
@@ -34,7 +37,7 @@ it.each<[string, string[], string[]]>([
   ],
 ])("a restore removes the files of one that was killed %s", async (_, files, renamed) => {
   const folder = folderWith([...files, "lost+found/#12"], renamed);
-  await land(folder);
+  await create(folder);
   const left = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
   expect(left.map(({ name }) => name).sort()).toEqual(["#12", "instance.lock", "snapkeep.db"]);
 });
@@ -45,12 +48,12 @@ it.each<[string, string[], string[]]>([
   ["a database, although the journal is still there", ["secret.key", "snapkeep.db"], ["secret.key"]],
 ])("a restore removes nothing from a folder with %s", async (_, files, renamed) => {
   const folder = folderWith(files, renamed);
-  await expect(land(folder)).rejects.toThrow("is not empty");
+  await expect(create(folder)).rejects.toThrow("is not empty");
   expect(files.filter((name) => !existsSync(path.join(folder, name)))).toEqual([]);
 });
 
 it("a second restore leaves the files of a running one", async () => {
   const folder = folderWith([]);
-  await land(folder, () => expect(land(folder)).rejects.toMatchObject({ code: "conflict" }));
+  await create(folder, () => expect(create(folder)).rejects.toMatchObject({ code: "conflict" }));
   expect(readFileSync(path.join(folder, "snapkeep.db"), "utf8")).toBe("new");
 });

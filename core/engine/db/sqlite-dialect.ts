@@ -1,7 +1,7 @@
-import { fieldsOf, type SqlWords } from "./sql-words.ts";
+import { fieldsOf, type SqlDialect } from "./sql-dialect.ts";
 
 /** SQLite keeps JSON and times as text. Flags are numbers. */
-export const sqliteWords: SqlWords = {
+export const sqliteDialect: SqlDialect = {
   database: "sqlite",
   jsonArray: (...values) => `json_array(${values.join(", ")})`,
   jsonObject: (fields) => `json_object(${fieldsOf(fields)})`,

@@ -14,7 +14,7 @@ import { journalName, leftoversIn, lockName, unfinishedSuffix } from "./leftover
 const rehearsalText = "This data folder is that of a rehearsal. To end the rehearsal, delete the folder.\n";
 
 type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
-export type Landing = {
+export type NewFiles = {
   /** @returns the SHA-256 of the written data. */
   write(name: string, content: AsyncIterable<Buffer>): Promise<string>;
   drop(name: string): Promise<void>;
@@ -28,9 +28,9 @@ export type Landing = {
  * @param fill resolves with the names of the files to keep
  * @throws AppError with an explanation. No files are left then.
  */
-export async function landDataFolder<Report extends { names: readonly string[] }>(
+export async function createDataFolder<Report extends { names: readonly string[] }>(
   { env, withArchives }: { env: Env; withArchives: boolean },
-  fill: (landing: Landing) => Promise<Report>,
+  fill: (newFiles: NewFiles) => Promise<Report>,
 ): Promise<Report & { dataFolder: string }> {
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   const archives = archivesFolderOf(env);
@@ -46,10 +46,10 @@ export async function landDataFolder<Report extends { names: readonly string[] }
   ];
   await leftovers();
   await makeFolder(dataFolder);
-  const letGo = lockInstance(path.join(dataFolder, lockName));
-  const made: string[] = [];
+  const unlock = lockInstance(path.join(dataFolder, lockName));
+  const createdFiles: string[] = [];
   function write(file: string, content: Content): Promise<string> {
-    made.push(file);
+    createdFiles.push(file);
     return writeFile(file, content);
   }
   try {
@@ -62,26 +62,26 @@ export async function landDataFolder<Report extends { names: readonly string[] }
       write: (name, content) => write(unfinished(name), content),
       drop,
     });
-    const beside = report.names.filter((name) => name !== databaseName);
+    const otherNames = report.names.filter((name) => name !== databaseName);
     if (env.isRehearsal) {
       await write(unfinished(rehearsalName), [Buffer.from(rehearsalText)]);
-      beside.push(rehearsalName);
+      otherNames.push(rehearsalName);
     }
-    await write(journal, [Buffer.from(beside.map(pathOf).join("\n"))]);
-    for (const name of [...beside, databaseName]) {
+    await write(journal, [Buffer.from(otherNames.map(pathOf).join("\n"))]);
+    for (const name of [...otherNames, databaseName]) {
       await rename(unfinished(name), pathOf(name));
-      made.push(pathOf(name));
+      createdFiles.push(pathOf(name));
     }
     await rm(journal);
-    for (const folder of new Set(made.map((each) => path.dirname(each)))) await syncFolder(folder);
+    for (const folder of new Set(createdFiles.map((file) => path.dirname(file)))) await syncFolder(folder);
     return { ...report, dataFolder };
   } catch (error) {
-    for (const each of made.toReversed()) await rm(each, { force: true });
+    for (const file of createdFiles.toReversed()) await rm(file, { force: true });
     if (!isAppError(error) && error instanceof Error && "syscall" in error)
       throw openFault(path.join(dataFolder, databaseName), error);
     throw error;
   } finally {
-    letGo();
+    unlock();
   }
 }
 

@@ -2,7 +2,7 @@
  * The differences between the databases, for SQL that is written once. Values are written as `?`. Every function gets
  * and returns SQL.
  */
-export type SqlWords = {
+export type SqlDialect = {
   /** For larger differences. */
   database: "sqlite" | "postgresql";
   /** A JSON array of one row's values. */

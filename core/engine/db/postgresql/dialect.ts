@@ -1,7 +1,7 @@
-import { fieldsOf, type SqlWords } from "../sql-words.ts";
+import { fieldsOf, type SqlDialect } from "../sql-dialect.ts";
 
 /** PostgreSQL stores times without a time zone. They are in UTC. */
-export const postgresqlWords: SqlWords = {
+export const postgresqlDialect: SqlDialect = {
   database: "postgresql",
   jsonArray: (...values) => `json_build_array(${values.join(", ")})`,
   jsonObject: (fields) => `json_build_object(${fieldsOf(fields)})`,

@@ -7,15 +7,15 @@ const sweepEveryMs = 3_600_000;
 const neverUsed = "The link was not used.";
 
 /** Ensures that every intent in the audit log gets an outcome. */
-export function createOpenActs(deps: { audit: AuditService; tickets: TicketService; log: Logger }) {
+export function createOpenIntents(deps: { audit: AuditService; tickets: TicketService; log: Logger }) {
   const { audit, tickets, log } = deps;
 
   /** An unused ticket has an intent entry. It gets its outcome a day later. */
   async function sweep(): Promise<void> {
     const unused = new Set((await tickets.sweep()).map((ticket) => ticket.correlationId));
     // Also without tickets: each search starts where the last one ended, so that none has to read months of entries.
-    for (const act of await audit.openActs()) {
-      if (unused.has(act.correlationId)) await audit.write(act, "failed", neverUsed);
+    for (const intent of await audit.openIntents()) {
+      if (unused.has(intent.correlationId)) await audit.write(intent, "failed", neverUsed);
     }
   }
 
@@ -30,18 +30,18 @@ export function createOpenActs(deps: { audit: AuditService; tickets: TicketServi
   return {
     /**
      * Call it at the start, after updating interrupted rows. The remaining open entries belong to interrupted actions.
-     * @param goingOn correlation IDs of resumed actions
+     * @param resumed correlation IDs of resumed actions
      * @returns the number of closed entries
      */
-    async settle(goingOn: ReadonlySet<string>): Promise<number> {
+    async settle(resumed: ReadonlySet<string>): Promise<number> {
       const { open, late } = await tickets.unused();
-      const cutOff = (await audit.openActs()).filter(
-        ({ correlationId }) => !open.has(correlationId) && !goingOn.has(correlationId),
+      const interrupted = (await audit.openIntents()).filter(
+        ({ correlationId }) => !open.has(correlationId) && !resumed.has(correlationId),
       );
-      for (const act of cutOff)
-        if (late.has(act.correlationId)) await audit.write(act, "failed", neverUsed);
-        else await audit.write(act, "unknown", "Snapkeep stopped before this finished.");
-      return cutOff.length;
+      for (const intent of interrupted)
+        if (late.has(intent.correlationId)) await audit.write(intent, "failed", neverUsed);
+        else await audit.write(intent, "unknown", "Snapkeep stopped before this finished.");
+      return interrupted.length;
     },
     start: rounds.start,
     stop: rounds.stop,
