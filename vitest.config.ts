@@ -14,11 +14,11 @@ const onBoth = [
   "core/inspect/changes/{changes,growth}",
   "core/inspect/changes/losses/large",
   "core/platform/clusters/seen",
-  "core/backup/destinations/{remote-only,copies,coverage,reconcile,rules,second-instance}",
+  "core/backup/destinations/{local-archives/remote-only,copying/copies,coverage/coverage,listing/reconcile,expiry/rules,ownership/second-instance}",
   "core/monitoring/datacenters/{fleet,page,year}",
   "core/monitoring/evidence/year",
   "core/backup/retention/{holds,retention}",
-  "core/runtime/{limited-roles,moved-database,never-lose}",
+  "core/runtime/{execution/limited-roles,database/moved-database,never-lose}",
   "core/runtime/keyring/rotate",
   "core/backup/schedules/schedules",
   "core/backup/snapshots/{delete,large-history}",
@@ -35,7 +35,7 @@ const quick = [
   "core/restore/partial/keys",
   "core/backup/schedules/schedules",
   "core/platform/audit/service",
-  "core/runtime/workers",
+  "core/runtime/background/workers",
 ].map((name) => `${name}.integration.test.ts`);
 
 /** Integration tests that start the built app. Only these wait for `next build`. */

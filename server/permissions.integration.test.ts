@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Role, roles } from "#core/platform/access/contract.ts";
-import type { Endpoint } from "#core/runtime/endpoints.ts";
+import type { Endpoint } from "#core/runtime/api/endpoints.ts";
 import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { mayRole, operationTable } from "#testing/data/operation-table.ts";

@@ -1,4 +1,4 @@
-import type { Endpoint } from "#core/runtime/endpoints.ts";
+import type { Endpoint } from "#core/runtime/api/endpoints.ts";
 import { startRuntime } from "./runtime.ts";
 
 /** The endpoints of the JSON API, for files that have one test for each. Only a runtime has the operations. */

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 /** From the summary of `npm test -- --all`. Vitest only knows the durations after a first run in the same clone. */
 const longest = [
   "core/runtime/never-lose",
-  "core/runtime/two-instances",
+  "core/runtime/instances/two-instances",
   "core/backup/self/destinations",
   "server/api",
   "core/cli/restore/restore",
@@ -16,8 +16,8 @@ const longest = [
   "core/restore/full/outcomes",
   "core/restore/full/in-use",
   "core/restore/full/restore",
-  "core/backup/destinations/reconcile",
-  "core/backup/destinations/second-instance",
+  "core/backup/destinations/listing/reconcile",
+  "core/backup/destinations/ownership/second-instance",
   "core/runtime/keyring/rotate",
   "core/inspect/changes/losses/large",
   "core/backup/schedules/schedules",

@@ -188,7 +188,7 @@ export type Api = readonly [
  */
 export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context> = {
   name: string;
-  /** If unset, `withoutEndpoint` in core/runtime/endpoints.ts must have the reason. */
+  /** If unset, `withoutEndpoint` in core/runtime/api/endpoints.ts must have the reason. */
   api?: Api;
   input: Input;
   output: Output;

@@ -1,6 +1,6 @@
 import type { Logger } from "./logger.ts";
 
-/** Everything that repeats in the background. A test fails until `core/runtime/workers.ts` starts each of them. */
+/** Everything that repeats in the background. A test fails until `core/runtime/background/workers.ts` starts each of them. */
 export const workerNames = [
   "alerts",
   "archive checks",

@@ -11,12 +11,12 @@ import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import { watchUnreadableValues } from "#core/monitoring/alerts/index.ts";
-import { checkSettings } from "./check-settings.ts";
-import { openToOthers, prepareDataFolder } from "./data-folder.ts";
+import { openToOthers, prepareDataFolder } from "./database/data-folder.ts";
+import { openRecords } from "./database/open-records.ts";
+import { checkSettings } from "./doctor/check-settings.ts";
 import { createEvents } from "./events.ts";
-import { keyOfServer } from "./master-key.ts";
-import { openRecords } from "./open-records.ts";
-import { createRecords } from "./records.ts";
+import { keyOfServer } from "./keyring/master-key.ts";
+import { createRecords } from "./services/records.ts";
 
 /** Tests can change these intervals. */
 export type TestIntervals = {

@@ -28,7 +28,7 @@ import { createDifferenceOperations } from "#core/restore/differences/index.ts";
 import { createDrillOperations } from "#core/restore/drills/index.ts";
 import { createRestoreOperations } from "#core/restore/full/index.ts";
 import { createPartialRestoreOperations } from "#core/restore/partial/index.ts";
-import { named } from "./named.ts";
+import { named } from "./execution/named.ts";
 import type { Services } from "./services.ts";
 
 /** All operations by name. */

@@ -11,7 +11,7 @@ const sources = {
     "core/cli",
     "core/platform/access/names.ts",
     "core/backup/snapshots/names.ts",
-    "core/backup/destinations/object-name.ts",
+    "core/backup/destinations/copying/object-name.ts",
     "core/engine/storage/age.ts",
     "core/engine/archive",
     "core/engine/consul",

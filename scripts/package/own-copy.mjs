@@ -7,7 +7,7 @@ import { driverWorks } from "./driver.mjs";
 
 /** The minimum free space that must remain for snapshots. */
 const freeBytesMin = 1e9;
-/** core/runtime/data-folder.ts finds by this name what a crash has left. */
+/** core/runtime/database/data-folder.ts finds by this name what a crash has left. */
 const prefix = `.program-${hostname()}.${process.pid}.`;
 const isCommand = (file) => /\/snapkeep(?:-admin)?\.mjs$/.test(file);
 

@@ -2,9 +2,9 @@ import { locationWords, shownConfig } from "#core/engine/storage/contract.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Destination, HeldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
-import { lostKeysText } from "./keys.ts";
+import { lostKeysText } from "./encryption/keys.ts";
+import { ownRules } from "./expiry/own-rules.ts";
 import { badCopyStates, type CopyState, type LostWith } from "./names.ts";
-import { ownRules } from "./own-rules.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { faultText, isOnHold } from "./views.ts";
 

@@ -12,7 +12,7 @@ import type { Managed } from "#core/kernel/managed-settings.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type DestinationKeys, driverKeysOf, lostKeys, readKeys } from "./keys.ts";
+import { type DestinationKeys, driverKeysOf, lostKeys, readKeys } from "./encryption/keys.ts";
 import type { DestinationRecord } from "./store.ts";
 
 export type Drivers = ReturnType<typeof createDrivers>;

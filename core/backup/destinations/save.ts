@@ -13,9 +13,9 @@ import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
-import { assertNothingLeftBehind } from "./move.ts";
-import { assertNoOverlap } from "./no-overlap.ts";
-import type { createOwnRules } from "./own-rules.ts";
+import type { createOwnRules } from "./expiry/own-rules.ts";
+import { assertNothingLeftBehind } from "./ownership/move.ts";
+import { assertNoOverlap } from "./ownership/no-overlap.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 
 type SaveInput = z.output<typeof saveDestinationInput>;

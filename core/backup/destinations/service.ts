@@ -10,20 +10,20 @@ import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { toAudited } from "./audited.ts";
-import { createBringBack } from "./bring-back.ts";
 import type { CopyPage, copyListInput, Destination, DestinationList } from "./contract.ts";
-import { createCoverage } from "./coverage.ts";
+import { queueLatest } from "./copying/queue-copies.ts";
+import { tryDriver } from "./copying/transfer.ts";
+import { createCoverage } from "./coverage/coverage.ts";
+import { createLostWith } from "./coverage/lost-with.ts";
 import { createDestinationView } from "./destination-view.ts";
 import type { Drivers } from "./drivers.ts";
-import { beginKeys, confirmKeys } from "./keys.ts";
-import { createLostWith } from "./lost-with.ts";
-import { onlyThereText } from "./move.ts";
+import { beginKeys, confirmKeys } from "./encryption/keys.ts";
+import { createOwnRules } from "./expiry/own-rules.ts";
+import { createBringBack } from "./local-archives/bring-back.ts";
 import { badCopyStates, isForAll } from "./names.ts";
-import { createOwnRules } from "./own-rules.ts";
-import { queueLatest } from "./queue-copies.ts";
+import { onlyThereText } from "./ownership/move.ts";
 import { createSave } from "./save.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
-import { tryDriver } from "./transfer.ts";
 import { toCopy } from "./views.ts";
 
 /** Short, because the user waits for the result of a test. */

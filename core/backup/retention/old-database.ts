@@ -36,7 +36,7 @@ export type OldDatabase = ReturnType<typeof createOldDatabase>;
 /**
  * Remembers that this database may lack changes: a pin, longer rules, or the fact that another instance needs a copy.
  * The snapshots from before then stay, with their copies, until an administrator releases them, or the
- * destinations prove that the database was only moved (core/runtime/moved-database.ts).
+ * destinations prove that the database was only moved (core/runtime/database/moved-database.ts).
  */
 export function createOldDatabase(deps: {
   store: Pick<

@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { objectNameOf } from "#core/backup/destinations/object-name.ts";
+import { objectNameOf } from "#core/backup/destinations/copying/object-name.ts";
 import { compareIdentity } from "#core/engine/archive/identity/index.ts";
 import { encrypt } from "#core/engine/storage/age.ts";
 import { bundledProgram } from "#testing/bundled-programs.ts";

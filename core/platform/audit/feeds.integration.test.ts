@@ -83,7 +83,7 @@ it("entries stay in the database until they are sent, in requests of a limited s
 it("on standard output, the log cuts no entry, and a reader that is gone doesn't end the process", async () => {
   const program = `
     import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
-    import { auditReceivers } from "#core/runtime/audit-receivers.ts";
+    import { auditReceivers } from "#core/runtime/services/audit-receivers.ts";
     const log = createLogger("info", sharedOutput());
     const [{ send }] = auditReceivers({ SNAPKEEP_AUDIT_STDOUT: true });
     const logging = setInterval(() => log.info("a request"), 1);

@@ -5,7 +5,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { openLocal } from "../local.ts";
+import { openLocal } from "../commands/local.ts";
 import { rotateKey } from "./rotate.ts";
 
 const firstKey = "released-data-folder-0123456789abcdef";

@@ -24,8 +24,8 @@ import { type KeyFixture, openKeyFixture, storedSecret } from "#testing/fixtures
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
-import { createInstanceSignature } from "../instance-signature.ts";
-import { openLocal } from "../local.ts";
+import { openLocal } from "../commands/local.ts";
+import { createInstanceSignature } from "../instances/instance-signature.ts";
 
 type Variables = Record<string, string>;
 const secret = (name: string): string => noteSecret(`the ${name} key of this installation # 0123456789`);

@@ -16,11 +16,11 @@ import { version } from "#core/kernel/release.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { changeSignInKey } from "#core/platform/access/index.ts";
 import { systemRequest, systemSubject } from "#core/platform/audit/index.ts";
-import { instanceKeyOf, newKey } from "../master-key.ts";
-import { createRecords } from "../records.ts";
+import { createRecords } from "../services/records.ts";
 import { type Consequences, readConsequences } from "./consequences.ts";
 import { encryptAgain } from "./encrypt-again.ts";
 import { chainKeyOf, createKeyring, type Keyring, readKeyring, replaceKeyring } from "./keyring.ts";
+import { instanceKeyOf, newKey } from "./master-key.ts";
 import { whileStopped } from "./while-stopped.ts";
 
 type Counts = { secrets: number; lost: number; sessions: number };

@@ -9,10 +9,10 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { conflict, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { openBesideServer, postgresqlMigrationsOf } from "../open-records.ts";
-import { postgresqlSource } from "../postgresql-marks.ts";
-import { ownAddress } from "../records.ts";
-import { createWholeCheck } from "../whole-database.ts";
+import { openBesideServer, postgresqlMigrationsOf } from "../database/open-records.ts";
+import { postgresqlSource } from "../database/postgresql-marks.ts";
+import { createWholeCheck } from "../database/whole-database.ts";
+import { ownAddress } from "../services/records.ts";
 
 type Options = { env: Env; dataFolder: string; migrationsFolder: string; log: Logger };
 type Work<T> = (db: Database) => Promise<T>;

@@ -1,7 +1,7 @@
 import { createAlertService, createSilences, createStatusReader } from "#core/monitoring/alerts/index.ts";
 import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
 import { createProtectionService, createProtectionStore } from "#core/monitoring/protection/index.ts";
-import { createProxyWatch } from "../proxy-watch.ts";
+import { createProxyWatch } from "../api/proxy-watch.ts";
 import type { DatabaseBackupServices } from "./database-backups.ts";
 import type { DestinationServices } from "./destinations.ts";
 import type { InspectionServices } from "./inspection.ts";

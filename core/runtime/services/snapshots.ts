@@ -8,8 +8,8 @@ import {
 import { createContentsService } from "#core/inspect/contents/index.ts";
 import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
-import { createOwnWrites } from "../own-writes.ts";
-import { findRestoringDatacenters } from "../restoring-datacenters.ts";
+import { createOwnWrites } from "./own-writes.ts";
+import { findRestoringDatacenters } from "./restoring-datacenters.ts";
 import { createStores } from "./stores.ts";
 
 export type SnapshotServices = ReturnType<typeof wireSnapshots>;

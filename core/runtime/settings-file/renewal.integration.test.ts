@@ -14,7 +14,7 @@ import { startRuntime, testEnv } from "#testing/runtime.ts";
 import { startAzureServer } from "#testing/servers/azure-server.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { openLocal } from "../local.ts";
+import { openLocal } from "../commands/local.ts";
 
 const folder = makeTempFolder("snapkeep-renewal-");
 afterAll(() => removeTempFolder(folder));

@@ -1,8 +1,8 @@
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
 import { weakenings } from "#core/monitoring/protection/index.ts";
-import { allOrNone } from "../all-or-none.ts";
-import { createLocalPlans } from "../local-plans.ts";
-import { named } from "../named.ts";
+import { createLocalPlans } from "../commands/local-plans.ts";
+import { allOrNone } from "../execution/all-or-none.ts";
+import { named } from "../execution/named.ts";
 import type { Operations } from "../operations.ts";
 import type { BackupServices } from "../services.ts";
 import { applySettings } from "./apply.ts";

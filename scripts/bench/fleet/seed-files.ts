@@ -1,6 +1,6 @@
 import { copyFileSync, linkSync, mkdirSync } from "node:fs";
 import path from "node:path";
-import { objectNameOf } from "#core/backup/destinations/object-name.ts";
+import { objectNameOf } from "#core/backup/destinations/copying/object-name.ts";
 import type { Rows, Slot } from "./seed-rows.ts";
 
 /** Makes files with the content of a real one, as hard links. A file can only have some ten thousand of them. */

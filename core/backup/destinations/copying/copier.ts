@@ -1,0 +1,193 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { RetentionService, SharedHoldDeps } from "#core/backup/retention/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { type AppError, fullText, toAppError } from "#core/kernel/errors.ts";
+import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { Drivers } from "../drivers.ts";
+import { createCopyRetention } from "../expiry/copy-retention.ts";
+import { createLocks } from "../expiry/locks.ts";
+import { createListing, type ListingDeps } from "../listing/listing.ts";
+import { createFromCopies } from "../local-archives/from-copies.ts";
+import { createLocalArchiveRemoval } from "../local-archives/remove-local-archives.ts";
+import type { Ownership } from "../ownership/ownership.ts";
+import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
+import { createChecks } from "../verification/checks.ts";
+import { createRepair } from "../verification/repair.ts";
+import { queueCopies } from "./queue-copies.ts";
+import { createCopyWriter } from "./write-copy.ts";
+
+const checkEveryMs = 15_000;
+
+export type CopierDeps = ListingDeps &
+  SharedHoldDeps & {
+    store: CopyStore;
+    drivers: Pick<Drivers, "isEncrypted" | "locksByRules" | "open">;
+    ownership: Ownership;
+    deletion: Deletion;
+    snapshots: SnapshotService;
+    retention: Pick<RetentionService, "judge" | "rulesAt">;
+    hasSeveralHosts: boolean;
+    clock: SeenClock;
+  };
+
+/** Keeps all destinations complete. Each one has one operation at a time, in the order of `work`. */
+export function createCopier(deps: CopierDeps) {
+  const { store, drivers, ownership, listingTimes, snapshots, clock, log } = deps;
+  const stopping = new AbortController();
+  const locks = createLocks(deps);
+  const checks = createChecks({ ...deps, locks });
+  const fromCopies = createFromCopies({ ...deps, signal: stopping.signal, check: checkSuspect });
+  const writer = createCopyWriter({ ...deps, checks, locks, fromCopies });
+  const listing = createListing(deps);
+  const retention = createCopyRetention({ ...deps, locks, readOther });
+  const localArchives = createLocalArchiveRemoval({ ...deps, check: checks.vouch });
+  const repair = createRepair({ ...deps, fromCopies });
+  const lanes = createKeyedQueue();
+  let lastRound: Promise<void> = Promise.resolve();
+  const now = (): Date => new Date(clock.nowMs());
+  const warnOf =
+    ({ name }: DestinationRecord) =>
+    (error: unknown): void =>
+      log.warn({ destination: name, reason: fullText(toAppError(error)) }, "destination unavailable");
+  snapshots.fetchWith(fromCopies);
+
+  async function work(destination: DestinationRecord): Promise<void> {
+    await queueCopies(deps, destination);
+    const driver = await drivers.open(destination, stopping.signal).catch(async (error: unknown) => {
+      throw await noteUnreachable(destination, toAppError(error));
+    });
+    try {
+      const wasUnreachable = destination.failingSince !== null && !ownership.isRight(destination);
+      const canWrite = await isUsable(destination, driver);
+      // After a long outage, the next attempt of a copy can be half a day away.
+      if (wasUnreachable && canWrite) await store.retry(destination.id, now());
+      const copy = async () => canWrite && copyWaiting(destination, driver);
+      if (!ownership.isRight(destination)) return;
+      await listing.run(destination, driver, () => queueCopies(deps, destination).then(copy));
+      await copy();
+      // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
+      const isStillUsable = canWrite && !stopping.signal.aborted && (await isUsable(destination, driver));
+      if (stopping.signal.aborted || !ownership.isRight(destination)) return;
+      const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
+      const unread = await store.longestUnread(destination.id, before, now());
+      if (unread !== null) await checks.check(destination, driver, unread);
+      await localArchives.restoreLocalArchives(destination.id, driver.signal);
+      if (!isStillUsable) return;
+      if (destination.failingSince !== null) await store.noteStoredAll(destination.id);
+      if (!ownership.mayDelete(destination) || !listingTimes.isCurrent(destination)) return;
+      await localArchives.removeLocalArchives(destination, driver);
+      await retention.deleteExpired(destination, driver);
+    } finally {
+      driver.close();
+    }
+  }
+
+  /** Latest first. An unreachable destination isn't tried again for every copy. */
+  async function copyWaiting(destination: DestinationRecord, driver: Driver): Promise<void> {
+    await retention.planCopies(destination);
+    while (!stopping.signal.aborted) {
+      const next = await store.nextWaiting(destination.id, now());
+      if (next === null || !(await writer.copyOne(destination, driver, next))) return;
+    }
+  }
+
+  /** If the location can't be used, the next copy shows the reason. */
+  async function isUsable(destination: DestinationRecord, driver: Driver): Promise<boolean> {
+    const next = await store.nextWaiting(destination.id, now());
+    // A disk can be unmounted at any time, and checking it is fast.
+    const atOnce = destination.kind === "folder" || next !== null;
+    try {
+      const text = await ownership.whyHeld(destination, driver, { atOnce });
+      if (text !== null && next !== null) await store.update(next.id, { text });
+      return text === null;
+    } catch (error) {
+      const failure = await noteUnreachable(destination, toAppError(error));
+      if (next === null) warnOf(destination)(failure);
+      else await writer.noteFailure(destination, driver, next, failure);
+      return false;
+    }
+  }
+
+  /** After a day in which a destination can't be read, its copies stop counting. */
+  async function noteUnreachable(destination: DestinationRecord, failure: AppError): Promise<AppError> {
+    const { id, heldFor, failingSince } = destination;
+    if (stopping.signal.aborted || heldFor !== null) return failure;
+    if (failingSince === null) await store.noteFailing(id, now());
+    else if (!ownership.isRight(destination) && clock.nowMs() - failingSince.getTime() > dayMs)
+      await store.hold(destination, "unreachable", failure.userMessage, failingSince);
+    return failure;
+  }
+
+  async function withDriver(destination: DestinationRecord, use: (driver: Driver) => Promise<unknown>) {
+    const driver = await drivers.open(destination, stopping.signal);
+    await use(driver).finally(() => driver.close());
+  }
+
+  /** Checks a copy that could not be read when an archive was opened, unless the whole location is wrong. */
+  async function checkSuspect(destination: DestinationRecord, driver: Driver, copy: CopyRecord) {
+    if ((await ownership.whyHeld(destination, driver, { atOnce: true })) === null)
+      await checks.check(destination, driver, copy);
+  }
+
+  /** The marker is read in any case: if two destinations have come to share a location, both rows name one file. */
+  async function readOther(copy: CopyRecord): Promise<void> {
+    const destination = await store.findDestination(copy.destinationId);
+    if (destination === null) return;
+    await withDriver(destination, async (driver) => {
+      if ((await ownership.whyHeld(destination, driver, { atOnce: true })) === null)
+        await checks.vouch(destination, driver, copy);
+    });
+  }
+
+  async function startAll(): Promise<void> {
+    const left = await store.left();
+    for (const { id } of left)
+      await store.update(id, { leftAt: now(), leftSeenAt: new Date(clock.seenMs()) });
+    if (left.length > 0) retention.lookSoon();
+    await repair();
+    await listing.dropLost();
+    for (const destination of await store.destinations()) {
+      if (!destination.enabled) await store.holdIfUnread(destination, now());
+      if (!destination.enabled || stopping.signal.aborted) continue;
+      const warn = warnOf(destination);
+      // A copy can take hours, but another instance that claims the location only waits for minutes.
+      if (lanes.isBusy(destination.id) && !ownership.isFresh(destination))
+        withDriver(destination, (driver) => ownership.whyHeld(destination, driver, { atOnce: false })).catch(
+          warn,
+        );
+      void lanes.begin(destination.id, () => work(destination).catch(warn));
+    }
+  }
+
+  /** One round at a time, because two would plan the same copy twice. */
+  function runRound(): Promise<void> {
+    const round = lastRound.then(startAll);
+    lastRound = round.catch(() => undefined);
+    return round;
+  }
+
+  const rounds = createRounds(runRound, {
+    name: "copies",
+    firstAfterMs: 0,
+    everyMs: checkEveryMs,
+    log,
+    failure: "copies could not be checked",
+  });
+
+  return {
+    runRound,
+    /** Resolves when nothing is being copied. */
+    idle: (): Promise<void> => lastRound.then(lanes.idle),
+    cleanUpAfterCrash: () => store.resumeInterrupted(),
+    start: rounds.start,
+    async stop(): Promise<void> {
+      stopping.abort();
+      await rounds.stop();
+      await lanes.idle();
+    },
+  };
+}

@@ -1,0 +1,73 @@
+import { createHash } from "node:crypto";
+import { Readable } from "node:stream";
+import { type CopyCondition, type Deletion, trialPrefix } from "#core/backup/deletion/index.ts";
+import type { Driver, PutOptions, Stored } from "#core/engine/storage/contract.ts";
+import { encryptedSuffix } from "#core/engine/storage/index.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import type { CopyRecord } from "../store.ts";
+
+type Written = Pick<CopyRecord, "id" | "snapshotId" | "objectName" | "sha256" | "bytes">;
+
+/** Writes a copy and reads it back. @throws AppError if the data differs. */
+export async function copyTo(
+  { readCopy }: Pick<Deletion, "readCopy">,
+  driver: Driver,
+  copy: Written,
+  source: Readable,
+  options: Omit<PutOptions, "bytes"> = {},
+): Promise<Stored> {
+  const stored = await driver
+    .put(copy.objectName, source, { bytes: Number(copy.bytes), ...options })
+    .catch(async (error: unknown) => {
+      // An earlier attempt wrote it without a result, and objects can't be overwritten there.
+      const isLocked = isAppError(error) && error.code === "conflict";
+      if (isLocked && (await readCopy(driver, { ...copy, version: null })) === "good")
+        return { version: null, lockedUntil: null };
+      throw error;
+    });
+  const found: CopyCondition = await readCopy(driver, { ...copy, version: stored.version });
+  if (found === "good") return stored;
+  const userMessage =
+    found === "gone" || found === "hidden"
+      ? "The file was missing right after it was written."
+      : "The copy doesn't match the archive.";
+  throw new AppError({ code: "storage_failed", userMessage });
+}
+
+/** Removes the object that a new copy replaces. */
+export async function removeBefore(
+  { removeReplaced }: Pick<Deletion, "removeReplaced">,
+  driver: Driver,
+  { id, objectName, version }: Pick<CopyRecord, "id" | "objectName" | "version">,
+  stored: Stored,
+): Promise<void> {
+  // The unencrypted copy from before encryption was enabled.
+  if (objectName.endsWith(encryptedSuffix))
+    await removeReplaced(driver, id, { objectName: objectName.slice(0, -encryptedSuffix.length) });
+  // A damaged or hidden version, which a bucket with versions keeps. If it is locked, it stays without causing problems.
+  if (version !== null && version !== stored.version)
+    await removeReplaced(driver, id, { objectName, version }).catch(() => undefined);
+}
+
+/**
+ * Tests all operations of a copy with a small file, and deletes it. @throws AppError with what the destination doesn't
+ * allow.
+ */
+export async function tryDriver(
+  deletion: Pick<Deletion, "readCopy" | "removeTrial">,
+  driver: Driver,
+  { isEncrypted }: { isEncrypted: boolean },
+): Promise<void> {
+  const content = Buffer.from(`Snapkeep destination test, ${new Date().toISOString()}\n`);
+  const objectName = `${trialPrefix}${process.pid}-${Date.now()}${isEncrypted ? encryptedSuffix : ""}`;
+  const copy = {
+    id: objectName,
+    snapshotId: "",
+    objectName,
+    bytes: BigInt(content.length),
+    sha256: createHash("sha256").update(content).digest("hex"),
+  };
+  await driver.check?.();
+  const stored = await copyTo(deletion, driver, copy, Readable.from([content]), { lock: "day" });
+  await deletion.removeTrial(driver, objectName, stored);
+}

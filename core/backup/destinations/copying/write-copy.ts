@@ -1,0 +1,192 @@
+import type { Readable } from "node:stream";
+import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { type Driver, encryptedSuffix, type Stored } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { AppError, fullText, isAppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { Drivers } from "../drivers.ts";
+import type { Locks } from "../expiry/locks.ts";
+import type { FromOtherCopies } from "../local-archives/from-copies.ts";
+import type { Ownership } from "../ownership/ownership.ts";
+import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
+import type { Checks } from "../verification/checks.ts";
+import { hiddenVersionOf } from "../verification/hidden-version.ts";
+import { copyTo, removeBefore } from "./transfer.ts";
+
+/** The last delay repeats, so an unreachable destination is tried twice a day for as long as it takes. */
+const retryDelaysMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minuteMs);
+/** After this many failures, a file that is there but can't be read is recorded as unreadable. */
+const failedReadsMax = 3;
+
+export type CopyWriterDeps = {
+  store: CopyStore;
+  drivers: Pick<Drivers, "isEncrypted">;
+  ownership: Pick<Ownership, "whyHeld">;
+  deletion: Pick<Deletion, "readCopy" | "removeReplaced">;
+  snapshots: Pick<SnapshotService, "addChangeGuard" | "get" | "openArchive">;
+  clock: Clock;
+  log: Logger;
+};
+type WrittenCopy = Stored & { objectName?: string; copiedAt: Date };
+/** Passes the bytes of an archive to `put`. */
+type ArchiveSource = (put: (bytes: Readable) => Promise<void>) => Promise<void>;
+
+const fromVersion =
+  (driver: Driver, name: string, version: string | null): ArchiveSource =>
+  async (put) => {
+    const bytes = await driver.open(name, version);
+    if (bytes === null) throw new AppError({ code: "storage_failed", userMessage: "The copy is missing." });
+    await put(bytes);
+  };
+
+/** Turns waiting copies into good ones. A file that is already there is read instead of written again. */
+export function createCopyWriter(
+  deps: CopyWriterDeps & { checks: Checks; locks: Locks; fromCopies: FromOtherCopies },
+) {
+  const { store, drivers, ownership, deletion, snapshots, checks, locks, clock, log } = deps;
+  const now = (): Date => new Date(clock.nowMs());
+  /** Snapshots that are currently read, and the destination that reads them. */
+  const destinationBySnapshot = new Map<string, string>();
+  snapshots.addChangeGuard(async (id) => {
+    const name = destinationBySnapshot.get(id);
+    return name === undefined ? null : `It is currently being copied to ${name}. Try again in a moment.`;
+  });
+  const snapshotOf = ({ snapshotId }: CopyRecord) =>
+    snapshots.get(snapshotId).catch((error: unknown) => {
+      if (isAppError(error) && error.code === "not_found") return null;
+      throw error;
+    });
+
+  async function noteFailure(
+    { id, name }: DestinationRecord,
+    driver: Driver,
+    copy: CopyRecord,
+    failure: AppError,
+  ): Promise<void> {
+    const { userMessage: text, said } = failure;
+    const waiting = { state: "waiting", text, said } as const;
+    // A stop says nothing about the destination.
+    if (driver.signal.aborted) return void (await store.update(copy.id, { ...waiting, nextTryAt: now() }));
+    log.warn({ snapshotId: copy.snapshotId, destination: name, reason: fullText(failure) }, "copy failed");
+    const waitMs = retryDelaysMs[Math.min(copy.attempts, retryDelaysMs.length - 1)] ?? dayMs;
+    const nextTryAt = new Date(clock.nowMs() + waitMs);
+    await store.update(copy.id, { ...waiting, attempts: copy.attempts + 1, nextTryAt });
+    await store.noteFailing(id, now());
+  }
+
+  /**
+   * Reads the known version, or else what the name leads to, or else what its deletion has hidden. A bucket that was
+   * restored or replicated has the file, but not its version.
+   */
+  async function readExisting(
+    driver: Driver,
+    copy: CopyRecord,
+  ): Promise<{ condition: CopyCondition | AppError; version: string | null }> {
+    const readVersion = async (version: string | null) => ({
+      version,
+      condition: await deletion.readCopy(driver, { ...copy, version }).catch((error: unknown) => {
+        if (copy.attempts + 1 < failedReadsMax || copy.copiedAt === null || driver.signal.aborted)
+          throw error;
+        return toAppError(error);
+      }),
+    });
+    const recorded = await readVersion(copy.version);
+    const current =
+      recorded.condition === "gone" && copy.version !== null ? await readVersion(null) : recorded;
+    if (current.condition !== "gone" || copy.isFound) return current;
+    const hidden = await hiddenVersionOf(driver, copy.objectName);
+    return hidden === null ? current : readVersion(hidden);
+  }
+
+  /** @returns null if the copy isn't good, and nothing can replace it. */
+  async function readOrWrite(
+    destination: DestinationRecord,
+    driver: Driver,
+    copy: CopyRecord,
+  ): Promise<WrittenCopy | null> {
+    const snapshot = await snapshotOf(copy);
+    // The file of another program or installation is only read.
+    const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
+    const isLocal = canWrite && !isRemoteOnly(snapshot);
+    const fromArchive: ArchiveSource = async (put) =>
+      isLocal
+        ? put(await (await snapshots.openArchive(copy.snapshotId)).open())
+        : deps.fromCopies(copy.snapshotId, put, copy.id);
+    if (isLocal && copy.copiedAt === null) return write(destination, driver, copy, fromArchive);
+    const { condition, version } = await readExisting(driver, copy);
+    if (condition === "good") {
+      const lock = await locks.read(driver, { ...copy, version });
+      return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? now(), ...lock };
+    }
+    if (condition === "hidden") {
+      // Downloads need the version for as long as writing fails.
+      await store.update(copy.id, { version });
+      return write(destination, driver, { ...copy, version }, fromVersion(driver, copy.objectName, version));
+    }
+    if (typeof condition === "string" && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
+      return write(destination, driver, copy, fromArchive);
+    if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
+    else await checks.noteBad({ ...copy, state: "copying" }, condition);
+    return null;
+  }
+
+  async function write(destination: DestinationRecord, driver: Driver, row: CopyRecord, from: ArchiveSource) {
+    const mustEncrypt = drivers.isEncrypted(destination) && !row.objectName.endsWith(encryptedSuffix);
+    const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
+    const options = await locks.first(destination, copy);
+    let stored: Stored = { version: null, lockedUntil: null };
+    const put = async (source: Readable): Promise<void> => {
+      // If the destination refuses immediately, the source is still open.
+      stored = await copyTo(deletion, driver, copy, source, options).finally(() => source.destroy());
+    };
+    await from(put);
+    await removeBefore(deletion, driver, copy, stored);
+    const lock = stored.lockedUntil === null ? {} : await locks.read(driver, { ...copy, ...stored });
+    return { ...stored, ...lock, objectName: copy.objectName, copiedAt: now() };
+  }
+
+  return {
+    noteFailure,
+    /** @returns whether the destination worked. */
+    async copyOne(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
+      const { id, snapshotId } = copy;
+      destinationBySnapshot.set(snapshotId, destination.name);
+      await store.update(id, { state: "copying" });
+      try {
+        const written = await readOrWrite(destination, driver, copy);
+        if (written === null) return true;
+        // If the disk was unmounted since the last check, this copy is in the folder below it, not on the disk.
+        const isDisk = destination.kind === "folder";
+        const holdReason = isDisk ? await ownership.whyHeld(destination, driver, { atOnce: true }) : null;
+        if (holdReason !== null) {
+          const isBelowMountPoint = written.objectName !== undefined;
+          await store.update(id, {
+            state: "waiting",
+            text: holdReason,
+            ...(isBelowMountPoint && { copiedAt: null }),
+          });
+          return false;
+        }
+        await store.update(id, {
+          state: "good",
+          attempts: 0,
+          nextTryAt: null,
+          ...written,
+          checkedAt: now(),
+          text: null,
+        });
+        await store.noteStored(destination.id);
+        log.info({ snapshotId, destination: destination.name }, "copy stored and verified");
+        return true;
+      } catch (error) {
+        await noteFailure(destination, driver, copy, toAppError(error));
+        return false;
+      } finally {
+        destinationBySnapshot.delete(snapshotId);
+      }
+    },
+  };
+}

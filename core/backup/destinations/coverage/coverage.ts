@@ -1,0 +1,124 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
+import type { AnsweredCoverage, Coverage } from "../contract.ts";
+import type { Drivers } from "../drivers.ts";
+import type { CoverageState, LostWith } from "../names.ts";
+import type { DatacenterRow, Gap, GapRow, StoredTime } from "../queries/coverage-store.ts";
+import type { CopyStore, DestinationRecord } from "../store.ts";
+import { faultText, isOnHold } from "../views.ts";
+import { hostLoss } from "./host-loss.ts";
+
+type Copies = Coverage["datacenters"][number]["copies"][number];
+type Somewhere = { clusterId: string | null; datacenter: string | null };
+
+const isAt = (one: Somewhere, other: Somewhere): boolean =>
+  one.clusterId === other.clusterId && one.datacenter === other.datacenter;
+const isFor = (destination: DestinationRecord, { clusterId, datacenter }: Somewhere): boolean =>
+  destination.enabled &&
+  (destination.clusterId === null || destination.clusterId === clusterId) &&
+  (destination.datacenter === null || destination.datacenter === datacenter);
+/** A datacenter lists the destinations that have a copy of it, or should get one. */
+const isShown = (destination: DestinationRecord, dc: Somewhere, latestAt: StoredTime | null): boolean =>
+  latestAt !== null || isFor(destination, dc);
+const toIso = (stored: StoredTime | null): string | null =>
+  stored === null ? null : new Date(stored).toISOString();
+
+/** Compares a datacenter's copies in a destination with its snapshots. @param missing null: none is missing. */
+export function coverageState(latestAt: StoredTime | null, missing: GapRow | null): CoverageState {
+  if (missing === null) return latestAt === null ? "none" : "good";
+  if (Number(missing.bad ?? 0) === 0 && Number(missing.tried ?? 0) === 0) return "copying";
+  if (latestAt !== null) return "late";
+  return Number(missing.bad ?? 0) > 0 ? "damaged" : "none";
+}
+
+/** Shows what would be left after the loss of this host. */
+export function createCoverage(deps: {
+  store: Pick<CopyStore, "destinations" | "gaps" | "latest" | "datacenters" | "troubles">;
+  drivers: Pick<Drivers, "isEncrypted">;
+  lostWith: (destination: DestinationRecord) => Promise<LostWith | null>;
+  clock: Clock;
+}) {
+  const { store, drivers, lostWith, clock } = deps;
+
+  /** @param isInFull include the destinations' own words. */
+  return async (reach: Reach, isInFull: boolean): Promise<AnsweredCoverage> => {
+    const now = new Date(clock.nowMs());
+    const all = await store.destinations();
+    const destinations = await Promise.all(
+      all.map(async (record) => ({ record, lostWith: await lostWith(record) })),
+    );
+    const offHost = destinations.filter((one) => one.lostWith === null && !isOnHold(one.record));
+    const offHostIds = offHost.map(({ record }) => record.id);
+    const seen = (await store.datacenters(offHostIds, now)).filter((dc) => touches(reach, dc));
+    const latest = await store.latest(now);
+
+    const latestIn = (dc: Somewhere, id: string): StoredTime | null =>
+      latest.find((one) => one.destinationId === id && isAt(one, dc))?.latestAt ?? null;
+    const gaps: Gap[] = seen.flatMap(({ clusterId, datacenter, latestAt }) =>
+      all.flatMap((record) => {
+        const its = latestIn({ clusterId, datacenter }, record.id);
+        const isWhole = latestAt === null || (its !== null && its >= latestAt);
+        return isWhole || !isShown(record, { clusterId, datacenter }, its)
+          ? []
+          : [{ clusterId, datacenter, destinationId: record.id, latestAt: its }];
+      }),
+    );
+    const missing = await store.gaps(gaps);
+
+    const copiesOf = (dc: DatacenterRow): Copies[] =>
+      all.flatMap((record) => {
+        const latestAt = latestIn(dc, record.id);
+        if (!isShown(record, dc, latestAt)) return [];
+        const at = gaps.findIndex((gap) => gap.destinationId === record.id && isAt(gap, dc));
+        const gap = missing.find((one) => Number(one.position) === at) ?? null;
+        const state = isOnHold(record) ? "held" : coverageState(latestAt, gap);
+        const behind = Number(gap?.behind ?? 0n);
+        return [{ destinationId: record.id, state, latestAt: toIso(latestAt), behind }];
+      });
+    const latestOffHost = (dc: DatacenterRow): StoredTime | null =>
+      offHostIds.reduce<StoredTime | null>((last, id) => {
+        const its = latestIn(dc, id);
+        return its !== null && (last === null || its > last) ? its : last;
+      }, null);
+
+    const datacenters = seen.map((dc) => ({
+      clusterId: dc.clusterId,
+      clusterName: dc.clusterName,
+      datacenter: dc.datacenter,
+      snapshots: Number(dc.snapshots),
+      onlyHere: Number(dc.onlyHere),
+      latestAt: toIso(dc.latestAt),
+      latestAwayAt: toIso(latestOffHost(dc)),
+      copies: copiesOf(dc),
+    }));
+    const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((one) => one.destinationId)));
+    /** The name of another cluster's destination can reveal that cluster. */
+    const isSeen = ({ id, clusterId, datacenter }: DestinationRecord): boolean =>
+      clusterId === null || inUse.has(id) || touches(reach, { clusterId, datacenter });
+
+    const found: Coverage = {
+      destinations: destinations
+        .filter(({ record }) => isSeen(record))
+        .map(({ record, lostWith }) => ({
+          id: record.id,
+          name: record.name,
+          lostWith,
+          isSealed: drivers.isEncrypted(record),
+        })),
+      datacenters,
+      troubles: (await store.troubles())
+        .filter((one) => touches(reach, one))
+        // The destination's own message already explains why they fail.
+        .filter(({ destinationId }) => !all.some((record) => record.id === destinationId && isOnHold(record)))
+        .map(({ clusterId: _, said, copies, bytes, takenAt, nextTryAt, text, ...rest }) => ({
+          ...rest,
+          copies: Number(copies),
+          bytes: Number(bytes),
+          takenAt: new Date(takenAt).toISOString(),
+          nextTryAt: toIso(nextTryAt),
+          text: faultText({ text, said }, isInFull),
+        })),
+    };
+    return { ...found, answer: hostLoss(found, clock.nowMs()) };
+  };
+}

@@ -1,0 +1,63 @@
+import { expect, it } from "vitest";
+import type { Coverage } from "../contract.ts";
+import { hostLoss } from "./host-loss.ts";
+
+const now = Date.parse("2026-07-23T03:14:00Z");
+const latestAt = "2026-07-23T02:32:00.000Z";
+const dc = (datacenter: string, change: Partial<Coverage["datacenters"][number]> = {}) => ({
+  clusterId: "c-prod",
+  clusterName: "prod",
+  datacenter,
+  snapshots: 30,
+  onlyHere: 0,
+  latestAt,
+  latestAwayAt: latestAt,
+  copies: [],
+  ...change,
+});
+const bucket = { id: "e-s3", name: "s3-backups", lostWith: null, isSealed: false };
+const answer = (change: Partial<Coverage>) =>
+  hostLoss({ destinations: [bucket], datacenters: [], troubles: [], ...change }, now);
+const lost = { latestAwayAt: null, onlyHere: 30 };
+const inBucket = (state: "none" | "copying" | "late") => [
+  { destinationId: "e-s3", state, latestAt: null, behind: 1 },
+];
+
+it("is good only while the latest snapshot of each datacenter has a copy elsewhere", () => {
+  expect(answer({ datacenters: [dc("dc1"), dc("stg")] })).toMatchObject({
+    tone: "good",
+    title: "dc1 and stg can be restored without this host",
+    help: null,
+  });
+  expect(answer({ datacenters: [dc("dc1"), dc("stg", lost)] })).toMatchObject({
+    tone: "warn",
+    title: "stg would be lost with this host",
+    detail: "30 snapshots have no copy outside this host. dc1 can be restored without it.",
+  });
+  const late = { latestAwayAt: "2026-07-22T23:22:00.000Z", copies: inBucket("late") };
+  expect(answer({ datacenters: [dc("dc1", late)] })).toMatchObject({
+    tone: "warn",
+    title: "The latest snapshots of dc1 are only on this host",
+    detail: "Without it, you could restore dc1 as of 22 Jul 23:22 UTC.",
+  });
+  expect(answer({ datacenters: [dc("dc1", { ...late, copies: inBucket("copying") })] }).tone).toBe("good");
+});
+
+it("names the recovery kits that would be needed", () => {
+  const destinations = [{ ...bucket, isSealed: true }];
+  expect(answer({ destinations, datacenters: [dc("dc1")] }).detail).toContain(
+    "Keep the recovery kit of s3-backups outside this host, too.",
+  );
+});
+
+it("offers a solution", () => {
+  const helpOf = (change: Partial<Coverage>) => answer(change).help;
+  const folder = { ...bucket, lostWith: "disk" as const };
+  const datacenters = [dc("stg", lost)];
+  expect(helpOf({ destinations: [folder], datacenters })).toBeNull();
+  expect(helpOf({ datacenters })).toEqual({ act: "edit", destinationId: "e-s3" });
+  const missing = [dc("stg", { ...lost, copies: inBucket("none") })];
+  expect(helpOf({ datacenters: missing })).toEqual({ act: "older", destinationId: "e-s3" });
+  const coming = [dc("stg", { ...lost, copies: inBucket("copying") })];
+  expect(helpOf({ datacenters: coming })).toBeNull();
+});

@@ -1,0 +1,88 @@
+import { utcShort } from "#core/kernel/time-words.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
+import { namesAmong } from "#core/platform/clusters/names.ts";
+import type { Coverage, HostLoss } from "../contract.ts";
+
+type Datacenter = Coverage["datacenters"][number];
+
+const namedMost = 3;
+
+const hasCopyOffHost = ({ latestAwayAt }: Datacenter): boolean => latestAwayAt !== null;
+
+function namesIn(all: readonly Datacenter[]) {
+  const nameOf = namesAmong(all);
+  const datacenterName = ({ datacenter, ...cluster }: Datacenter): string =>
+    datacenter === null ? "Uploaded archives" : nameOf({ ...cluster, datacenter });
+  const namesOf = (some: readonly Datacenter[]): string =>
+    some.length > namedMost ? countOf(some.length, "datacenter") : allOf(some.map(datacenterName));
+  return { datacenterName, namesOf };
+}
+
+/** Whether everything could be restored after the loss of this host, and the best fix if not. */
+export function hostLoss(coverage: Coverage, now: number): HostLoss {
+  const { datacenters, destinations } = coverage;
+  const { datacenterName, namesOf } = namesIn(datacenters);
+  const offHost = destinations.filter(({ lostWith }) => lostWith === null);
+  const lost = datacenters.filter((one) => !hasCopyOffHost(one));
+  const safe = datacenters.filter(hasCopyOffHost);
+  const late = safe.filter((one) => isLate(one, offHost));
+  const [first] = lost;
+  if (datacenters.length === 0)
+    return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
+  if (first !== undefined) {
+    const snapshots = lost.reduce((sum, one) => sum + one.snapshots, 0);
+    const have = snapshots === 1 ? "The only snapshot has" : `${countOf(snapshots, "snapshot")} have`;
+    const rest = safe.length === 0 ? "" : ` ${namesOf(safe)} can be restored without it.`;
+    return {
+      tone: "warn",
+      title: `${namesOf(lost)} would be lost with this host`,
+      detail: `${have} no copy outside this host.${rest}`,
+      help: helpFor(first, coverage),
+    };
+  }
+  if (late.length > 0) {
+    const points = late
+      .slice(0, namedMost)
+      .map((one) => `${datacenterName(one)} as of ${utcShort(one.latestAwayAt, now)} UTC`);
+    const more = late.length > namedMost ? ` and ${late.length - namedMost} more as of earlier` : "";
+    return {
+      tone: "warn",
+      title: `The latest snapshots of ${namesOf(late)} are only on this host`,
+      detail: `Without it, you could restore ${allOf(points)}${more}.`,
+      help: null,
+    };
+  }
+  const encrypted = offHost.filter(({ isSealed }) => isSealed).map(({ name }) => name);
+  const kits =
+    encrypted.length === 0 ? "" : ` Keep the recovery kit of ${allOf(encrypted)} outside this host, too.`;
+  return {
+    tone: "good",
+    title: `${namesOf(safe)} can be restored without this host`,
+    detail: `The latest copies are in ${allOf(offHost.map(({ name }) => name))}.${kits}`,
+    help: null,
+  };
+}
+
+/** A snapshot that is being copied isn't late. */
+function isLate(
+  { latestAt, latestAwayAt: offHostAt, copies }: Datacenter,
+  offHost: Coverage["destinations"],
+): boolean {
+  if (latestAt === null || offHostAt === null || offHostAt >= latestAt) return false;
+  return !copies.some(
+    ({ destinationId, state }) => state === "copying" && offHost.some(({ id }) => id === destinationId),
+  );
+}
+
+function helpFor({ copies }: Datacenter, { destinations, troubles }: Coverage): HostLoss["help"] {
+  const offHost = destinations.filter(({ lostWith }) => lostWith === null);
+  const its = copies.find(({ destinationId }) => offHost.some(({ id }) => id === destinationId));
+  if (its === undefined) {
+    const [other] = offHost;
+    return other === undefined ? null : { act: "edit", destinationId: other.id };
+  }
+  const { destinationId, state } = its;
+  if (state === "copying" || state === "held") return null;
+  const wasTried = troubles.some((one) => one.destinationId === destinationId);
+  return { act: wasTried ? "retry" : "older", destinationId };
+}

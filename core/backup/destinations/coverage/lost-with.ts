@@ -1,0 +1,68 @@
+import { readFile, realpath } from "node:fs/promises";
+import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { DriverConfig } from "#core/engine/storage/contract.ts";
+import type { DestinationKind } from "#core/engine/storage/names.ts";
+import type { LostWith } from "../names.ts";
+
+/** A folder on an unavailable file server never responds. */
+const patienceMs = 200;
+/** Unlisted types count as a disk of this host, so that no copy looks safer than it is. */
+const onServers = new Set(
+  ["nfs", "nfs4", "cifs", "smb3", "ceph", "glusterfs", "lustre", "gpfs", "beegfs", "afs"].concat(
+    ["sshfs", "glusterfs", "ceph", "ceph-fuse", "s3fs", "rclone", "juicefs", "gcsfuse", "blobfuse2"].map(
+      (program) => `fuse.${program}`,
+    ),
+  ),
+);
+
+type Mount = { point: string; device: string; type: string };
+
+/** The file system that a folder is on, by Linux's table of mounts (proc_pid_mountinfo(5)). */
+export function mountOf(folder: string, table: string): Mount | null {
+  let found: Mount | null = null;
+  for (const line of table.split("\n")) {
+    const [, device, written, type] = /^\d+ \d+ (\S+) \S+ (\S+) .* - (\S+) /.exec(line) ?? [];
+    if (device === undefined || written === undefined || type === undefined) continue;
+    const point = written.replace(/\\(\d{3})/g, (_, octal: string) =>
+      String.fromCharCode(Number.parseInt(octal, 8)),
+    );
+    const isAbove = point === "/" || folder === point || folder.startsWith(`${point}/`);
+    // The later of two mounts at the same path hides the other.
+    if (isAbove && point.length >= (found?.point.length ?? 0)) found = { point, device, type };
+  }
+  return found;
+}
+
+/**
+ * Finds out whether copies would be lost together with the archives. Only Linux shows separate disks; elsewhere, every
+ * folder counts as a part of this host.
+ */
+export function createLostWith(archivesFolder: string) {
+  const asked = new Map<string, Promise<string>>();
+
+  /**
+   * Follows links. Only one request per folder at a time, because each blocks one of few threads until it completes.
+   */
+  function real(folder: string): Promise<string> {
+    const typed = path.resolve(folder);
+    const asking =
+      asked.get(typed) ??
+      realpath(typed)
+        .catch(() => typed)
+        .finally(() => asked.delete(typed));
+    asked.set(typed, asking);
+    return Promise.race([asking, sleep(patienceMs, typed, { ref: false })]);
+  }
+
+  return async (kind: DestinationKind, config: DriverConfig | null): Promise<LostWith | null> => {
+    if (kind !== "folder") return null;
+    if (config?.kind !== "folder") return "host";
+    const table = await readFile("/proc/self/mountinfo", "utf8").catch(() => "");
+    const [its, own] = await Promise.all([real(config.path), real(archivesFolder)]);
+    const disk = mountOf(its, table);
+    if (disk === null) return "host";
+    if (disk.device === mountOf(own, table)?.device) return "disk";
+    return onServers.has(disk.type) ? null : "host";
+  };
+}

@@ -1,0 +1,30 @@
+import { z } from "zod";
+import { backupPrefix } from "#core/backup/deletion/index.ts";
+import { encryptedSuffix } from "#core/engine/storage/index.ts";
+import { isCopyName } from "../copying/object-name.ts";
+
+/** Snapkeep's files that an encrypted destination has without encryption. */
+export const unencryptedFiles = z.object({
+  copies: z.number(),
+  backupFiles: z.number(),
+  /** The name of one of them. */
+  example: z.string(),
+  /** false: this is the first listing that found any, so most are about to be replaced. */
+  haveStayed: z.boolean(),
+});
+export type UnencryptedFiles = z.infer<typeof unencryptedFiles>;
+
+/** Whether a file is an unencrypted copy or backup, or the start of one. Files of other programs don't count. */
+export function isUnencrypted(name: string): boolean {
+  const whole = name.replace(/\.partial$/, "");
+  return !whole.endsWith(encryptedSuffix) && (whole.startsWith(backupPrefix) || isCopyName(whole));
+}
+
+/** @returns null if there are none. */
+export function countUnencrypted(names: readonly string[], haveStayed: boolean): UnencryptedFiles | null {
+  const [example] = names;
+  const backupFiles = names.filter((name) => name.startsWith(backupPrefix)).length;
+  return example === undefined
+    ? null
+    : { copies: names.length - backupFiles, backupFiles, example, haveStayed };
+}

@@ -1,0 +1,189 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import { type SharedHoldDeps, sharedHolds } from "#core/backup/retention/index.ts";
+import { graceMs } from "#core/backup/retention/names.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { type AppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { Scope } from "#core/kernel/permission.ts";
+import type { Drivers } from "../drivers.ts";
+import type { HeldCopy } from "../queries/held-sql.ts";
+import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
+import { copiesToDelete, copiesToMake } from "./copy-rules.ts";
+import type { Locks } from "./locks.ts";
+import { hasUnreadableRules, keepingOf, ownRules } from "./own-rules.ts";
+
+const checkEveryMs = 600_000;
+const againMs = 3_600_000;
+/** After this many deletions, the rules are applied again. */
+const atOnce = 50;
+const failuresMost = 5;
+
+export type CopyRetentionDeps = SharedHoldDeps & {
+  store: CopyStore;
+  locks: Locks;
+  drivers: Pick<Drivers, "isEncrypted">;
+  snapshots: Pick<SnapshotService, "newestAttempt">;
+  deletion: Pick<Deletion, "claimCopy" | "removeCopy">;
+  /** Reads a copy in another destination, to prove that it can replace a deleted one. */
+  readOther: (copy: CopyRecord) => Promise<void>;
+  clock: SeenClock;
+  log: Logger;
+};
+
+/** Decides which copies to create, and deletes expired ones. */
+export function createCopyRetention(deps: CopyRetentionDeps) {
+  const { store, locks, drivers, snapshots, deletion, readOther, clock, log } = deps;
+  const lookedMs = new Map<string, number>();
+  /** The destinations that were checked since a snapshot was last deleted. */
+  const upToDate = new Set<string>();
+  /** A check reads all copies. If they outlive their snapshots, a deleted snapshot is no reason for one. */
+  const isDue = ({ id, rulesJson, outliveDays }: DestinationRecord): boolean =>
+    Math.abs(clock.nowMs() - (lookedMs.get(id) ?? Number.NEGATIVE_INFINITY)) >= checkEveryMs ||
+    (!upToDate.has(id) && (rulesJson !== null || outliveDays === 0));
+  const isFree = ({ lockedUntil, nextTryAt }: HeldCopy): boolean =>
+    Math.max(lockedUntil ?? 0, nextTryAt ?? 0) <= clock.nowMs();
+
+  /**
+   * Before copying: skips copies that the destination's rules would delete immediately, and plans those that they want
+   * again.
+   */
+  async function planCopies(destination: DestinationRecord): Promise<void> {
+    const { id } = destination;
+    const now = new Date(clock.nowMs());
+    if (isDue(destination) && drivers.isEncrypted(destination)) {
+      const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
+      await store.encryptAll(id, { now, seenAfter });
+    }
+    const rules = ownRules(destination);
+    if (rules === null || !(isDue(destination) || (await store.nextWaiting(id, now)))) return;
+    for await (const { copies, ...datacenter } of store.held(id, clock)) {
+      const holdOf = await deps.lossHolds(datacenter);
+      const withHolds = copies.map((copy) =>
+        holdOf(datacenter, { id: copy.snapshotId, takenAt: copy.takenAt }) === null
+          ? copy
+          : { ...copy, isNeeded: true },
+      );
+      const { spared, wanted } = copiesToMake(withHolds, rules, clock.nowMs());
+      await store.setStates(idsOf(spared), "waiting", "expired");
+      await store.setStates(idsOf(wanted), "expired", "waiting");
+    }
+  }
+
+  /** After copying: deletes expired copies and extends locks. */
+  async function deleteExpired(destination: DestinationRecord, driver: Driver): Promise<void> {
+    const { id, updatedAt, createdAt, seenAt, outliveDays } = destination;
+    if (!isDue(destination) || hasUnreadableRules(destination)) return;
+    const nowMs = clock.nowMs();
+    lookedMs.set(id, nowMs);
+    upToDate.add(id);
+    for (const copy of await store.halfDeleted(id, new Date(nowMs))) {
+      // The condition for the deletion may no longer be true after a restart.
+      if (await claim(copy)) await deleteClaimed(driver, copy);
+      else await store.update(copy.id, { state: "waiting", nextTryAt: null });
+    }
+    await store.removeExpired(id);
+    // The settings were changed just now. A new destination has nothing to revert.
+    const isNew = updatedAt.getTime() === createdAt.getTime();
+    if (isNew || clock.seenMs() - (seenAt ?? updatedAt).getTime() >= graceMs) {
+      const seenBefore = new Date(clock.seenMs() - outliveDays * dayMs);
+      await removeAll(driver, idsOf(await store.outlived(destination, seenBefore, new Date(nowMs))));
+      await sweep(destination, driver);
+    }
+    await locks.extend(destination, driver);
+  }
+
+  /** Deletes the copies whose time is over, one datacenter after the other, and the oldest first. */
+  async function sweep(destination: DestinationRecord, driver: Driver): Promise<void> {
+    const failed = new Set<string>();
+    for await (const { copies: all, ...datacenter } of store.held(destination.id, clock)) {
+      const tried = new Set<string>();
+      for (let copies = all; ; copies = await store.heldIn(destination.id, datacenter, clock)) {
+        const going = copiesToDelete(copies, keepingOf(destination), clock.nowMs()).filter(
+          (copy) => isFree(copy) && !tried.has(copy.id),
+        );
+        if (going.length === 0) break;
+        const holdsOf = await holdsIn(datacenter);
+        const free = going.filter(
+          (copy) => holdsOf({ ...copy, id: copy.snapshotId, receivedAt: copy.startedAt }).length === 0,
+        );
+        const next = idsOf(free.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
+        if (!(await removeAll(driver, next, failed))) return;
+        if (free.length <= atOnce) break;
+        for (const id of next) tried.add(id);
+      }
+    }
+  }
+
+  async function holdsIn({ clusterId, datacenter }: Scope) {
+    const isTaken = clusterId !== null && datacenter !== null;
+    const attempt = isTaken ? await snapshots.newestAttempt({ clusterId, datacenter }) : null;
+    return sharedHolds({ clusterId, datacenter }, attempt, deps);
+  }
+
+  /** Every deletion passes here, and a hold can begin at any time. @returns whether the copy can be deleted. */
+  async function claim(copy: CopyRecord): Promise<boolean> {
+    const takenAt = copy.takenAt.getTime();
+    const dated = {
+      id: copy.snapshotId,
+      takenAt,
+      receivedAt: copy.startedAt?.getTime() ?? takenAt,
+      seenAt: copy.seenAt?.getTime() ?? takenAt,
+    };
+    return (await holdsIn(copy))(dated).length === 0 && deletion.claimCopy(copy, readOther);
+  }
+
+  /** @returns whether the destination worked most of the time. */
+  async function removeAll(
+    driver: Driver,
+    ids: readonly string[],
+    failed = new Set<string>(),
+  ): Promise<boolean> {
+    for (const id of ids) {
+      if (driver.signal.aborted || failed.size >= failuresMost) return false;
+      const copy = await store.find(id);
+      if (copy === null || !(await claim(copy))) continue;
+      if (!(await deleteClaimed(driver, copy))) failed.add(id);
+    }
+    return true;
+  }
+
+  async function deleteClaimed(driver: Driver, copy: CopyRecord): Promise<boolean> {
+    const { id, leftAt } = copy;
+    try {
+      await deletion.removeCopy(driver, copy);
+    } catch (error) {
+      // After a stop, it is unknown whether the copy was deleted. The next start deletes it again.
+      if (!driver.signal.aborted) await stay(driver, copy, toAppError(error));
+      return false;
+    }
+    if (leftAt === null) await store.noteGone(id);
+    else await store.remove(id);
+    log.info({ copy: id }, "expired copy deleted");
+    return true;
+  }
+
+  /** The deletion is repeated after the foreign lock ends, or in one hour, after the copy was verified again. */
+  async function stay(driver: Driver, copy: CopyRecord, why: AppError): Promise<void> {
+    const { id, state } = copy;
+    const lock = await locks.read(driver, copy).catch(() => null);
+    const isLocked = (lock?.lockedUntil?.getTime() ?? 0) > clock.nowMs();
+    const text = isLocked ? "The copy has expired, but someone extended its lock." : why.userMessage;
+    const again = isLocked
+      ? {}
+      : { said: why.said, checkedAt: null, nextTryAt: new Date(clock.nowMs() + againMs) };
+    await store.update(id, { state, text, ...lock, ...again });
+    log.warn({ copy: id, text }, "expired copy could not be deleted");
+  }
+
+  return {
+    planCopies,
+    deleteExpired,
+    /** Call it after snapshots were deleted. */
+    lookSoon: () => upToDate.clear(),
+  };
+}
+
+const idsOf = (copies: readonly { id: string }[]): string[] => copies.map(({ id }) => id);

@@ -1,0 +1,103 @@
+import {
+  type Candidate,
+  certainUntil,
+  type Now,
+  plan,
+  type Rules,
+  withOwnClocks,
+} from "#core/backup/retention/index.ts";
+import { noRules } from "#core/backup/retention/names.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import type { HeldCopy } from "../queries/held-sql.ts";
+
+/** How long copies stay in a destination. `rules` null: as long as their snapshots, plus `outliveDays`. */
+export type Keeping = { rules: Rules | null; outliveDays: number };
+
+/** Selects the expired copies of a datacenter. A copy that doesn't exist yet doesn't replace any. */
+export function copiesToDelete(
+  copies: readonly HeldCopy[],
+  { rules, outliveDays }: Keeping,
+  now: number,
+): HeldCopy[] {
+  const there = copies.filter(({ state }) => state === "good");
+  // Without rules, the plan still keeps the latest good copy and those that are needed.
+  const reasons = reasonsFor(there, rules ?? noRules, now);
+  const hasOutlived = ({ leftAt }: HeldCopy) => leftAt !== null && leftAt + outliveDays * dayMs <= now;
+  const going = there.filter((copy) => reasons(copy).length === 0 && (rules !== null || hasOutlived(copy)));
+  // A bad copy that won't be written again displaces none, but stays as long as a good one would. It may come back.
+  const bad = copies.filter(
+    ({ state, leftAt }) =>
+      state === "unreadable" || (leftAt !== null && (state === "gone" || state === "damaged")),
+  );
+  if (rules === null || bad.length === 0) return going;
+  const reasonsIfGood = reasonsFor([...there, ...bad], rules, now);
+  return [...going, ...bad.filter((copy) => reasonsIfGood(copy).length === 0)];
+}
+
+/**
+ * Applies a destination's own rules to the missing copies of a datacenter. `spared`: waiting ones that would be deleted
+ * immediately. `wanted`: deleted ones that a rule wants again.
+ */
+export function copiesToMake(
+  copies: readonly HeldCopy[],
+  rules: Rules,
+  now: number,
+): { spared: HeldCopy[]; wanted: HeldCopy[] } {
+  // A copy that failed may never succeed, so it must not displace others.
+  const waiting = copies.filter(({ state, hasFailed }) => state === "waiting" && !hasFailed);
+  const expired = copies.filter(({ state, hasSource }) => state === "expired" && hasSource);
+  const there = copies.filter(({ state }) => state === "good");
+  const reasons = reasonsFor([...there, ...waiting, ...expired], rules, now);
+  return {
+    // A file is read first, and then deleted under the same conditions as any other.
+    spared: waiting.filter((copy) => !copy.hasFile && reasons(copy).length === 0),
+    wanted: expired.filter((copy) => reasons(copy).length > 0),
+  };
+}
+
+/** Until when the destination's rules will certainly keep each copy. Future copies can replace the others. */
+export function guaranteedUntil(
+  copies: readonly HeldCopy[],
+  rules: Rules,
+  now: number,
+): ReadonlyMap<string, number> {
+  const coming = copies.filter(({ state }) => state === "good" || state === "waiting");
+  const reasons = reasonsFor(coming, rules, now);
+  return new Map(coming.map((copy) => [copy.id, certainUntil(reasons(copy)) ?? 0]));
+}
+
+/** Judges copies as the plan judges snapshots. */
+function reasonsFor(copies: readonly HeldCopy[], rules: Rules, now: number) {
+  const reasons = plan(copies.map(toCandidate), rules, now);
+  return ({ id }: HeldCopy) => reasons.get(id) ?? [];
+}
+
+const toCandidate = (copy: HeldCopy): Candidate => ({
+  id: copy.id,
+  state: copy.isStale ? "stale" : "verified",
+  takenAt: copy.takenAt,
+  receivedAt: copy.receivedAt,
+  pinned: copy.isNeeded,
+  isScripted: copy.isScripted,
+  isProven: copy.isProven,
+  nowByItsClock: copy.nowByItsClock,
+  clockSetBacks: copy.clockSetBacks,
+});
+
+/**
+ * Adds to each copy of a datacenter the clock that dated it, and converts the time since its snapshot was deleted to
+ * the current clock.
+ */
+export function withClocks(copies: readonly HeldCopy[], now: Now): HeldCopy[] {
+  const dated = copies.map(({ id, takenAt, startedAt, seenAt }) => {
+    const isFile = startedAt - takenAt > hourMs;
+    return { id, takenAt, receivedAt: startedAt, seenAt, isFile };
+  });
+  const clocks = withOwnClocks(dated, now);
+  return copies.map((copy, at) => {
+    const { leftAt, leftSeenAt } = copy;
+    const left = leftSeenAt === null ? leftAt : now.wallMs - (now.seenMs - leftSeenAt);
+    const { nowByItsClock, clockSetBacks } = clocks[at] ?? copy;
+    return { ...copy, leftAt: left, nowByItsClock, clockSetBacks };
+  });
+}

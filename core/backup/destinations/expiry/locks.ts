@@ -1,0 +1,119 @@
+import { certainUntil, type RetentionService } from "#core/backup/retention/index.ts";
+import { type Driver, encryptedSuffix } from "#core/engine/storage/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Drivers } from "../drivers.ts";
+import { firstLock } from "../names.ts";
+import type { HeldCopy } from "../queries/held-sql.ts";
+import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
+import { guaranteedUntil } from "./copy-rules.ts";
+import { ownRules } from "./own-rules.ts";
+
+const failuresMost = 5;
+/** Limits the effect of a mistyped rule. Longer locks are extended by a month at a time. */
+const longestMs = 3_650 * dayMs;
+const stepMs = 30 * dayMs;
+
+/** The new end of a copy's lock if it can be extended, or null. */
+export function longerLock(certain: number, lockedUntil: number | null, now: number): number | null {
+  const until = Math.min(certain, Math.floor((now + longestMs) / stepMs) * stepMs);
+  return until - Math.max(lockedUntil ?? 0, now) >= hourMs ? until : null;
+}
+
+export type Locks = ReturnType<typeof createLocks>;
+
+/**
+ * Locks copies for as long as the rules will certainly keep them. A lock can only be extended, so it starts with the
+ * minimum age and is extended when the copy's period is over.
+ */
+export function createLocks(deps: {
+  store: CopyStore;
+  drivers: Pick<Drivers, "isEncrypted" | "locksByRules">;
+  retention: Pick<RetentionService, "judge" | "rulesAt">;
+  clock: SeenClock;
+  log: Logger;
+}) {
+  const { store, drivers, retention, clock, log } = deps;
+
+  /** The destination's lock, as columns of the copy's row. */
+  async function read(driver: Driver, { objectName, version }: Pick<CopyRecord, "objectName" | "version">) {
+    if (driver.readLock === undefined) return {};
+    const lock = await driver.readLock(objectName, version);
+    return { lockedUntil: lock?.until ?? null, isLockFinal: lock?.isFinal ?? false };
+  }
+
+  /** The lock for a new copy. */
+  async function first(destination: DestinationRecord, copy: CopyRecord): Promise<{ lockUntil?: Date }> {
+    if (!drivers.locksByRules(destination)) return {};
+    const now = clock.nowMs();
+    const { clusterId, datacenter, takenAt } = copy;
+    const own = ownRules(destination);
+    if (own !== null) return { lockUntil: new Date(firstLock(now, { from: now, leastDays: own.leastDays })) };
+    const its =
+      clusterId === null || datacenter === null ? null : await retention.rulesAt({ clusterId, datacenter });
+    const age = { from: takenAt.getTime(), leastDays: its?.leastDays ?? 0 };
+    return { lockUntil: new Date(firstLock(now, age)) };
+  }
+
+  /** Extends the locks of copies that stay after their period has ended. */
+  async function extend(destination: DestinationRecord, driver: Driver): Promise<void> {
+    if (!drivers.locksByRules(destination)) return void (await store.forgetLocks(destination.id));
+    const now = clock.nowMs();
+    const rules = ownRules(destination);
+    let failures = 0;
+    for await (const { copies, ...datacenter } of store.held(destination.id, clock)) {
+      const certain =
+        rules === null ? await bySnapshots(datacenter, copies) : guaranteedUntil(copies, rules, now);
+      for (const { id, state, hasFailed, lockedUntil, nextTryAt } of copies) {
+        const until = longerLock(certain.get(id) ?? 0, lockedUntil, now);
+        if (state === "good" && until === null && hasFailed)
+          await store.update(id, { attempts: 0, text: null });
+        if (state !== "good" || until === null || (nextTryAt ?? 0) > now) continue;
+        if (driver.signal.aborted || failures >= failuresMost) return;
+        const copy = await store.find(id);
+        // An unencrypted copy is replaced by an encrypted one as soon as it can be deleted.
+        const isLeaving = drivers.isEncrypted(destination) && !copy?.objectName.endsWith(encryptedSuffix);
+        if (copy === null || isLeaving) continue;
+        if (!(await extendOne(driver, copy, new Date(until)))) failures += 1;
+      }
+    }
+  }
+
+  /** Until when the snapshots of these copies will certainly stay, by copy ID. */
+  async function bySnapshots(
+    datacenter: Datacenter,
+    copies: readonly HeldCopy[],
+  ): Promise<ReadonlyMap<string, number>> {
+    const rules = await retention.rulesAt(datacenter);
+    if (rules === null) return new Map();
+    const judged = await retention.judge(datacenter, rules);
+    const certain = new Map(judged.map(({ row, reasons }) => [row.id, certainUntil(reasons) ?? 0]));
+    return new Map(copies.map(({ id, snapshotId }) => [id, certain.get(snapshotId) ?? 0]));
+  }
+
+  async function extendOne(driver: Driver, copy: CopyRecord, until: Date): Promise<boolean> {
+    const { id } = copy;
+    try {
+      const lockedUntil = await driver.lock(copy.objectName, copy.version, until);
+      if ((lockedUntil?.getTime() ?? 0) < until.getTime() - hourMs)
+        throw new AppError({
+          code: "storage_failed",
+          userMessage: "The destination didn't extend the lock.",
+        });
+      await store.update(id, { lockedUntil, ...(await read(driver, copy)), attempts: 0, text: null });
+      return true;
+    } catch (error) {
+      if (driver.signal.aborted) return false;
+      const { userMessage: text, said } = toAppError(error);
+      log.warn({ copy: id, text, said }, "lock of a copy could not be extended");
+      const nextTryAt = new Date(clock.nowMs() + hourMs);
+      await store.update(id, { text, said, nextTryAt, attempts: copy.attempts + 1 });
+      return false;
+    }
+  }
+
+  return { read, first, extend };
+}

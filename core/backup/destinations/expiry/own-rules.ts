@@ -1,0 +1,97 @@
+import { z } from "zod";
+import { type Effect, type KeepRules, keepRules, ruleMax } from "#core/backup/retention/contract.ts";
+import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { keepPreviewInput, saveDestinationInput } from "../contract.ts";
+import type { CopyStore, DestinationRecord } from "../store.ts";
+import { copiesToDelete, type Keeping } from "./copy-rules.ts";
+
+/** A form can leave out a count. In stored rules, that would delete the copies that the count keeps. */
+const count = z.number().int().min(0);
+const storedRules = storedJson(
+  "the retention rules of a destination",
+  keepRules.extend({
+    last: count,
+    hourly: count,
+    daily: count,
+    weekly: count,
+    monthly: count,
+    yearly: count,
+  }),
+);
+/** These replace unreadable rules, so that copies are still written and the form still opens. */
+const widestRules = keepRules.parse({ last: ruleMax });
+
+export const hasUnreadableRules = (destination: DestinationRecord): boolean =>
+  ownRules(destination) === widestRules;
+
+/** The destination's own retention rules. null: copies stay as long as their snapshots, plus outliveDays. */
+export const ownRules = ({ rulesJson }: Pick<DestinationRecord, "rulesJson">): KeepRules | null =>
+  rulesJson === null ? null : storedRules.readOr(rulesJson, widestRules);
+
+export const keepingOf = (destination: DestinationRecord): Keeping => ({
+  rules: ownRules(destination),
+  outliveDays: destination.outliveDays,
+});
+
+type Input = z.output<typeof saveDestinationInput>;
+
+/** Validates the rules of a form and previews their effect. */
+export function createOwnRules(deps: {
+  store: Pick<CopyStore, "held">;
+  clusters: ClusterService;
+  retention: Pick<RetentionService, "rulesAt">;
+  clock: SeenClock;
+}) {
+  const { store, clusters, retention, clock } = deps;
+  const concerned = async (clusterId: string | null) =>
+    (await clusters.list()).filter(({ id }) => clusterId === null || clusterId === id);
+
+  return {
+    /** @throws AppError if the rules keep nothing. */
+    jsonOf({ rules }: Input, before: DestinationRecord | null): string | null {
+      if (rules === undefined) return before?.rulesJson ?? null;
+      if (rules === null) return null;
+      assertTimeZone(rules.timeZone);
+      assertUnambiguousZone(rules.timeZone, before === null ? undefined : ownRules(before)?.timeZone);
+      assertKeepsSomething(rules);
+      return JSON.stringify(rules);
+    },
+
+    /** @throws AppError if locks should follow the rules, but there are none. */
+    async assertToLockBy({ clusterId, datacenter, rulesJson }: DestinationRecord): Promise<void> {
+      if (rulesJson !== null) return;
+      for (const { id, name } of await concerned(clusterId)) {
+        if ((await retention.rulesAt({ clusterId: id, datacenter })) !== null) continue;
+        const where = datacenter === null ? `all datacenters in ${name}` : `${datacenter} in ${name}`;
+        throw new AppError({
+          code: "invalid_input",
+          field: "lockBy",
+          userMessage: `Retention is off for ${where}, so there is no date to lock copies until. Turn on retention, or set separate rules for copies.`,
+        });
+      }
+    },
+
+    /** Previews the effect on existing copies. */
+    async preview({ id, outliveDays, ...typed }: z.output<typeof keepPreviewInput>): Promise<Effect> {
+      const timeZone = isTimeZone(typed.timeZone) ? typed.timeZone : "UTC";
+      const keeping = {
+        rules: outliveDays === undefined ? { ...typed, timeZone } : null,
+        outliveDays: outliveDays ?? 0,
+      };
+      const effect = { kept: 0, deleted: 0, freedBytes: 0 };
+      for await (const { copies } of store.held(id, clock)) {
+        const good = copies.filter(({ state }) => state === "good");
+        const going = copiesToDelete(good, keeping, clock.nowMs());
+        effect.kept += good.length - going.length;
+        effect.deleted += going.length;
+        effect.freedBytes += going.reduce((sum, { bytes }) => sum + bytes, 0);
+      }
+      return effect;
+    },
+  };
+}

@@ -1,0 +1,155 @@
+import { readdirSync } from "node:fs";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { administrator, clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import type { SaveDestinationInput } from "../contract.ts";
+
+let consul: SingleServer;
+let proxy: FaultProxy;
+let snapkeep: TestRuntime;
+let nowMs: number;
+let folder: string;
+
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true });
+  proxy = await startFaultProxy({ target: consul.server.httpAddress });
+});
+beforeEach(async () => {
+  folder = makeTempFolder("snapkeep-rules-");
+  nowMs = Date.parse("2027-03-01T12:00:00Z");
+  snapkeep = await startRuntime({
+    consulAddress: proxy.address,
+    clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() + nowMs },
+  });
+});
+afterEach(async () => {
+  await proxy.clear();
+  await snapkeep.remove();
+  removeTempFolder(folder);
+});
+afterAll(async () => {
+  await proxy?.stop();
+  await consul?.stop();
+});
+
+const save = async (change: Partial<SaveDestinationInput>) => {
+  const config = { kind: "folder" as const, path: folder };
+  return snapkeep.execute("copies.saveDestination", { name: "second", config, ...change });
+};
+/** Takes and copies one snapshot a day. @returns their IDs, oldest first */
+async function takeDays(days: number): Promise<string[]> {
+  const ids: string[] = [];
+  for (let day = 0; day < days; day += 1) {
+    nowMs += dayMs;
+    ids.push((await snapkeep.take()).id);
+    // The previous snapshot stays until this one was searched for losses.
+    await snapkeep.runtime.checkLive();
+    // The previous run may have checked the copies before this one existed.
+    nowMs += 600_000;
+    await snapkeep.runtime.copy();
+  }
+  return ids;
+}
+/** The IDs of the snapshots with a copy in the folder. */
+const there = (): string[] =>
+  readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .flatMap((name) => /Z-(.+)\.snap$/.exec(name)?.[1] ?? [])
+    .sort();
+
+describe("copies by rules of their own", () => {
+  it("go while their snapshots stay, and aren't made again", async () => {
+    await save({ rules: { last: 2 } });
+    const ids = await takeDays(4);
+    expect(there()).toEqual(ids.slice(-2).sort());
+    expect((await snapkeep.listRows()).map(({ id }) => id)).toEqual(ids.toReversed());
+    nowMs += hourMs;
+    await snapkeep.runtime.copy();
+    expect(there()).toEqual(ids.slice(-2).sort());
+    const { rows } = await snapkeep.execute("copies.list", {});
+    expect(rows.map(({ snapshotId }) => snapshotId)).toEqual(ids.slice(-2).reverse());
+  });
+
+  it("stay longer than their snapshots, and go without a trace", async () => {
+    await save({ rules: { daily: 3 }, outliveDays: 0 });
+    const ids = await takeDays(2);
+    await snapkeep.execute("snapshots.delete", { id: ids[0] ?? "" });
+    const more = await takeDays(1);
+    expect(there()).toEqual([...ids, ...more].sort());
+    await takeDays(1);
+    expect(there()).not.toContain(ids[0]);
+    expect((await snapkeep.execute("copies.list", { snapshotId: ids[0] ?? "" })).rows).toEqual([]);
+  });
+
+  it("change an hour after their rules; copies that new rules want are created again", async () => {
+    const { id } = await save({});
+    const ids = await takeDays(4);
+    const preview = await snapkeep.execute("copies.preview", { id, last: 1 });
+    expect(preview).toMatchObject({ kept: 1, deleted: 3 });
+    await save({ id, rules: { last: 1 } });
+    await snapkeep.runtime.copy();
+    expect(there()).toEqual([...ids].sort());
+    nowMs += hourMs;
+    await snapkeep.runtime.copy();
+    expect(there()).toEqual(ids.slice(-1));
+    // A request from before such rules existed leaves them out.
+    await save({ id });
+    expect((await snapkeep.execute("copies.destinations", {})).destinations[0]?.rules).toMatchObject({
+      last: 1,
+      daily: 0,
+    });
+    await save({ id, rules: { daily: 3 } });
+    nowMs += hourMs;
+    await snapkeep.runtime.copy();
+    expect(there()).toEqual(ids.slice(-3).sort());
+  });
+
+  it("all stay while the latest snapshot has failed, and pinned snapshots always keep theirs", async () => {
+    const { id } = await save({});
+    const ids = await takeDays(3);
+    const [pinned = "", , newest = ""] = ids;
+    await snapkeep.execute("snapshots.pin", { id: pinned, pinned: true });
+    await save({ id, rules: { last: 1 } });
+    await proxy.use(
+      { kind: "answer-at-once", status: 500, text: "No cluster leader" },
+      { path: "/v1/snapshot" },
+    );
+    nowMs += hourMs;
+    expect((await snapkeep.take()).state).toBe("failed");
+    await snapkeep.runtime.copy();
+    expect(there()).toEqual([...ids].sort());
+    await proxy.clear();
+    const [next = ""] = await takeDays(1);
+    expect(there()).toEqual([pinned, next].sort());
+    expect(there()).not.toContain(newest);
+  });
+
+  it("need an approval to become weaker if restores need one", async () => {
+    const { id } = await save({ rules: { daily: 7 } });
+    const cluster = (await snapkeep.execute("clusters.list", {})).clusters[0];
+    expect(cluster?.id).toBe(clusterId);
+    await snapkeep.stop();
+    snapkeep = await startRuntime({
+      consulAddress: proxy.address,
+      dataFolder: snapkeep.dataFolder,
+      env: { SNAPKEEP_RESTORE_APPROVAL: "second-person" },
+    });
+    const fewer = { id, name: "second", rules: { daily: 3 } };
+    const asked = await save(fewer);
+    expect(asked.waiting).toBe(true);
+    const daily = async () =>
+      (await snapkeep.execute("copies.destinations", {})).destinations[0]?.rules?.daily;
+    expect(await daily()).toBe(7);
+    await snapkeep.execute(
+      "approvals.agree",
+      { id: asked.id },
+      { ...administrator, userId: "u-bob", name: "bob" },
+    );
+    expect(await daily()).toBe(3);
+    expect(
+      (await snapkeep.execute("copies.saveDestination", { ...fewer, rules: { daily: 30 } })).waiting,
+    ).toBe(false);
+  });
+});

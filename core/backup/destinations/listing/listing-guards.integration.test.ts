@@ -1,0 +1,147 @@
+import { mkdirSync, renameSync, rmSync } from "node:fs";
+import path from "node:path";
+import { Readable } from "node:stream";
+import { expect, it } from "vitest";
+import { backupPrefix } from "#core/backup/deletion/index.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import {
+  content,
+  daysAgo,
+  inTurn,
+  prepareDeletionFixtures,
+  type Step,
+} from "#testing/fixtures/deletion-fixture.ts";
+import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { copyRow } from "../copying/copy-row.ts";
+import { writeMarker } from "../ownership/marker.ts";
+import { createOwnership } from "../ownership/ownership.ts";
+import { createFoundStore } from "../queries/found-store.ts";
+import { reconcile } from "./reconcile.ts";
+
+type Fixture = Awaited<ReturnType<typeof openFixture>>;
+const newFixture = prepareDeletionFixtures();
+const snapshotId = "s-000000000001";
+const copyId = `a/${snapshotId}`;
+const nameOf = (id: string, year = 2026) => `prod/dc1/${year}-11-19T12-30-00Z-${id}.snap`;
+const name = nameOf(snapshotId);
+
+/** The disk `a` has its marker and one good copy, and Snapkeep has just seen that it is mounted. */
+async function openFixture() {
+  const fixture = withRetention(await newFixture());
+  await fixture.addDestinations({ a: {} });
+  await fixture.addSnapshots({ [snapshotId]: {} });
+  const row = copyRow("a", await fixture.snapshots.get(snapshotId), name);
+  await fixture.db.prisma.copy.create({ data: { ...row, state: "good", copiedAt: daysAgo(30) } });
+  const root = path.join(fixture.folder, "copies", "a");
+  const driver = await fixture.open("a");
+  const put = (file: string, bytes = content) =>
+    driver.put(file, Readable.from([bytes]), { bytes: bytes.length });
+  await put(name);
+  const deps = {
+    ...fixture,
+    store: fixture.copies,
+    found: createFoundStore(fixture.db),
+    drivers: { isEncrypted: () => false },
+  };
+  const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });
+  await ownership.whyHeld(await fixture.destination("a"), driver, { atOnce: true });
+  const list = async () => reconcile({ ...deps, ownership }, await fixture.destination("a"), driver);
+  return { ...fixture, root, driver, ownership, put, list };
+}
+
+const nothing = () => null;
+const removeFile: Step<Fixture> = (r) => rmSync(path.join(r.root, name));
+const unmount: Step<Fixture> = ({ root }) => {
+  renameSync(root, `${root}-unmounted`);
+  mkdirSync(root);
+};
+const swapDisk = inTurn(unmount, (r) =>
+  writeMarker(r.driver, { installation: "other", destination: "a", number: "1" }),
+);
+const was =
+  (state: "gone" | "damaged" | "expired"): Step<Fixture> =>
+  (r) =>
+    r.setCopy(copyId, { state });
+
+it.each<[string, string, Step<Fixture>]>([
+  ["good", "its file is there", nothing],
+  ["waiting", "its file is missing", removeFile],
+  ["waiting", "its file is shorter", (r) => r.put(name, content.subarray(1))],
+  ["waiting", "its file is longer", (r) => r.put(name, Buffer.concat([content, content]))],
+  ["waiting", "its file is back", was("gone")],
+  ["gone", "its file is still missing", inTurn(was("gone"), removeFile)],
+  ["damaged", "its damaged file has the right size", was("damaged")],
+  ["expired", "it is being deleted", was("expired")],
+  ["waiting", "the database had forgotten it", (r) => r.db.prisma.copy.deleteMany()],
+])("after a listing, a copy is %s if %s", async (state, _, change) => {
+  const fixture = await openFixture();
+  await change(fixture);
+  expect(await fixture.list()).toMatchObject({ unknown: [], removed: [] });
+  expect(await fixture.copy(copyId)).toMatchObject({ state });
+});
+
+it.each<[string, Step<Fixture>]>([
+  ["was unmounted", unmount],
+  ["was swapped for that of another installation", swapDisk],
+])("the listing of a disk that %s isn't believed, and nothing is deleted there", async (_, change) => {
+  const fixture = await openFixture();
+  const destination = await fixture.destination("a");
+  expect(fixture.ownership.mayDelete(destination)).toBe(true);
+  expect(fixture.ownership.mayHaveOriginal(destination)).toBe(false);
+  await change(fixture);
+  expect(await fixture.list()).toBeNull();
+  expect(await fixture.copy(copyId)).toMatchObject({ state: "good" });
+  expect(fixture.ownership.mayDelete(destination)).toBe(false);
+  expect(fixture.ownership.mayHaveOriginal(destination)).toBe(true);
+});
+
+it.each<[string, boolean, Step<Fixture>]>([
+  ["nothing has changed", true, nothing],
+  ["it was ten minutes ago", false, (r) => r.pass(10 * minuteMs)],
+  ["the location was edited", false, (r) => r.setDestination("a", { sealedConfig: "other" })],
+  ["the destination is on hold", false, (r) => r.setDestination("a", { heldFor: "missing" })],
+])("if %s, the last look at the marker still counts: %s", async (_, counts, change) => {
+  const fixture = await openFixture();
+  await change(fixture);
+  expect(fixture.ownership.isFresh(await fixture.destination("a"))).toBe(counts);
+});
+
+const other = "s-000000000002";
+
+it.each<[string, string, { adopts?: true; isRead?: true; holds?: true }]>([
+  ["a copy that this database should know", nameOf(other), { isRead: true, holds: true }],
+  ["a copy from before the destination was added", nameOf(other, 2020), { isRead: true }],
+  ["an encrypted copy without its key", `${nameOf(other, 2020)}.age`, {}],
+  ["another program's file", "backup.snap", {}],
+  ["another program's file, if those are wanted", "backup.snap", { adopts: true, isRead: true }],
+  ["a backup of the database", `${backupPrefix}part`, { adopts: true }],
+  ["an unfinished upload", "backup.snap.partial", { adopts: true }],
+  ["a copy of a destination in a subfolder", `inner/${name}`, { adopts: true }],
+])(
+  "whether Snapkeep reads %s, and holds back retention",
+  async (_, file, { adopts = false, isRead, holds = false }) => {
+    const fixture = await openFixture();
+    await fixture.setDestination("a", { adopts });
+    await fixture.put(file);
+    expect((await fixture.list())?.unknown).toMatchObject(isRead ? [{ name: file }] : []);
+    expect((await fixture.oldDatabase.read()) !== null).toBe(holds);
+  },
+);
+
+it.each([
+  ["was rewritten", "backup.snap", []],
+  ["was renamed", "other.snap", ["a/file"]],
+])("another program's file that %s is read again", async (_, file, removed) => {
+  const fixture = await openFixture();
+  const data = {
+    ...(await fixture.copy(copyId)),
+    id: "a/file",
+    snapshotId: other,
+    objectName: "backup.snap",
+    isFound: true,
+  };
+  await fixture.db.prisma.copy.create({ data });
+  await fixture.setDestination("a", { adopts: true });
+  await fixture.put(file);
+  expect(await fixture.list()).toMatchObject({ removed, unknown: [{ name: file }] });
+});

@@ -1,0 +1,85 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import type { DestinationRecord } from "../store.ts";
+
+/** Listing a large bucket takes hundreds of requests. */
+const pauseMs = 10 * minuteMs;
+
+export type ListingTimes = ReturnType<typeof createListingTimes>;
+type Listed = {
+  /** The settings at that time. */
+  settings: string;
+  atMs: number;
+  /** How far the wall clock was ahead of the monotonic one. */
+  offsetMs: number;
+  /** Whether the rows matched the location, and nothing has put that in doubt since. */
+  isCurrent: boolean;
+  /** The longest wait for the next listing. */
+  waitMs: number;
+  hasSucceeded: boolean;
+  failure: { sinceMs: number; text: string } | null;
+};
+
+const settingsOf = ({ sealedConfig, sealedKeys, adopts }: DestinationRecord): string =>
+  `${sealedConfig} ${sealedKeys} ${adopts}`;
+
+/** Decides when a destination is listed: after a start, a change or a surprise, and daily. Imports need it hourly. */
+export function createListingTimes(clock: Clock) {
+  const listed = new Map<string, Listed>();
+  const lastOf = (destination: DestinationRecord): Listed | null => {
+    const last = listed.get(destination.id);
+    if (last?.settings !== settingsOf(destination)) return null;
+    // A machine that is rolled back with its memory only notices that its clock has jumped.
+    return Math.abs(clock.nowMs() - clock.monotonicMs() - last.offsetMs) < pauseMs ? last : null;
+  };
+  return {
+    isDue(destination: DestinationRecord): boolean {
+      const last = lastOf(destination);
+      if (last === null) return true;
+      const hasFilesToRead = destination.adopts || destination.searchText !== null;
+      const everyMs = !last.isCurrent ? pauseMs : hasFilesToRead ? hourMs : dayMs;
+      return clock.monotonicMs() - last.atMs >= Math.min(everyMs, last.waitMs);
+    },
+    /** Rules must not count copies that may not exist. */
+    isCurrent: (destination: DestinationRecord): boolean => lastOf(destination)?.isCurrent ?? false,
+    /** Whether the last listing has ended well. After a start, that is unknown. */
+    hasSucceeded: (destination: DestinationRecord): boolean => lastOf(destination)?.hasSucceeded ?? false,
+    /** Call it before the listing, so that a surprise during it isn't lost. */
+    begin(destination: DestinationRecord): void {
+      const failure = lastOf(destination)?.failure ?? null;
+      const settings = settingsOf(destination);
+      const atMs = clock.monotonicMs();
+      listed.set(destination.id, {
+        settings,
+        atMs,
+        offsetMs: clock.nowMs() - atMs,
+        isCurrent: true,
+        waitMs: dayMs,
+        hasSucceeded: false,
+        failure,
+      });
+    },
+    /** @param text why the listing failed, or null. */
+    end({ id }: DestinationRecord, text: string | null): void {
+      const last = listed.get(id);
+      if (last === undefined) return;
+      last.failure = text === null ? null : { text, sinceMs: last.failure?.sinceMs ?? clock.monotonicMs() };
+      last.hasSucceeded = text === null;
+      last.isCurrent &&= text === null;
+    },
+    /** Asks for an earlier listing, without doubting the last one. */
+    again(id: string, waitMs: number): void {
+      const last = listed.get(id);
+      if (last !== undefined) last.waitMs = waitMs;
+    },
+    doubt(id: string): void {
+      const last = listed.get(id);
+      if (last !== undefined) last.isCurrent = false;
+    },
+    /** Why a destination hasn't been listed for an hour, or null. */
+    faultOf(destination: DestinationRecord): string | null {
+      const failure = lastOf(destination)?.failure ?? null;
+      return failure !== null && clock.monotonicMs() - failure.sinceMs >= hourMs ? failure.text : null;
+    },
+  };
+}

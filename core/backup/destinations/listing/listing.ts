@@ -1,0 +1,106 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
+import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { fullText, toAppError } from "#core/kernel/errors.ts";
+import { isCopyName } from "../copying/object-name.ts";
+import { countUnencrypted } from "../encryption/unencrypted.ts";
+import type { CopyStore, DestinationRecord } from "../store.ts";
+import type { ListingTimes } from "./listing-times.ts";
+import { type Listing, type ReconcileDeps, reconcile } from "./reconcile.ts";
+import { createUnknownFiles, type UnknownFileDeps } from "./unknown-files.ts";
+
+const faultsMost = 5;
+const betweenEveryMs = 15_000;
+/** Longer than any upload, including those of other installations. The lock of a test has ended by then. */
+const leftoverMs = 25 * hourMs;
+
+/** After encryption was turned on, waiting copies come first, and a new backup of the database takes about this long. */
+const replacingMs = 2 * minuteMs;
+
+export type ListingDeps = ReconcileDeps &
+  UnknownFileDeps & {
+    store: Pick<CopyStore, "noteUnencrypted" | "unencrypted">;
+    listingTimes: ListingTimes;
+    deletion: Pick<Deletion, "removeLeftovers">;
+  };
+
+/** Lists a destination when that is due, reads its unknown files, and removes what a killed process left there. */
+export function createListing(deps: ListingDeps) {
+  const { store, found, listingTimes, deletion, clock, log } = deps;
+  const unknownFiles = createUnknownFiles(deps);
+
+  /** @returns the first error, or null. */
+  async function readUnknown(
+    destination: DestinationRecord,
+    driver: Driver,
+    { unknown, removed }: Listing,
+    between: () => Promise<unknown>,
+  ): Promise<string | null> {
+    const faults: string[] = [];
+    let dueMs = 0;
+    for (const file of unknown.filter(({ isArchived }) => !isArchived)) {
+      if (faults.length === faultsMost) break;
+      if (clock.monotonicMs() >= dueMs) {
+        await between();
+        dueMs = clock.monotonicMs() + betweenEveryMs;
+      }
+      await unknownFiles.read(destination, driver, file).catch((error: unknown) => {
+        driver.signal.throwIfAborted();
+        faults.push(`${file.name}: ${fullText(toAppError(error))}`);
+      });
+    }
+    await found.forget(removed);
+    await unknownFiles.dropLost();
+    const archived = unknown.find(({ isArchived }) => isArchived);
+    return (
+      faults[0] ?? (archived ? `${archived.name} is in an archive storage class, so it can't be read.` : null)
+    );
+  }
+
+  async function removeLeftovers({ name }: DestinationRecord, driver: Driver): Promise<void> {
+    try {
+      const before = new Date(clock.nowMs() - leftoverMs);
+      const count = await deletion.removeLeftovers(driver, { isOwn: isCopyName, before });
+      if (count > 0) log.info({ destination: name, count }, "unfinished uploads removed");
+    } catch (error) {
+      driver.signal.throwIfAborted();
+      log.warn(
+        { destination: name, reason: toAppError(error).userMessage },
+        "unfinished uploads could not be removed",
+      );
+    }
+  }
+
+  async function noteUnencrypted({ id }: DestinationRecord, { unencrypted }: Listing): Promise<void> {
+    const before = await store.unencrypted(id);
+    if (before === null && unencrypted.length === 0) return;
+    await store.noteUnencrypted(id, countUnencrypted(unencrypted, before !== null));
+    if (unencrypted.length > 0) listingTimes.again(id, before === null ? replacingMs : hourMs);
+  }
+
+  return {
+    dropLost: unknownFiles.dropLost,
+    /** @param between runs again and again while unknown files are read, so that new copies don't wait for a long import. */
+    async run(
+      destination: DestinationRecord,
+      driver: Driver,
+      between: () => Promise<unknown>,
+    ): Promise<void> {
+      if (!listingTimes.isDue(destination)) return;
+      listingTimes.begin(destination);
+      const listing = await reconcile(deps, destination, driver).catch((error: unknown) => {
+        driver.signal.throwIfAborted();
+        return toAppError(error);
+      });
+      if (listing === null) return listingTimes.doubt(destination.id);
+      const hasFailed = listing instanceof Error;
+      listingTimes.end(destination, hasFailed ? listing.userMessage : null);
+      if (!hasFailed) await noteUnencrypted(destination, listing);
+      const text = hasFailed ? fullText(listing) : await readUnknown(destination, driver, listing, between);
+      if (text !== null)
+        log.warn({ destination: destination.name, text }, "destination could not be scanned");
+      await found.noteSearch(destination, new Date(clock.nowMs()), text);
+      if (!hasFailed) await removeLeftovers(destination, driver);
+    },
+  };
+}

@@ -1,0 +1,176 @@
+import { backupPrefix, trialPrefix } from "#core/backup/deletion/index.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type Driver, encryptedSuffix, type Listed } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { copyIdOf, copyRow, fileIdOf } from "../copying/copy-row.ts";
+import { parseCopyName } from "../copying/object-name.ts";
+import type { Drivers } from "../drivers.ts";
+import { isUnencrypted } from "../encryption/unencrypted.ts";
+import type { Ownership } from "../ownership/ownership.ts";
+import type { FoundStore, KnownObject } from "../queries/found-store.ts";
+import type { CopyStore, DestinationRecord } from "../store.ts";
+
+export type ReconcileDeps = {
+  store: Pick<CopyStore, "create" | "updateIf">;
+  found: FoundStore;
+  drivers: Pick<Drivers, "isEncrypted">;
+  ownership: Pick<Ownership, "isRight" | "whyHeld">;
+  oldDatabase: Pick<OldDatabase, "doubtMove" | "noteNewer">;
+  snapshots: Pick<SnapshotService, "get">;
+  clock: Clock;
+  log: Logger;
+};
+
+/** What is left to do after a listing. */
+export type Listing = {
+  /** Files that have to be read before they can get a row, latest first. */
+  unknown: Listed[];
+  /** The rows of files that other programs have removed. Remove them last, so that renamed files are known by then. */
+  removed: string[];
+  /** The names of Snapkeep's files that aren't encrypted, if the destination is. */
+  unencrypted: string[];
+};
+
+const filesAtOnce = 250;
+const archivedText = "The copy was moved to an archive storage class.";
+/** Snapkeep's own files that aren't copies. */
+const isOwnFile = (name: string): boolean =>
+  [backupPrefix, trialPrefix].some((prefix) => name.startsWith(prefix)) ||
+  /(^|\/)snapkeep-destination[^/]*$|\.partial$/.test(name);
+
+/**
+ * Lists a destination and corrects the rows of its copies. A listing can lag, so it only decides what is read next: a
+ * copy that doesn't match its row waits, and no longer counts until the copier has read or replaced it.
+ * @returns null if the location turned out to be the wrong one.
+ */
+export async function reconcile(
+  deps: ReconcileDeps,
+  destination: DestinationRecord,
+  driver: Driver,
+): Promise<Listing | null> {
+  const { found, ownership, log } = deps;
+  const { files, inOrder, unencrypted } = await readListing(deps, destination, driver);
+  // The empty folder of a disk that was unmounted meanwhile says nothing about its files.
+  await ownership.whyHeld(destination, driver, { atOnce: true }).catch(() => undefined);
+  if (!ownership.isRight(destination)) return null;
+
+  const unknown = new Map(files);
+  const removed: string[] = [];
+  let doubted = 0;
+  for await (const row of found.objectsIn(destination.id, inOrder)) {
+    const file = files.get(row.objectName);
+    if (row.id === copyIdOf(destination.id, row.snapshotId)) {
+      unknown.delete(row.objectName);
+      if (await correct(deps, row, file)) doubted += 1;
+    } else if (file === undefined) removed.push(row.id);
+    else if (isUnchanged(file, row)) {
+      if (isSecond(file, row)) await found.forget([row.id]);
+      else unknown.delete(row.objectName);
+    }
+  }
+  if (doubted > 0)
+    log.error({ destination: destination.name, count: doubted }, "copies are missing or changed");
+
+  const toRead: Listed[] = [];
+  for (const file of unknown.values()) if (await mustRead(deps, destination, file)) toRead.push(file);
+  return {
+    unknown: toRead.sort((a, b) => b.changedAt.getTime() - a.changedAt.getTime()),
+    removed,
+    unencrypted,
+  };
+}
+
+/**
+ * Lists a destination, and changes nothing. Most files match their rows, so only the IDs of those stay in memory.
+ * @returns `files`: all other files, by name.
+ */
+async function readListing(
+  { found, drivers }: ReconcileDeps,
+  destination: DestinationRecord,
+  driver: Driver,
+) {
+  const files = new Map<string, Listed>();
+  const inOrder = new Set<string>();
+  const unencrypted: string[] = [];
+  const isEncrypted = drivers.isEncrypted(destination);
+  const page: Listed[] = [];
+
+  async function sortPage(): Promise<void> {
+    const ids = page.flatMap(({ name }) => {
+      const own = parseCopyName(name);
+      return [fileIdOf(destination.id, name), ...(own ? [copyIdOf(destination.id, own.snapshotId)] : [])];
+    });
+    const rowsOf = groupBy(await found.objects(ids), (row) => row.objectName);
+    for (const file of page.splice(0)) {
+      const [row, second] = rowsOf.get(file.name) ?? [];
+      if (row !== undefined && second === undefined && isInOrder(destination, file, row)) inOrder.add(row.id);
+      else files.set(file.name, file);
+    }
+  }
+
+  for await (const file of driver.list()) {
+    if (isEncrypted && isUnencrypted(file.name)) unencrypted.push(file.name);
+    if (!isOwnFile(file.name) && page.push(file) === filesAtOnce) await sortPage();
+  }
+  await sortPage();
+  return { files, inOrder, unencrypted };
+}
+
+/** Whether there is nothing to correct or to read. */
+const isInOrder = ({ id }: DestinationRecord, file: Listed, row: KnownObject): boolean =>
+  row.id === copyIdOf(id, row.snapshotId)
+    ? row.state === "good" && !file.isArchived && hasSize(file, row.bytes)
+    : isUnchanged(file, row) && !isSecond(file, row);
+
+const isUnchanged = ({ changedAt }: Listed, { copiedAt }: KnownObject): boolean =>
+  copiedAt !== null && changedAt.getTime() === Date.parse(copiedAt);
+
+/** A version that imported the destination's own files has left a second row for them. */
+const isSecond = ({ name }: Listed, row: KnownObject): boolean =>
+  !row.hasLeft && parseCopyName(name)?.snapshotId === row.snapshotId;
+
+/** Compares the row of a copy with its file. @returns whether the copy was good, and is in doubt now. */
+async function correct(
+  { store, clock }: ReconcileDeps,
+  row: KnownObject,
+  file: Listed | undefined,
+): Promise<boolean> {
+  const readAgain = { state: "waiting", attempts: 0, nextTryAt: null } as const;
+  if (row.state !== "good") {
+    const isBack = row.state === "gone" || (row.copiedAt === null && row.state !== "damaged");
+    if (file !== undefined && isBack) await store.updateIf(row, { ...readAgain, copiedAt: file.changedAt });
+    return false;
+  }
+  if (file?.isArchived) await store.updateIf(row, { nextTryAt: new Date(clock.nowMs()), text: archivedText });
+  if (file !== undefined && hasSize(file, row.bytes)) return false;
+  await store.updateIf(row, readAgain);
+  return true;
+}
+
+/** The header of an encrypted file has no fixed size. */
+const hasSize = ({ name, bytes }: Listed, archiveBytes: number): boolean =>
+  name.endsWith(encryptedSuffix) ? bytes > archiveBytes : bytes === archiveBytes;
+
+/** Handles a file without a row. If it is named after a snapshot of the history, it gets its row at once. */
+async function mustRead(deps: ReconcileDeps, destination: DestinationRecord, file: Listed): Promise<boolean> {
+  const { name, changedAt } = file;
+  // The copies of a destination in a subfolder have Snapkeep's names, too, but aren't this one's.
+  const own = parseCopyName(name.split("/").slice(-3).join("/"));
+  const known = own === null ? "unknown" : await deps.found.standingOf(destination.id, own.snapshotId);
+  if (own === null || parseCopyName(name) === null) return destination.adopts && known === "unknown";
+  // It was written while this destination was in use, so this database has forgotten it.
+  const isForgotten = known === "unknown" && own.takenAt > (destination.placedAt ?? destination.createdAt);
+  if (isForgotten) {
+    await deps.oldDatabase.doubtMove(destination.id);
+    await deps.oldDatabase.noteNewer(own.takenAt);
+  }
+  // Without keys, Snapkeep can't tell what an encrypted file contains.
+  if (name.endsWith(encryptedSuffix) && !deps.drivers.isEncrypted(destination)) return false;
+  if (known !== "in the history") return known !== "has a row";
+  const row = copyRow(destination.id, await deps.snapshots.get(own.snapshotId), name);
+  await deps.store.create([{ ...row, copiedAt: changedAt }]);
+  return false;
+}

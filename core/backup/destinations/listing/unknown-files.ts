@@ -1,0 +1,162 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { AdoptedSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
+import { inspectArchive, kindOfFile, startBytes } from "#core/engine/archive/index.ts";
+import type { Driver, Listed } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { systemSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { createJobQueue } from "#core/platform/jobs/index.ts";
+import { copyIdOf, fileIdOf } from "../copying/copy-row.ts";
+import { type CopyName, folderNameOf, parseCopyName } from "../copying/object-name.ts";
+import type { FoundRow, FoundStore } from "../queries/found-store.ts";
+import type { DestinationRecord } from "../store.ts";
+import { readStart } from "./read-start.ts";
+
+/** Files with such a name are reported if they aren't snapshots. Others are passed over. */
+const archiveName = /\.snap(\.age)?$/i;
+
+export type UnknownFileDeps = {
+  found: FoundStore;
+  deletion: Pick<Deletion, "deletedAt">;
+  snapshots: Pick<SnapshotService, "adopt" | "markUnavailable">;
+  clusters: Pick<ClusterService, "list">;
+  /** Deletes a snapshot, in the name of a destination. */
+  remove: (snapshotId: string) => Promise<unknown>;
+  clock: Clock;
+};
+
+/**
+ * Adds the archives of other programs and of lost installations to the history. Each file is read once and stays where
+ * it is. Rules neither count nor delete these snapshots.
+ */
+export function createUnknownFiles(deps: UnknownFileDeps) {
+  const { found, snapshots, clusters, clock } = deps;
+  // One at a time, because reading an archive uses a whole core.
+  const turns = createJobQueue(1);
+
+  /** The cluster in one of Snapkeep's names. For other files, the destination's cluster, or the only existing one. */
+  async function clusterOf({ clusterId }: DestinationRecord, own: CopyName | null) {
+    const all = await clusters.list();
+    const matching = all.filter(({ id, name }) =>
+      own === null ? id === (clusterId ?? id) : folderNameOf(name) === own.cluster,
+    );
+    const its = matching.length === 1 ? matching[0] : undefined;
+    return { clusterId: its?.id ?? null, clusterName: its?.name ?? own?.cluster ?? "" };
+  }
+
+  async function read(destination: DestinationRecord, driver: Driver, file: Listed): Promise<void> {
+    const { name, changedAt } = file;
+    const own = parseCopyName(name);
+    const cluster = await clusterOf(destination, own);
+    const row = {
+      id: fileIdOf(destination.id, name),
+      destinationId: destination.id,
+      objectName: name,
+      ...cluster,
+      isFound: true,
+      copiedAt: changedAt,
+      checkedAt: new Date(clock.nowMs()),
+      said: null,
+      startedAt: null,
+      seenAt: null,
+      leftSeenAt: null,
+    };
+    /** The row keeps the file from being read again. Pages only list it if it has a text. */
+    const passOver = async (text: string | null): Promise<void> => {
+      const none = { snapshotId: "", datacenter: null, takenAt: changedAt, sha256: "", leftAt: changedAt };
+      const state = text === null ? "expired" : "damaged";
+      await found.put({
+        ...row,
+        ...none,
+        bytes: BigInt(file.bytes),
+        state,
+        text: text && `Not a usable snapshot: ${text}`,
+      });
+    };
+    const keep = (snapshot: AdoptedSnapshot): FoundRow => ({
+      ...row,
+      ...(snapshot.id === own?.snapshotId && { id: copyIdOf(destination.id, snapshot.id) }),
+      snapshotId: snapshot.id,
+      datacenter: snapshot.datacenter,
+      takenAt: snapshot.takenAt,
+      bytes: snapshot.archiveBytes ?? 0n,
+      sha256: snapshot.archiveSha256 ?? "",
+      state: "good",
+      leftAt: null,
+      text: null,
+    });
+    try {
+      if (!archiveName.test(name)) {
+        const { kind } = kindOfFile((await readStart(driver, name, startBytes)) ?? Buffer.alloc(0));
+        if (kind === "other") return await passOver(null);
+        if (kind === "wrapped") return await passOver(`${name} is packed. Add it with snapkeep import.`);
+      }
+      const source = await driver.open(name);
+      if (source === null) return;
+      const leftAt = own && (await deps.deletion.deletedAt(own.snapshotId));
+      if (own !== null && leftAt !== null) {
+        // It stays out of the history, but is listed among the copies, from where a user can bring it back.
+        const { report } = await inspectArchive(source).finally(() => source.destroy());
+        if (!report.ok) return await passOver(report.findings[0]?.text ?? "The archive is invalid.");
+        const { snapshotId: id, datacenter, takenAt } = own;
+        const its = {
+          id,
+          datacenter,
+          takenAt,
+          archiveBytes: BigInt(report.archiveBytes),
+          archiveSha256: report.digests.archiveSha256,
+        };
+        return void (await found.put({ ...keep(its), id: row.id, leftAt }));
+      }
+      const about = { action: "snapshot.import", by: destination.name, target: { id: null, label: name } };
+      const adoption = await snapshots
+        .adopt({
+          ...cluster,
+          source,
+          name,
+          changedAt,
+          own,
+          destinationName: destination.name,
+          foundIn: destination.id,
+          signal: driver.signal,
+          subject: systemSubject(about),
+          saveLocation: (snapshot, tx) => found.put(keep(snapshot), tx),
+        })
+        .finally(() => source.destroy());
+      if (adoption.kind === "known") await found.put(keep(adoption.snapshot));
+      if (adoption.kind === "bad") await passOver(adoption.text);
+    } catch (error) {
+      // The file is damaged, or encrypted for another installation. All other errors concern the destination.
+      if (!isAppError(error) || !["archive_invalid", "conflict"].includes(error.code)) throw error;
+      await passOver(error.code === "conflict" ? null : error.userMessage);
+    }
+  }
+
+  return {
+    async read(destination: DestinationRecord, driver: Driver, file: Listed): Promise<void> {
+      const end = await turns.take(driver.signal);
+      await read(destination, driver, file).finally(end);
+    },
+
+    /** Handles snapshots whose only archive is gone, because it was deleted there or the destination was removed. */
+    async dropLost(): Promise<void> {
+      for (const { id, foundIn } of await found.nowhere()) {
+        if (foundIn === null) {
+          const text = "The archive was stored only at a destination, and no copy of it is known.";
+          await snapshots.markUnavailable(id, text);
+          continue;
+        }
+        try {
+          await deps.remove(id);
+          await found.forgetDeletion(id);
+        } catch (error) {
+          const code = isAppError(error) ? error.code : null;
+          if (code === "not_found") continue;
+          if (code !== "conflict") throw error;
+          await snapshots.markUnavailable(id, "The archive was deleted at its destination.");
+        }
+      }
+    },
+  };
+}

@@ -1,0 +1,62 @@
+import { once } from "node:events";
+import type { Clock } from "#core/kernel/clock.ts";
+import { fullText, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type QueueDeps, queueCopies } from "../copying/queue-copies.ts";
+import type { Drivers } from "../drivers.ts";
+import type { CopyStore, DestinationRecord } from "../store.ts";
+import { hiddenVersionOf } from "../verification/hidden-version.ts";
+import { readStart } from "./read-start.ts";
+
+/** The start waits this long at most. The copier finds the copies of a slower destination later. */
+const patienceMs = 10_000;
+
+type Deps = QueueDeps & {
+  store: Pick<CopyStore, "destinations" | "unwritten" | "updateIf">;
+  drivers: Pick<Drivers, "open">;
+  clock: Clock;
+  log: Logger;
+};
+
+/**
+ * A restored database doesn't know the copies that were written after its backup. This finds their files before the
+ * start calls their archives missing. They can be downloaded at once, and count as good when the copier has read them.
+ */
+export async function findUnrecordedCopies(deps: Deps): Promise<void> {
+  const signal = AbortSignal.timeout(patienceMs);
+  // A file server that hangs doesn't notice the signal.
+  const timeout = once(signal, "abort");
+  const searches = (await deps.store.destinations())
+    .filter(({ enabled }) => enabled)
+    .map((destination) =>
+      search(deps, destination, signal).catch((error: unknown) =>
+        deps.log.warn(
+          { destination: destination.name, reason: fullText(toAppError(error)) },
+          "destination unavailable",
+        ),
+      ),
+    );
+  await Promise.race([Promise.all(searches), timeout]);
+}
+
+async function search(deps: Deps, destination: DestinationRecord, signal: AbortSignal): Promise<void> {
+  const { store, drivers, clock } = deps;
+  await queueCopies(deps, destination);
+  const driver = await drivers.open(destination, signal);
+  try {
+    for (const copy of await store.unwritten(destination.id)) {
+      const isVisible = (await readStart(driver, copy.objectName, 1)) !== null;
+      const version = isVisible ? null : await hiddenVersionOf(driver, copy.objectName);
+      signal.throwIfAborted();
+      if (isVisible || version !== null)
+        await store.updateIf(copy, {
+          version,
+          copiedAt: new Date(clock.nowMs()),
+          attempts: 0,
+          nextTryAt: null,
+        });
+    }
+  } finally {
+    driver.close();
+  }
+}

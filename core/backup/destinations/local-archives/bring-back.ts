@@ -1,0 +1,55 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import { newSnapshotId } from "#core/kernel/ids.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { Drivers } from "../drivers.ts";
+import type { CopyRecord, DestinationRecord } from "../store.ts";
+
+/** Adds a copy of a deleted snapshot to the history again, after it verifies. */
+export function createBringBack(deps: {
+  drivers: Drivers;
+  snapshots: Pick<SnapshotService, "receiveUpload">;
+  find: (id: string) => Promise<DestinationRecord>;
+  findCopy: (id: string) => Promise<CopyRecord>;
+}) {
+  const { drivers, snapshots, find, findCopy } = deps;
+
+  return async function bringBack(
+    id: string,
+    subject: AuditSubject,
+    by: { userId: string | null; name: string },
+  ): Promise<string> {
+    const copy = await findCopy(id);
+    if (copy.leftAt === null) throw conflict("The snapshot is already in the history.");
+    const driver = await drivers.open(await find(copy.destinationId), new AbortController().signal);
+    try {
+      const source = await driver.open(copy.objectName, copy.version);
+      if (source === null) throw conflict("The copy is missing.");
+      const snapshotId = newSnapshotId();
+      const context = {
+        fileName: `${copy.snapshotId}.snap`,
+        bytes: Number(copy.bytes),
+        clusterId: copy.clusterId,
+        clusterName: copy.clusterName,
+        datacenter: copy.datacenter,
+        note: `restored from a copy, was ${copy.snapshotId}`,
+        pin: true,
+        byName: by.name,
+        requestId: subject.request.requestId,
+      };
+      const upload = {
+        id: snapshotId,
+        context,
+        source,
+        correlationId: subject.correlationId,
+        userId: by.userId,
+      };
+      await snapshots
+        .receiveUpload(upload, { ...subject, action: "snapshot.upload" })
+        .finally(() => source.destroy());
+      return snapshotId;
+    } finally {
+      driver.close();
+    }
+  };
+}

@@ -1,0 +1,64 @@
+import type { FromCopies } from "#core/backup/snapshots/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { Drivers } from "../drivers.ts";
+import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
+
+/** @param exceptId the copy that is about to be replaced. */
+export type FromOtherCopies = (...given: [...Parameters<FromCopies>, exceptId?: string]) => Promise<void>;
+
+const rankOf = ({ state }: CopyRecord): number =>
+  state === "good" ? 0 : state === "waiting" || state === "copying" ? 1 : 2;
+
+/**
+ * Reads an archive from the first complete copy: good ones first, then unchecked ones, then bad ones, which may have been
+ * repaired. The caller compares the checksum in any case.
+ */
+export function createFromCopies(deps: {
+  store: CopyStore;
+  drivers: Pick<Drivers, "open">;
+  signal: AbortSignal;
+  log: Logger;
+  /** Saves the state of a copy that could not be read. */
+  check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<void>;
+}): FromOtherCopies {
+  const { store, drivers, signal, log, check } = deps;
+  return async (snapshotId, put, exceptId) => {
+    const faults: string[] = [];
+    const copies = (await store.of(snapshotId)).filter(
+      ({ id, state, copiedAt }) => id !== exceptId && state !== "expired" && copiedAt !== null,
+    );
+    for (const copy of copies.sort((a, b) => rankOf(a) - rankOf(b))) {
+      const destination = await store.findDestination(copy.destinationId);
+      if (destination === null) continue;
+      const { name } = destination;
+      let driver: Driver | null = null;
+      try {
+        driver = await drivers.open(destination, signal);
+        const source = await driver.open(copy.objectName, copy.version);
+        if (source === null) faults.push(`It is missing from ${name}.`);
+        else {
+          await put(source, name).finally(() => source.destroy());
+          log.info({ snapshotId, destination: name }, "archive downloaded from a copy");
+          return;
+        }
+      } catch (error) {
+        log.warn(
+          { err: error, snapshotId, destination: name },
+          "archive could not be downloaded from a copy",
+        );
+        faults.push(`${name}: ${toAppError(error).userMessage}`);
+      }
+      try {
+        if (driver !== null && copy.state === "good") await check(destination, driver, copy);
+      } catch (error) {
+        log.warn({ err: error, snapshotId, destination: name }, "copy could not be checked");
+      } finally {
+        driver?.close();
+      }
+    }
+    const why = faults.length === 0 ? "There is no intact copy." : faults.join(" ");
+    throw new AppError({ code: "storage_failed", userMessage: `Can't download the archive. ${why}` });
+  };
+}

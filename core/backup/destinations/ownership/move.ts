@@ -1,0 +1,44 @@
+import type { Driver } from "#core/engine/storage/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import type { Drivers } from "../drivers.ts";
+import type { CopyStore, DestinationRecord } from "../store.ts";
+
+/** Short, because the user waits. */
+const listMs = 60_000;
+
+export const onlyThereText = (count: number): string =>
+  `The ${count === 1 ? "archive of one snapshot is" : `archives of ${count} snapshots are`} stored only at this destination.`;
+
+/**
+ * Checks a new address before it is saved. A replica that lacks a few archives is accepted if the old location has lost
+ * them, too.
+ * @throws AppError `conflict` if archives would be left behind.
+ */
+export async function assertNothingLeftBehind(
+  { store, drivers }: { store: Pick<CopyStore, "onlyThere">; drivers: Pick<Drivers, "open"> },
+  before: DestinationRecord,
+  after: DestinationRecord,
+): Promise<void> {
+  const names = await store.onlyThere(before.id);
+  if (names.length === 0) return;
+  async function missingIn(destination: DestinationRecord): Promise<Set<string>> {
+    const driver: Driver = await drivers.open(destination, AbortSignal.timeout(listMs));
+    const missing = new Set(names);
+    try {
+      for await (const { name } of driver.list()) missing.delete(name);
+      return missing;
+    } finally {
+      driver.close();
+    }
+  }
+  const missing = await missingIn(after);
+  if (missing.size === 0) return;
+  if (missing.size === names.length)
+    throw conflict(`${onlyThereText(names.length)} The new location doesn't have them.`);
+  const lost = await missingIn(before).catch(() => missing);
+  const left = [...missing].filter((name) => !lost.has(name));
+  if (left.length > 0)
+    throw conflict(
+      `${onlyThereText(left.length)} The new location doesn't have them yet, such as ${left[0]}.`,
+    );
+}

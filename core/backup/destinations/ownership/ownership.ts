@@ -1,0 +1,184 @@
+import { randomUUID } from "node:crypto";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { CopyStore, DestinationRecord } from "../store.ts";
+import { isOutdated, nextMove, rivalOf } from "./claims.ts";
+import { type Wrong, whyWrong } from "./location.ts";
+import { type Marker, nextNumber, readMarker, writeMarker } from "./marker.ts";
+
+/** How often the marker is read if nothing else is due. */
+const checkEveryMs = 10 * 60_000;
+
+const inUse: Wrong = {
+  reason: "outdated",
+  text: "Another instance with a copy of this database is using this location.",
+};
+
+export type Ownership = ReturnType<typeof createOwnership>;
+
+/**
+ * Reads and writes the markers of destinations. A destination is on hold while its location is the wrong one
+ * (`location.ts`), or while another instance uses it (`claims.ts`).
+ */
+export function createOwnership(deps: {
+  store: CopyStore;
+  oldDatabase: Pick<OldDatabase, "doubtMove" | "note" | "noteOriginal" | "read">;
+  /** Called if a location may not contain what the database says. */
+  onSurprise: (destinationId: string) => void;
+  /** Identifies this instance, see `homeOf`. */
+  home: string;
+  /** A rehearsal checks that the location is the right one, and leaves the marker to production. */
+  isRehearsal: boolean;
+  clock: Clock;
+  log: Logger;
+}) {
+  const { store, oldDatabase, home, clock, log } = deps;
+  /** The last marker that this process wrote to each destination. */
+  const written = new Map<string, { isClaim: boolean; isCopy: boolean; atMs: number }>();
+  /** The last look at each destination, if it found the right location. */
+  const lastRead = new Map<string, { sealedConfig: string; atMs: number; isWritten: boolean }>();
+  /** Two looks at once would each write a number of their own. */
+  const looking = new Map<string, Promise<unknown>>();
+
+  async function write(
+    destination: DestinationRecord,
+    driver: Driver,
+    isClaim: boolean,
+    found: Marker | null,
+  ) {
+    const { id, marker, nextMarker, heldFor } = destination;
+    const isCopy = (await oldDatabase.read())?.isCopy ?? false;
+    const number = nextNumber(marker ?? nextMarker, found?.number ?? null);
+    // Saved first, beside the number that is there now, so that a crash at any point doesn't look like another instance.
+    const there = found !== null && found.number === nextMarker ? nextMarker : marker;
+    await store.setMarker(destination, { marker: there, nextMarker: number });
+    await writeMarker(driver, {
+      installation: await store.installation(randomUUID),
+      destination: id,
+      number,
+      home,
+      isCopy,
+      replaces: isClaim ? (found?.number ?? "") : null,
+      atMs: clock.nowMs(),
+      isTakenOver: heldFor === "confirmed",
+    }).then(
+      () => store.setMarker(destination, { marker: number, nextMarker: null }),
+      (error: unknown) => {
+        // Only deleting frees space on a full disk. It is still ours, and no other instance can claim it either.
+        const isFull = isAppError(error) && error.code === "storage_full";
+        if (!isFull || found === null || found.number !== there) throw error;
+      },
+    );
+    written.set(id, { isClaim, isCopy, atMs: clock.monotonicMs() });
+  }
+
+  async function hold(destination: DestinationRecord, { reason, text }: Wrong): Promise<string> {
+    const { id, name, heldFor, heldText, heldSince } = destination;
+    lastRead.delete(id);
+    if (heldFor !== reason) log.error({ destination: name, text }, "destination is on hold");
+    if (heldFor !== reason || heldText !== text)
+      await store.hold(destination, reason, text, heldSince ?? new Date(clock.nowMs()));
+    return text;
+  }
+
+  /** @returns why the destination can't be used, or null. */
+  async function look(destination: DestinationRecord, driver: Driver): Promise<string | null> {
+    const { id, heldFor, sealedConfig } = destination;
+    const found = await readMarker(driver).catch((error: unknown) => {
+      lastRead.delete(id);
+      throw error;
+    });
+    const marker = found === "unreadable" ? null : found;
+    const wrong = heldFor === "confirmed" ? null : await whyWrong(store, destination, driver, found);
+    if (wrong !== null) {
+      written.delete(id);
+      return hold(destination, wrong);
+    }
+    if (marker === null || ![destination.marker, destination.nextMarker].includes(marker.number))
+      await oldDatabase.doubtMove(id);
+    if (heldFor !== null || (marker?.number ?? null) !== destination.marker) deps.onSurprise(id);
+    const read = { sealedConfig, atMs: clock.monotonicMs(), isWritten: false };
+    if (heldFor !== inUse.reason) lastRead.set(id, read);
+    if (deps.isRehearsal) log.debug({ destination: destination.name }, "marker left to production");
+    else if (heldFor === "confirmed") {
+      if (marker?.destination === id) await oldDatabase.noteOriginal();
+      await write(destination, driver, false, marker);
+    } else if ((await takeTurn(destination, driver, marker)) !== null) return hold(destination, inUse);
+    if (heldFor !== null) await store.endHold(destination);
+    lastRead.set(id, { ...read, isWritten: true });
+    return null;
+  }
+
+  async function takeTurn(destination: DestinationRecord, driver: Driver, marker: Marker | null) {
+    const { id, name, heldFor } = destination;
+    const own = written.get(id);
+    const hasYielded = heldFor === inUse.reason;
+    // The marker of a removed destination says nothing about one that has just been added or moved there.
+    const isLeftOver = marker?.destination !== id && destination.marker === null;
+    const situation = {
+      marker: isLeftOver ? null : marker,
+      numbers: isLeftOver ? [] : [destination.marker, destination.nextMarker].filter((one) => one !== null),
+      written: own === undefined ? null : { isClaim: own.isClaim, ageMs: clock.monotonicMs() - own.atMs },
+      isCopy: (await oldDatabase.read())?.isCopy ?? false,
+      hasYielded,
+      home,
+      nowMs: clock.nowMs(),
+    };
+    const rival = rivalOf(situation);
+    if (rival !== null && !hasYielded)
+      log.warn({ destination: name }, "another instance with a copy of this database has written the marker");
+    const move = nextMove(situation);
+    // While this instance gave way, the other one may have pinned anything.
+    if (isOutdated(situation) || (hasYielded && move === "own")) await oldDatabase.note("used elsewhere");
+    if (move === "yield")
+      written.set(id, { isClaim: true, isCopy: situation.isCopy, atMs: clock.monotonicMs() });
+    if (move === "own" || move === "claim") await write(destination, driver, move === "claim", marker);
+    return move === "yield" || (hasYielded && move !== "own") ? inUse : null;
+  }
+
+  function inTurn({ id, sealedConfig }: DestinationRecord, driver: Driver): Promise<string | null> {
+    const turn = (looking.get(id) ?? Promise.resolve()).then(async () => {
+      const now = await store.findDestination(id);
+      return now?.sealedConfig === sealedConfig
+        ? look(now, driver)
+        : "The destination has just been changed.";
+    });
+    looking.set(
+      id,
+      turn.catch(() => undefined),
+    );
+    return turn;
+  }
+
+  /** Whether the marker was read recently and was correct. */
+  function isFresh({ id, heldFor, sealedConfig }: DestinationRecord): boolean {
+    const read = lastRead.get(id);
+    return (
+      heldFor === null &&
+      read?.sealedConfig === sealedConfig &&
+      read.isWritten &&
+      clock.monotonicMs() - read.atMs < checkEveryMs
+    );
+  }
+
+  return {
+    isFresh,
+    /** @returns why the destination can't be used; null: copies can be written and count. */
+    async whyHeld(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
+      return !atOnce && isFresh(destination) ? null : inTurn(destination, driver);
+    },
+    /** Whether the last look found the right location. It can then be listed and read, even if it can't be written. */
+    isRight: ({ id, sealedConfig }: DestinationRecord): boolean =>
+      lastRead.get(id)?.sealedConfig === sealedConfig,
+    /** Whether copies there, or local archives that have a copy there, can be deleted. */
+    mayDelete: ({ id }: DestinationRecord): boolean => written.get(id)?.isClaim === false,
+    /** Whether the original of this database may still be running. Its backups must stay the latest ones. */
+    mayHaveOriginal({ id }: DestinationRecord): boolean {
+      const own = written.get(id);
+      return own === undefined || (own.isClaim && own.isCopy);
+    },
+  };
+}

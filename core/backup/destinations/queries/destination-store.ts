@@ -1,0 +1,86 @@
+import { archivesLostKey } from "#core/backup/snapshots/names.ts";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import { type UnencryptedFiles, unencryptedFiles } from "../encryption/unencrypted.ts";
+import type { HeldFor } from "../names.ts";
+
+const storedUnencrypted = storedJson("the list of unencrypted files in a destination", unencryptedFiles);
+
+export type DestinationRecord = Awaited<ReturnType<Tx["destination"]["findFirstOrThrow"]>>;
+
+const installationKey = "installation";
+const unencryptedKey = (id: string): string => `unencrypted:${id}`;
+
+/** The rows of destinations, with their markers and holds. */
+export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
+  return {
+    destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }),
+    findDestination: (id: string, tx: Tx = prisma) => tx.destination.findUnique({ where: { id } }),
+    putDestination: (row: DestinationRecord, tx: Tx) =>
+      tx.destination.upsert({ where: { id: row.id }, create: row, update: row }),
+    /** Deletes only the rows; the copies stay. */
+    async removeDestination(id: string, tx: Tx): Promise<DestinationRecord> {
+      await tx.copy.deleteMany({ where: { destinationId: id } });
+      return tx.destination.delete({ where: { id } });
+    },
+
+    /** When archives were last lost with their folder. */
+    archivesLostAt: async (): Promise<Date> => new Date((await readSetting(prisma, archivesLostKey)) ?? 0),
+    forgetArchivesLost: (tx: Tx) => tx.setting.deleteMany({ where: { key: archivesLostKey } }),
+    /** The id of this installation, which its markers carry. */
+    async installation(make: () => string): Promise<string> {
+      const known = await readSetting(prisma, installationKey);
+      if (known !== null) return known;
+      await writeSetting(prisma, installationKey, make());
+      return (await readSetting(prisma, installationKey)) ?? "";
+    },
+    /** What the last listing of an encrypted destination found. null: everything is encrypted. */
+    async unencrypted(id: string): Promise<UnencryptedFiles | null> {
+      const text = await readSetting(prisma, unencryptedKey(id));
+      return storedUnencrypted.readOr(text, null);
+    },
+    async noteUnencrypted(id: string, found: UnencryptedFiles | null): Promise<void> {
+      if (found === null) await prisma.setting.deleteMany({ where: { key: unencryptedKey(id) } });
+      else await writeSetting(prisma, unencryptedKey(id), JSON.stringify(found));
+    },
+    /** Unless an administrator has confirmed the location since the destination was read. */
+    hold: ({ id, heldFor }: DestinationRecord, why: HeldFor, heldText: string, heldSince: Date) =>
+      prisma.destination.updateMany({ where: { id, heldFor }, data: { heldFor: why, heldText, heldSince } }),
+    endHold: ({ id, heldFor, sealedConfig }: DestinationRecord) =>
+      prisma.destination.updateMany({
+        where: { id, heldFor, sealedConfig },
+        data: { heldFor: null, heldText: null, heldSince: null },
+      }),
+    /** Unless the address has changed since the destination was read. */
+    setMarker: (
+      { id, sealedConfig }: DestinationRecord,
+      data: Partial<Pick<DestinationRecord, "marker" | "nextMarker">>,
+    ) => prisma.destination.updateMany({ where: { id, sealedConfig }, data }),
+    /** Snapkeep doesn't read the copies of a disabled destination. They stop counting when the first check is a day late. */
+    async holdIfUnread({ id, heldFor, checkDays }: DestinationRecord, now: Date): Promise<void> {
+      const checkedAt = { lt: new Date(now.getTime() - (checkDays + 1) * dayMs) };
+      const where = { destinationId: id, state: "good", checkedAt } as const;
+      if (heldFor !== null || (await prisma.copy.findFirst({ where, select: { id: true } })) === null) return;
+      const heldText = "The destination is disabled, so Snapkeep no longer checks its copies.";
+      await prisma.destination.updateMany({
+        where: { id, heldFor, enabled: false },
+        data: { heldFor: "unreachable", heldText, heldSince: now },
+      });
+    },
+    noteFailing: (id: string, failingSince: Date) =>
+      prisma.destination.updateMany({ where: { id, failingSince: null }, data: { failingSince } }),
+    noteStored: (id: string) =>
+      prisma.destination.updateMany({
+        where: { id, NOT: { failingSince: null } },
+        data: { failingSince: null },
+      }),
+    /** Call it when the destination has responded. It works again if no copy has failed since. */
+    async noteStoredAll(id: string): Promise<void> {
+      const failed = await prisma.copy.count({
+        where: { destinationId: id, state: "waiting", attempts: { gt: 0 } },
+      });
+      if (failed === 0) await prisma.destination.updateMany({ where: { id }, data: { failingSince: null } });
+    },
+  };
+}

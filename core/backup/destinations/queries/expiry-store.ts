@@ -1,0 +1,86 @@
+import type { Database } from "#core/engine/db/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { withClocks } from "../expiry/copy-rules.ts";
+import type { CopyState } from "../names.ts";
+import { atOnce, badSql } from "./copy-sql.ts";
+import type { DestinationRecord } from "./destination-store.ts";
+import { heldDatacentersSql, heldSql, parseHeldCopies } from "./held-sql.ts";
+
+const notGoodSql = `'waiting', 'copying', ${badSql}`;
+
+/** Reads the copies that retention judges, and records its deletions. */
+export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
+  /** The copies of a datacenter in a destination that its rules apply to. */
+  async function heldIn(destinationId: string, dc: Datacenter, clock: SeenClock) {
+    const params = [destinationId, dc.clusterId, dc.datacenter];
+    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(dialect), ...params);
+    return withClocks(parseHeldCopies(found?.json ?? "[]", dc), {
+      wallMs: clock.nowMs(),
+      seenMs: clock.seenMs(),
+    });
+  }
+
+  return {
+    heldIn,
+    /** The same for all datacenters. Each has its own history, so one is read at a time. */
+    async *held(destinationId: string, clock: SeenClock) {
+      for (const dc of await prisma.$queryRawUnsafe<Datacenter[]>(
+        heldDatacentersSql(dialect),
+        destinationId,
+      )) {
+        const copies = await heldIn(destinationId, dc, clock);
+        if (copies.length > 0) yield { ...dc, copies };
+      }
+    },
+    /** Expired copies of deleted snapshots that no rules apply to: without a datacenter, or bad without separate rules. */
+    outlived: ({ id, rulesJson }: DestinationRecord, seenBefore: Date, now: Date) =>
+      // The inner query reads only indexes, and finds few.
+      prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "id" FROM "Copy" WHERE "id" IN (
+            SELECT "id" FROM "Copy" ${dialect.indexedBy("Copy_clusterId_datacenter_destinationId_idx")}
+              WHERE ("clusterId" IS NULL OR "datacenter" IS NULL) AND "destinationId" = ?
+            UNION SELECT "id" FROM "Copy" WHERE "destinationId" = ? AND "state" IN (${notGoodSql}) AND ${rulesJson === null})
+          AND NOT "isFound" AND "leftSeenAt" <= ? AND "state" <> 'expired'
+          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ?) AND ("nextTryAt" IS NULL OR "nextTryAt" <= ?) LIMIT ${atOnce}`,
+        ...[id, id, seenBefore, now, now],
+      ),
+    async setStates(ids: readonly string[], from: CopyState, state: CopyState): Promise<void> {
+      for (let at = 0; at < ids.length; at += atOnce) {
+        const where = { id: { in: ids.slice(at, at + atOnce) }, state: from };
+        await prisma.copy.updateMany({ where, data: { state, attempts: 0, nextTryAt: null } });
+      }
+    },
+    /** Records that a copy was deleted while its snapshot exists, so that it isn't created again. */
+    noteGone: (id: string) =>
+      prisma.copy.update({
+        where: { id },
+        data: {
+          copiedAt: null,
+          checkedAt: null,
+          version: null,
+          lockedUntil: null,
+          isLockFinal: false,
+          text: null,
+          said: null,
+        },
+      }),
+    /** Copies marked as deleted that may still exist because of an interruption. */
+    halfDeleted: (destinationId: string, now: Date) =>
+      prisma.copy.findMany({
+        where: {
+          destinationId,
+          state: "expired",
+          isFound: false,
+          copiedAt: { not: null },
+          OR: [{ lockedUntil: null }, { lockedUntil: { lte: now } }],
+        },
+        take: atOnce,
+      }),
+    /** Rows of copies that went before their snapshots did. */
+    removeExpired: (destinationId: string) =>
+      prisma.copy.deleteMany({
+        where: { destinationId, state: "expired", copiedAt: null, leftAt: { not: null } },
+      }),
+  };
+}

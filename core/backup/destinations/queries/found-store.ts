@@ -1,0 +1,86 @@
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
+import { copyIdOf } from "../copying/copy-row.ts";
+import type { CopyRecord, DestinationRecord } from "../store.ts";
+
+export type FoundStore = ReturnType<typeof createFoundStore>;
+
+const atOnce = 500;
+const compared = ["id", "snapshotId", "objectName", "state"] as const;
+export type KnownObject = Pick<CopyRecord, (typeof compared)[number]> & {
+  bytes: number;
+  copiedAt: string | null;
+  hasLeft: boolean;
+};
+
+/** The queries for comparing a destination with the database, and the rows of files that Snapkeep found there. */
+export function createFoundStore({ prisma, dialect }: Database) {
+  /** As one JSON text, which is many times faster than Prisma's objects. */
+  async function objects(ids: readonly string[]): Promise<KnownObject[]> {
+    const row = dialect.jsonObject({
+      ...Object.fromEntries(compared.map((name) => [name, `"${name}"`])),
+      bytes: '"bytes"',
+      copiedAt: dialect.jsonTime('"copiedAt"'),
+      hasLeft: dialect.jsonFlag('"leftAt" IS NOT NULL'),
+    });
+    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+      `SELECT ${dialect.jsonText(dialect.jsonList(row))} AS "json" FROM "Copy" WHERE "id" IN (${dialect.texts("?")})`,
+      JSON.stringify(ids),
+    );
+    return parseTransientJson(found?.json ?? "[]");
+  }
+
+  return {
+    objects,
+    /** The known objects in a destination, except for some IDs. */
+    async *objectsIn(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
+      for (let after = ""; ; ) {
+        // IDs begin with the destination's, so this reads a range of the primary key.
+        const id = { gt: after || `${destinationId}/`, lt: `${destinationId}0` };
+        const rows = await prisma.copy.findMany({
+          where: { id },
+          orderBy: { id: "asc" },
+          select: { id: true },
+          take: atOnce,
+        });
+        const ids = rows.map((row) => row.id).filter((one) => !except.has(one));
+        if (ids.length > 0) yield* await objects(ids);
+        if (rows.length < atOnce) return;
+        after = rows.at(-1)?.id ?? "";
+      }
+    },
+    /** What the database says about the snapshot that a file is named after. `found`: it isn't accepted yet. */
+    async standingOf(destinationId: string, id: string) {
+      if ((await prisma.copy.count({ where: { id: copyIdOf(destinationId, id) } })) > 0) return "has a row";
+      const row = await prisma.snapshot.findUnique({
+        where: { id },
+        select: { archiveSha256: true, foundIn: true },
+      });
+      if (row?.archiveSha256) return row.foundIn === null ? "in the history" : "found";
+      return (await prisma.deletion.count({ where: { id } })) > 0 ? "deleted" : "unknown";
+    },
+    /** For a snapshot that left the history only because its file or destination did. */
+    forgetDeletion: (id: string) => prisma.deletion.deleteMany({ where: { id } }),
+    put: ({ id, ...row }: FoundRow, tx: Tx = prisma) =>
+      tx.copy.upsert({ where: { id }, create: { id, ...row }, update: row }),
+    async forget(ids: readonly string[]): Promise<void> {
+      for (let at = 0; at < ids.length; at += atOnce)
+        await prisma.copy.deleteMany({ where: { id: { in: ids.slice(at, at + atOnce) } } });
+    },
+    /** Snapshots without a local archive or a known copy. */
+    nowhere: () =>
+      prisma.$queryRaw<{ id: string; foundIn: string | null }[]>`
+        SELECT "id", "foundIn" FROM "Snapshot" WHERE "awayAt" IS NOT NULL AND "state" IN ('verified', 'stale')
+          AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id") LIMIT ${atOnce}`,
+    noteSearch: ({ id, adopts }: DestinationRecord, at: Date, searchText: string | null) =>
+      prisma.destination.updateMany({
+        where: { id },
+        data: { searchText, ...(adopts && { searchedAt: at }) },
+      }),
+  };
+}
+
+export type FoundRow = Omit<
+  CopyRecord,
+  "attempts" | "nextTryAt" | "version" | "lockedUntil" | "isStale" | "isScripted" | "isLockFinal"
+>;

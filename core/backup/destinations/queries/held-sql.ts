@@ -1,0 +1,135 @@
+import type { SqlDialect } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
+import type { CopyState } from "../names.ts";
+
+/** The data of a copy that retention rules need. Times in ms since 1970. */
+export type HeldCopy = {
+  id: string;
+  snapshotId: string;
+  clusterId: string;
+  datacenter: string;
+  /** `expired`: deleted by the rules, while its snapshot still exists. */
+  state: Exclude<CopyState, "copying">;
+  /** Whether it has a file, also if that wasn't read yet. */
+  hasFile: boolean;
+  /** Whether copying has failed before. */
+  hasFailed: boolean;
+  /** Whether there is a good archive to copy from. */
+  hasSource: boolean;
+  isStale: boolean;
+  isScripted: boolean;
+  isProven: boolean;
+  /** The snapshot is pinned, or has no other good archive. */
+  isNeeded: boolean;
+  takenAt: number;
+  receivedAt: number;
+  /** When its snapshot came, by the wall clock of that moment and by the time that Snapkeep saw pass. */
+  startedAt: number;
+  seenAt: number;
+  /** When its snapshot was found deleted. */
+  leftAt: number | null;
+  leftSeenAt: number | null;
+  /** Set by `withClocks`. */
+  nowByItsClock?: number | undefined;
+  clockSetBacks?: number | undefined;
+  bytes: number;
+  lockedUntil: number | null;
+  nextTryAt: number | null;
+};
+
+/** For a snapshot `s` and its copy `c`. A damaged archive doesn't count. */
+const isNeeded = `("s"."pinned" OR (("s"."awayAt" IS NOT NULL OR "s"."state" = 'corrupt') AND NOT EXISTS (
+  SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId" WHERE "o"."snapshotId" = "s"."id"
+    AND "o"."id" <> "c"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL)))`;
+
+type Flag = boolean;
+type Time = string;
+/** The values of `columns`. A list takes a fraction of the time and memory of an object with names. */
+type Columns = [
+  id: string,
+  snapshotId: string,
+  state: HeldCopy["state"],
+  bytes: number,
+  flags: [
+    hasFile: Flag,
+    hasFailed: Flag,
+    hasSource: Flag,
+    isStale: Flag,
+    isScripted: Flag,
+    isProven: Flag,
+    isNeeded: Flag,
+  ],
+  dates: [takenAt: Time, receivedAt: Time, startedAt: Time, seenAt: Time],
+  ends: [leftAt: Time | null, leftSeenAt: Time | null, lockedUntil: Time | null, nextTryAt: Time | null],
+];
+
+const flags = [
+  `"c"."copiedAt" IS NOT NULL`,
+  `"c"."attempts" > 0`,
+  `"s"."state" IN ('verified', 'stale')`,
+  `"c"."isStale" OR "s"."state" = 'stale'`,
+  `"c"."isScripted" OR "s"."source" = 'api'`,
+  `"s"."drillState" = 'passed' OR "s"."restoredAt" IS NOT NULL`,
+  isNeeded,
+];
+const dates = [
+  `"c"."takenAt"`,
+  `COALESCE(CASE "c"."state" WHEN 'good' THEN "c"."copiedAt" END, "s"."startedAt", "c"."takenAt")`,
+  `COALESCE("c"."startedAt", "c"."takenAt")`,
+  `COALESCE("c"."seenAt", "c"."takenAt")`,
+];
+const ends = [`"c"."leftAt"`, `"c"."leftSeenAt"`, `"c"."lockedUntil"`, `"c"."nextTryAt"`];
+
+const columns = ({ jsonArray, jsonFlag, jsonTime }: SqlDialect): string =>
+  jsonArray(
+    ...[`"c"."id"`, `"c"."snapshotId"`, `"c"."state"`, `"c"."bytes"`],
+    jsonArray(...flags.map(jsonFlag)),
+    jsonArray(...dates.map(jsonTime)),
+    jsonArray(...ends.map(jsonTime)),
+  );
+
+/** The datacenters with copies in a destination. */
+export const heldDatacentersSql = ({
+  unindexed,
+}: SqlDialect): string => `SELECT DISTINCT "clusterId", "datacenter" FROM "Copy"
+  WHERE "clusterId" IS NOT NULL AND "datacenter" IS NOT NULL AND ${unindexed('"destinationId"')} = ? ORDER BY 1, 2`;
+
+/** The copies of one of them. As one text, because reading rows would take ten times as long. */
+export const heldSql = (
+  dialect: SqlDialect,
+): string => `SELECT ${dialect.jsonText(dialect.jsonList(columns(dialect)))} AS "json"
+  FROM "Copy" AS "c" LEFT JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
+  WHERE "c"."destinationId" = ? AND "c"."state" <> 'copying' AND NOT "c"."isFound"
+    AND "c"."clusterId" = ? AND "c"."datacenter" = ?`;
+
+const msOf = (time: Time | null): number | null => (time === null ? null : Date.parse(time));
+
+export function parseHeldCopies(json: string, { clusterId, datacenter }: Datacenter): HeldCopy[] {
+  return parseTransientJson<Columns[]>(json).map(([id, snapshotId, state, bytes, is, at, until]) => ({
+    id,
+    snapshotId,
+    clusterId,
+    datacenter,
+    state,
+    bytes,
+    hasFile: is[0],
+    hasFailed: is[1],
+    hasSource: is[2],
+    isStale: is[3],
+    isScripted: is[4],
+    isProven: is[5],
+    isNeeded: is[6],
+    takenAt: Date.parse(at[0]),
+    receivedAt: Date.parse(at[1]),
+    startedAt: Date.parse(at[2]),
+    seenAt: Date.parse(at[3]),
+    leftAt: msOf(until[0]),
+    leftSeenAt: msOf(until[1]),
+    lockedUntil: msOf(until[2]),
+    nextTryAt: msOf(until[3]),
+    // Node 20 needs many times as long to add fields to a copy of an object as to replace them.
+    nowByItsClock: undefined,
+    clockSetBacks: undefined,
+  }));
+}

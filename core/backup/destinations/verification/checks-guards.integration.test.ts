@@ -1,0 +1,95 @@
+import { rmSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import {
+  ago,
+  daysAgo,
+  inTurn,
+  prepareDeletionFixtures,
+  type Step,
+} from "../../../../testing/fixtures/deletion-fixture.ts";
+import { withRetention } from "../../../../testing/fixtures/retention-fixture.ts";
+import { createChecks } from "./checks.ts";
+
+type Fixture = Awaited<ReturnType<typeof openFixture>>;
+const newFixture = prepareDeletionFixtures();
+
+/** The archive of `s` exists only as the copy `s@a`, which was last read 30 days ago. */
+async function openFixture() {
+  const fixture = withRetention(await newFixture());
+  await fixture.addDestinations({ a: {}, b: {} });
+  await fixture.addSnapshots({ s: { awayAt: ago(0) } });
+  await fixture.addCopies({ "s@a": {} });
+  const checks = createChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } });
+  const hooks = { whileReading: (): unknown => null };
+  async function check(): Promise<void> {
+    const driver = await fixture.open("a", (whole) => ({
+      ...whole,
+      async open(name) {
+        const source = await whole.open(name);
+        await Promise.resolve(hooks.whileReading()).catch((error: unknown) => {
+          source?.destroy();
+          throw error;
+        });
+        return source;
+      },
+    }));
+    await checks.check(await fixture.destination("a"), driver, await fixture.copy("s@a"));
+  }
+  return { ...fixture, hooks, check };
+}
+
+const nothing = () => null;
+const removeFile: Step<Fixture> = (r) => rmSync(r.copyFile("s@a"));
+const refuse: Step<Fixture> = (r) => {
+  r.hooks.whileReading = () => Promise.reject(new Error("denied"));
+};
+const failAnHourAgo = inTurn<Fixture>(
+  refuse,
+  (r) => r.check(),
+  (r) => r.pass(hourMs),
+);
+const expireMeanwhile: Step<Fixture> = (r) => {
+  r.hooks.whileReading = () => r.setCopy("s@a", { state: "expired" });
+};
+
+describe("after a check, a copy and its snapshot", () => {
+  it.each<[string, string, string, Step<Fixture>]>([
+    ["good", "verified", "it is intact", nothing],
+    ["gone", "corrupt", "it is missing", removeFile],
+    ["gone", "verified", "another one is good", inTurn(removeFile, (r) => r.addCopies({ "s@b": {} }))],
+    [
+      "gone",
+      "verified",
+      "another one wasn't read yet",
+      inTurn(removeFile, (r) => r.addCopies({ "s@b": { state: "waiting" } })),
+    ],
+    ["good", "verified", "reading fails once", inTurn(refuse, (r) => r.pass(dayMs))],
+    ["unreadable", "corrupt", "it fails again an hour later", failAnHourAgo],
+    [
+      "unreadable",
+      "corrupt",
+      "it fails, and the check is more than a day late",
+      inTurn(refuse, (r) => r.pass(dayMs + 1)),
+    ],
+    ["good", "verified", "it fails again at once", inTurn(refuse, (r) => r.check())],
+    ["good", "verified", "Snapkeep stops", inTurn(failAnHourAgo, (r) => r.stop())],
+    [
+      "good",
+      "verified",
+      "it can be read again",
+      (r) => r.setCopy("s@a", { state: "unreadable", checkedAt: daysAgo(99) }),
+    ],
+    // Another destination may be about to delete its own copy, because this one seems to be good.
+    ["expired", "verified", "its destination deletes it while it is read", expireMeanwhile],
+    ["expired", "verified", "its destination has just deleted it", inTurn(removeFile, expireMeanwhile)],
+  ])("are %s and %s if %s", async (copy, snapshot, _, change) => {
+    const fixture = await openFixture();
+    await change(fixture);
+    await fixture.check();
+    expect([(await fixture.copy("s@a")).state, (await fixture.snapshots.get("s")).state]).toEqual([
+      copy,
+      snapshot,
+    ]);
+  });
+});

@@ -1,0 +1,108 @@
+import type { CopyCondition, Deletion } from "#core/backup/deletion/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { type AppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { Locks } from "../expiry/locks.ts";
+import { readStart } from "../listing/read-start.ts";
+import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
+
+const findings = {
+  gone: { state: "gone", text: "The copy is missing.", noCopy: "is intact" },
+  damaged: { state: "damaged", text: "The copy was changed.", noCopy: "is intact" },
+  undecryptable: {
+    state: "damaged",
+    text: "Snapkeep no longer has the key of this copy. Decrypt it with its recovery kit.",
+    noCopy: "can be decrypted here",
+  },
+} as const;
+
+export type Checks = ReturnType<typeof createChecks>;
+
+/**
+ * Reads copies again, and records what is wrong with them. A copy is only good while it can be read.
+ * Downloads and other destinations check copies, too, so a result is dropped if the copy was deleted meanwhile.
+ */
+export function createChecks(deps: {
+  store: Pick<CopyStore, "of" | "updateIf">;
+  deletion: Pick<Deletion, "isFresh" | "readCopy">;
+  snapshots: Pick<SnapshotService, "markUnavailable">;
+  locks: Pick<Locks, "read">;
+  clock: Clock;
+  log: Logger;
+}) {
+  const { store, deletion, snapshots, locks, clock, log } = deps;
+  const after = (ms: number): Date => new Date(clock.nowMs() + ms);
+
+  /** Whether another copy is good or was not tried yet. */
+  async function mayBeElsewhere({ id, snapshotId }: CopyRecord): Promise<boolean> {
+    const isOpen = ({ state, attempts }: CopyRecord): boolean =>
+      state === "good" || ((state === "waiting" || state === "copying") && attempts === 0);
+    return (await store.of(snapshotId)).some((other) => other.id !== id && isOpen(other));
+  }
+
+  /** Marks a copy as unusable. If it was the only one, the history marks the snapshot as lost. */
+  async function noteBad(copy: CopyRecord, found: keyof typeof findings | AppError): Promise<void> {
+    const { state, text, noCopy } =
+      typeof found === "string"
+        ? findings[found]
+        : ({ state: "unreadable", text: found.userMessage, noCopy: "can be read" } as const);
+    const said = typeof found === "string" ? null : found.said;
+    // An administrator may put it back. `attempts` counts the days for which it has been bad.
+    const attempts = copy.state === state ? copy.attempts + 1 : 0;
+    if (!(await store.updateIf(copy, { state, text, said, attempts, nextTryAt: after(dayMs) }))) return;
+    if (copy.state !== state) log.error({ copy: copy.id, text }, "copy is missing or damaged");
+    if (await mayBeElsewhere(copy)) return;
+    await snapshots.markUnavailable(
+      copy.snapshotId,
+      `The archive was stored only at its destinations, and no copy ${noCopy}. ${text}`,
+      { isDamaged: found === "damaged" },
+    );
+  }
+
+  /** One error says nothing about a copy. It stops counting after a second one, or if its check is a day late. */
+  async function noteUnread({ checkDays }: DestinationRecord, copy: CopyRecord, failure: AppError) {
+    const { state, checkedAt, nextTryAt } = copy;
+    const isLate = checkedAt !== null && checkedAt < after(-(checkDays + 1) * dayMs);
+    const hasFailed = copy.text !== null && nextTryAt !== null && nextTryAt <= after(0);
+    if (state === "unreadable" || (state === "good" && (isLate || hasFailed))) return noteBad(copy, failure);
+    await store.updateIf(copy, { text: failure.userMessage, said: failure.said, nextTryAt: after(hourMs) });
+  }
+
+  /** Reads a whole copy and saves the result. @returns whether it is good. */
+  async function check(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
+    let found: CopyCondition;
+    let lock = {};
+    try {
+      found = await deletion.readCopy(driver, copy);
+      if (found === "good" && copy.lockedUntil !== null) lock = await locks.read(driver, copy);
+    } catch (error) {
+      if (!driver.signal.aborted) await noteUnread(destination, copy, toAppError(error));
+      return false;
+    }
+    const good = { state: "good", checkedAt: after(0), text: null, said: null, nextTryAt: null } as const;
+    if (found === "good")
+      return store.updateIf(copy, { ...good, ...lock, ...(copy.state !== "good" && { attempts: 0 }) });
+    if (found === "hidden") await store.updateIf(copy, { state: "waiting", attempts: 0, nextTryAt: null });
+    else await noteBad(copy, found);
+    return false;
+  }
+
+  return {
+    mayBeElsewhere,
+    noteBad,
+    check,
+    /** Before something else is deleted for its sake. A copy that was read within the last day only has to exist still. */
+    async vouch(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
+      const isProven = deletion.isFresh(copy.id) && (await exists(driver, copy).catch(() => false));
+      return isProven || check(destination, driver, copy);
+    },
+  };
+}
+
+async function exists(driver: Driver, { objectName, version }: CopyRecord): Promise<boolean> {
+  if (version !== null && (await driver.versions?.isHidden(objectName, version))) return false;
+  return (await readStart(driver, objectName, 1, version))?.length === 1;
+}

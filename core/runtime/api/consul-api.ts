@@ -1,0 +1,150 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
+import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { newCorrelationId } from "#core/kernel/ids.ts";
+import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { bytesText } from "#core/kernel/words.ts";
+import { evaluate, reachOf, touches } from "#core/platform/access/contract.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import type { AgentQuestion } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import type { TokenService } from "#core/platform/tokens/index.ts";
+import type { ExecuteByName } from "../operations.ts";
+
+/** The values in the address of a request; null: not given. */
+export type Addressed = { cluster: string | null; datacenter: string | null };
+type AgentRequest = Pick<AgentQuestion, "path" | "query">;
+
+/** The functions that `server/` needs to respond to clients of Consul's own API. */
+export function createConsulApi(deps: {
+  clusters: ClusterService;
+  health: Pick<HealthMonitor, "seen">;
+  snapshots: SnapshotService;
+  tokens: Pick<TokenService, "noteUnserved">;
+  audit: AuditService;
+  baseUrl: string;
+  execute: ExecuteByName;
+}) {
+  const { clusters, health, snapshots, audit, baseUrl, execute } = deps;
+
+  /** Clients of Consul before 1.13 can't add a prefix to the path, so the token determines the cluster. */
+  async function onlyCluster(caller: TicketOwner): Promise<string> {
+    const reach = reachOf(caller, "snapshot.save");
+    const all = (await clusters.list()).filter(({ id }) =>
+      touches(reach, { clusterId: id, datacenter: null }),
+    );
+    const [first, ...others] = all;
+    if (first === undefined) throw noSuch("cluster");
+    if (others.length === 0) return first.id;
+    const addresses = all.map(({ name }) => `${baseUrl}/consul/${encodeURIComponent(name)}`).join(" or ");
+    throw new AppError({
+      code: "invalid_input",
+      userMessage: `This token is for several clusters. Use ${addresses} as the address, or a token for one cluster.`,
+    });
+  }
+
+  /** Like Consul, uses the agent's own datacenter by default. */
+  async function datacenterOf(caller: TicketOwner, clusterId: string, named: string | null): Promise<string> {
+    const reach = reachOf(caller, "snapshot.save");
+    // The operation rejects it and records that.
+    if (!touches(reach, { clusterId, datacenter: null })) return named ?? "unknown";
+    const seen = health.seen(clusterId);
+    if (named !== null) {
+      const isKnown =
+        seen.includes(named) || (await readDatacenters(await clusters.client(clusterId))).includes(named);
+      // Else a typing mistake would make a datacenter that has no good snapshot.
+      if (!isKnown)
+        throw new AppError({ code: "consul_unknown_datacenter", userMessage: "No path to datacenter" });
+      return named;
+    }
+    const own = reach?.filter((scope) => scope.clusterId === clusterId) ?? [];
+    const [only, ...others] = own.length === 1 && own[0]?.datacenter ? [own[0].datacenter] : seen;
+    if (only !== undefined && others.length === 0) return only;
+    return (await readAgentSelf(await clusters.client(clusterId))).datacenter;
+  }
+
+  async function clusterOf(caller: TicketOwner, named: string | null): Promise<string> {
+    const clusterId = named === null ? await onlyCluster(caller) : await clusters.addressed(named);
+    if (clusterId === null) throw noSuch("cluster");
+    return clusterId;
+  }
+
+  async function addressedDatacenter(
+    caller: TicketOwner,
+    { cluster, datacenter }: Addressed,
+  ): Promise<Datacenter> {
+    const clusterId = await clusterOf(caller, cluster);
+    return { clusterId, datacenter: await datacenterOf(caller, clusterId, datacenter) };
+  }
+
+  /** @throws AppError `forbidden`, which the log has then. */
+  async function assertRole(
+    name: "snapshots.save" | "clusters.agent",
+    caller: Caller,
+    request: RequestContext,
+  ) {
+    if (caller.kind !== "system" && !evaluate(caller, "snapshot.save").allowed)
+      await execute(name, caller, null, request);
+  }
+
+  return {
+    /** The address for restores, which clients of Consul's API can't start here. */
+    restoreUrl: `${baseUrl}/restores/new`,
+
+    /** Records at a token that its script has asked for something that Snapkeep doesn't serve. */
+    noteUnserved: deps.tokens.noteUnserved,
+
+    /** Asks Consul about its servers, or for the datacenters that the caller can save. */
+    async agent(
+      caller: TicketOwner,
+      { path, query, ...where }: Addressed & AgentRequest,
+      request: RequestContext,
+    ) {
+      await assertRole("clusters.agent", caller, request);
+      if (path !== "catalog/datacenters")
+        return execute(
+          "clusters.agent",
+          caller,
+          { ...(await addressedDatacenter(caller, where)), path, query },
+          request,
+        );
+      const reach = reachOf(caller, "snapshot.save");
+      const clusterId = await clusterOf(caller, where.cluster);
+      // The list is the same in every datacenter, so any that the caller has will do.
+      const own = reach?.find((scope) => scope.clusterId === clusterId)?.datacenter;
+      const datacenter = own ?? (await datacenterOf(caller, clusterId, null));
+      const answer = await execute("clusters.agent", caller, { clusterId, datacenter, path, query }, request);
+      const all = Array.isArray(answer.json) ? answer.json.map(String) : [];
+      return { ...answer, json: all.filter((name) => touches(reach, { clusterId, datacenter: name })) };
+    },
+
+    /** Takes a snapshot. @returns the archive, readable while it is being stored */
+    async save(caller: TicketOwner, wanted: Addressed & { isStale: boolean }, request: RequestContext) {
+      await assertRole("snapshots.save", caller, request);
+      const dc = await addressedDatacenter(caller, wanted);
+      const mode = wanted.isStale ? "stale" : "consistent";
+      const { id } = await execute("snapshots.save", caller, { ...dc, mode }, request);
+      const about: ActSubject = {
+        action: "snapshot.download",
+        caller,
+        request,
+        target: { id, label: snapshotLabel(dc.datacenter, id), scopes: [dc] },
+        reason: null,
+        correlationId: newCorrelationId(),
+      };
+      return {
+        delivery: snapshots.deliveryOf(id),
+        /** Called before the first byte is sent. */
+        begun: () => audit.write(about, "intent"),
+        finished: (sentBytes: number, isComplete: boolean) =>
+          audit.write(
+            about,
+            isComplete ? "ok" : "failed",
+            isComplete ? bytesText(sentBytes) : `interrupted after ${sentBytes} bytes`,
+          ),
+      };
+    },
+  };
+}

@@ -1,0 +1,75 @@
+import type { Api, ApiMethod } from "#core/kernel/operation.ts";
+import type { Operations } from "../operations.ts";
+
+/** An endpoint of the JSON API. Its input and output are those of its operation. */
+export type Endpoint = Pick<NonNullable<Api[2]>, "bytes"> & {
+  method: ApiMethod;
+  path: string;
+  operation: keyof Operations;
+  status: 200 | 201 | 202;
+  tag: string;
+  summary: string;
+};
+
+/**
+ * The sections of the API reference in their order, each with the features or single operations in it. Never move an
+ * endpoint to another section: generated clients name their classes after these tags.
+ */
+const sections: Record<string, readonly string[]> = {
+  clusters: ["clusters", "datacenters", "protection"],
+  snapshots: ["snapshots", "audit.custody", "changes", "removals"],
+  schedules: ["schedules", "approvals", "retention"],
+  copies: ["copies"],
+  alerts: ["alerts", "silences"],
+  contents: ["contents", "changes.findKeys"],
+  comparisons: ["comparisons"],
+  restores: ["restores"],
+  recoveries: ["recoveries"],
+  drills: ["drills"],
+  audit: ["audit", "evidence"],
+  tokens: ["tokens"],
+};
+const members = Object.entries(sections).flatMap(([tag, names]) => names.map((name) => ({ tag, name })));
+
+/** A feature that no section lists gets its own, at the end. */
+function sectionOf(operation: string): { tag: string; position: number } {
+  const [feature = operation] = operation.split(".");
+  const member =
+    members.find(({ name }) => name === operation) ?? members.find(({ name }) => name === feature);
+  return member === undefined
+    ? { tag: feature, position: members.length }
+    : { tag: member.tag, position: members.indexOf(member) };
+}
+
+/** The JSON API. Exactly these endpoints are served, described in the OpenAPI document, and shown on its page. */
+export function endpointsOf(operations: Operations): readonly Endpoint[] {
+  return Object.values(operations)
+    .sort((a, b) => sectionOf(a.name).position - sectionOf(b.name).position)
+    .flatMap(({ name, api }) => (api === undefined ? [] : parseApi(name, api)));
+}
+
+function parseApi(
+  operation: keyof Operations,
+  [route, summary, { alsoPost, ...more } = {}]: Api,
+): Endpoint[] {
+  const [method, path] = route.split(" ") as [ApiMethod, string];
+  const { tag } = sectionOf(operation);
+  const endpoint: Endpoint = { method, path, operation, status: 200, tag, summary, ...more };
+  if (alsoPost !== true) return [endpoint];
+  return [
+    endpoint,
+    { ...endpoint, method: "POST", summary: "Same as GET, for names that are too long for a URL" },
+  ];
+}
+
+/** Groups of operations that programs can't use, each with the reason. */
+export const withoutEndpoint: readonly { readonly which: RegExp; readonly reason: string }[] = [
+  { which: /^people\./, reason: "Users can only be managed in the console or on the command line." },
+  { which: /^account\./, reason: "API tokens have no account, two-factor authentication or sessions." },
+  { which: /^tokens\.create$/, reason: "A token that could create tokens could outlive its own expiration." },
+  {
+    which: /^(?:snapshots\.save|clusters\.agent)$/,
+    reason: "Served at the paths of Consul's own API, for programs that were made for it.",
+  },
+  { which: /^comparisons\.export$/, reason: "Use the paginated differences instead." },
+];

@@ -1,0 +1,111 @@
+import { yearOf } from "#core/kernel/cron.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { TicketOwner } from "#core/kernel/operation.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { commit } from "#core/kernel/release.ts";
+import type { DatacenterStatus } from "#core/monitoring/alerts/index.ts";
+import { type DatacenterMetrics, renderMetrics } from "#core/monitoring/metrics/index.ts";
+import { reachOf, touches } from "#core/platform/access/contract.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
+import type { Services } from "../services.ts";
+
+type Answers = Record<string, number>;
+
+/** Reads the current values of the Prometheus metrics from the database. */
+export function createMetrics(services: Services) {
+  const { facts, schedules, snapshots, stores, clock } = services;
+  /** Parsing a schedule takes milliseconds, and a thousand datacenters may share one. */
+  const gaps = new Map<string, number>();
+
+  function gapOf(table: { cron: string; timeZone: string }): number {
+    const key = `${table.cron} ${table.timeZone}`;
+    const known = gaps.get(key);
+    if (known !== undefined) return known;
+    const gap = yearOf(table, new Date(clock.nowMs())).longestGapMs / 1_000;
+    gaps.set(key, gap);
+    return gap;
+  }
+
+  async function figuresOf(
+    one: DatacenterStatus,
+    planned: Planned,
+    verdict: string,
+  ): Promise<DatacenterMetrics> {
+    const { lastGood, lastAttempt, lastProven, objectiveMinutes, removal, health } = one;
+    const { kind } = conditionOf(
+      { state: health.state, objectiveMinutes, removal },
+      lastGood?.takenAt ?? null,
+      clock.nowMs(),
+    );
+    const detail = lastGood === null ? null : await snapshots.get(lastGood.id);
+    return {
+      cluster: one.clusterName,
+      datacenter: one.datacenter,
+      lastSuccess: seconds(lastGood?.takenAt),
+      lastAttempt: seconds(lastAttempt?.takenAt),
+      lastAttemptGood: lastAttempt === null ? null : lastAttempt.state === "verified",
+      expectedIntervalSeconds: planned.table === null ? null : gapOf(planned.table),
+      nextRun: seconds(planned.nextAt),
+      sizeBytes: lastGood?.archiveBytes ?? null,
+      durationSeconds: detail?.durationMs == null ? null : detail.durationMs / 1_000,
+      lastVerified: seconds(detail?.checkedAt ?? lastGood?.verifiedAt),
+      lastProven: seconds(lastProven?.at),
+      provenDurationSeconds: lastProven?.ms == null ? null : lastProven.ms / 1_000,
+      objectiveSeconds: objectiveMinutes * 60,
+      isRecoverable: kind === "recoverable",
+      verdict,
+    };
+  }
+
+  const runningJobs = async () => ({
+    snapshots: await snapshots.runningAnywhere(),
+    restores: await stores.restores.busyAnywhere(),
+    drills: (await stores.drills.running()).length,
+  });
+
+  /**
+   * @param caller null: any client of the separate metrics port
+   * @throws AppError `forbidden` without permission for any snapshot
+   */
+  return async function figures(caller: TicketOwner | null, http: Answers) {
+    const reach = caller === null ? null : reachOf(caller, "snapshot.read");
+    if (reach?.length === 0)
+      throw new AppError({ code: "forbidden", userMessage: "Requires a role that can view snapshots." });
+    const [{ datacenters }, list, dcs, { alarms: alerts }, summary, jobs, verdictOf] = await Promise.all([
+      facts.recent(),
+      schedules.list(reach),
+      schedules.datacenters(),
+      services.alerts.list(caller),
+      snapshots.summary(reach, { history: false }),
+      runningJobs(),
+      services.datacenters.kinds(caller),
+    ]);
+    const shown = datacenters.filter((dc) => touches(reach, dc));
+    const isSame = (a: Datacenter, b: Datacenter) =>
+      a.clusterId === b.clusterId && a.datacenter === b.datacenter;
+    const rows = shown.map((one) => {
+      const schedule = dcs.find((dc) => isSame(dc, one))?.schedule ?? null;
+      const nextAt = list.places.find((dc) => isSame(dc, one))?.nextAt ?? null;
+      return figuresOf(one, { table: schedule?.enabled ? schedule : null, nextAt }, verdictOf(one));
+    });
+    const open = alerts.filter(({ endedAt }) => endedAt === null);
+    const count = (severity: string) => open.filter((alert) => alert.severity === severity).length;
+    return renderMetrics(await Promise.all(rows), {
+      version: services.version,
+      commit,
+      jobs,
+      alarms: { warning: count("warning"), critical: count("critical") },
+      conditions: open,
+      storeFreeBytes: summary.store.freeBytes,
+      storeDiskBytes: summary.store.state === "missing" ? null : await snapshots.diskBytes(),
+      storedBytes: summary.storedBytes,
+      stored: summary.storedCount,
+      http,
+    });
+  };
+}
+
+type Planned = { table: { cron: string; timeZone: string } | null; nextAt: string | null };
+
+const seconds = (at: string | null | undefined): number | null =>
+  at === null || at === undefined ? null : Date.parse(at) / 1_000;

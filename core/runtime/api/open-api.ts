@@ -1,0 +1,207 @@
+import { z } from "zod";
+import { errorTable } from "#core/kernel/errors.ts";
+import type { Operations } from "../operations.ts";
+import type { Endpoint } from "./endpoints.ts";
+
+type Json = Record<string, unknown>;
+type JsonObject = { properties?: Record<string, Json>; required?: string[] } & Json;
+
+type Described = { operations: Operations; endpoints: readonly Endpoint[]; version: string; baseUrl: string };
+
+/**
+ * The OpenAPI 3.1 document of the JSON API, generated from the schemas that validate inputs and outputs, so that it
+ * always matches. Created on the first request.
+ */
+export function createOpenApi(described: Described): () => Json {
+  let made: Json | null = null;
+  return () => {
+    made ??= documentOf(described);
+    return made;
+  };
+}
+
+function documentOf({ operations, endpoints, version, baseUrl }: Described): Json {
+  const paths: Record<string, Json> = {};
+  for (const endpoint of endpoints) {
+    paths[endpoint.path] ??= {};
+    Object.assign(paths[endpoint.path] ?? {}, {
+      [endpoint.method.toLowerCase()]: toOperation(endpoint, operations[endpoint.operation]),
+    });
+  }
+  const schemas: Record<string, unknown> = { Problem: problemSchema };
+  return {
+    openapi: "3.1.0",
+    info: {
+      title: "Snapkeep",
+      version,
+      description:
+        "Take, verify, inspect, compare and restore Consul snapshots. Every request needs an API token and is recorded in the audit log like the same action in the browser. Programs made for Consul can also take a snapshot at `/consul/<cluster>/v1/snapshot`, with the answers of Consul's own API.",
+      license: { name: "Apache-2.0", identifier: "Apache-2.0" },
+    },
+    servers: [{ url: `${baseUrl}/api/v1` }],
+    security: [{ token: [] }],
+    tags: [...new Set(endpoints.map(({ tag }) => tag))].map((name) => ({ name })),
+    // First, because this adds to the components.
+    paths: liftDefinitions(paths, schemas),
+    components: {
+      securitySchemes: {
+        token: { type: "http", scheme: "bearer", description: "An API token: skt_…" },
+      },
+      schemas,
+      responses: { Problem: problemResponse },
+    },
+  };
+}
+
+type AnyOperation = Operations[keyof Operations];
+
+function toOperation(endpoint: Endpoint, operation: AnyOperation): Json {
+  const input = toSchema(operation.input, "input");
+  const inPath = [...endpoint.path.matchAll(/\{(\w+)\}/g)].map((found) => found[1] ?? "");
+  const hasJsonBody =
+    endpoint.bytes === undefined && (endpoint.method === "POST" || endpoint.method === "PUT");
+  const rest = without(input, [...inPath, ...(endpoint.bytes?.requestType === undefined ? [] : ["bytes"])]);
+  return {
+    operationId: operationId(endpoint, operation),
+    summary: endpoint.summary,
+    tags: [endpoint.tag],
+    description: permissionWords(operation),
+    "x-permission": operation.permission,
+    parameters: [
+      ...inPath.map((name) => parameter("path", name, input)),
+      ...(hasJsonBody
+        ? []
+        : Object.keys(rest.properties ?? {}).map((name) => parameter("query", name, rest))),
+    ],
+    ...requestBody(endpoint, hasJsonBody ? rest : null),
+    responses: {
+      [endpoint.status]: success(endpoint, operation),
+      default: { $ref: "#/components/responses/Problem" },
+    },
+  };
+}
+
+/** A unique name per endpoint, also for a GET that is served as POST. */
+function operationId({ method }: Endpoint, { name, api }: AnyOperation): string {
+  const id = name.replace(".", "_");
+  return method === "POST" && api?.[2]?.alsoPost === true ? `${id}_by_post` : id;
+}
+
+function permissionWords({ permission }: AnyOperation): string {
+  return permission === null ? "Any authenticated caller." : `Requires the \`${permission}\` permission.`;
+}
+
+function parameter(location: "path" | "query", name: string, from: JsonObject): Json {
+  const required = location === "path" || (from.required ?? []).includes(name);
+  return { name, in: location, required, schema: from.properties?.[name] ?? {} };
+}
+
+function requestBody(endpoint: Endpoint, json: JsonObject | null): Json {
+  const bytesType = endpoint.bytes?.requestType;
+  if (bytesType !== undefined)
+    return {
+      requestBody: {
+        required: true,
+        content: { [bytesType]: { schema: { type: "string", format: "binary" } } },
+      },
+    };
+  if (json === null || Object.keys(json.properties ?? {}).length === 0) return {};
+  return { requestBody: { required: true, content: { "application/json": { schema: json } } } };
+}
+
+function success(endpoint: Endpoint, operation: AnyOperation): Json {
+  const types = endpoint.bytes?.responseTypes;
+  if (endpoint.method === "HEAD") return { description: "See the Content-Length and ETag headers." };
+  if (types !== undefined) {
+    const schema = { type: "string", format: "binary" };
+    return {
+      description: "The file contents.",
+      content: Object.fromEntries(types.map((type) => [type, { schema }])),
+    };
+  }
+  return {
+    description: endpoint.status === 202 ? "Started. The response contains the ID." : "Done.",
+    content: { "application/json": { schema: toSchema(operation.output, "output") } },
+  };
+}
+
+function toSchema(schema: z.ZodType, io: "input" | "output"): JsonObject {
+  const { $schema: _, ...rest } = z.toJSONSchema(schema, {
+    io,
+    unrepresentable: "any",
+    override: ({ jsonSchema }) => void (io === "input" && joinNullableText(jsonSchema)),
+  });
+  return rest as JsonObject;
+}
+
+/** zod describes a text or null as alternatives once it has a limit. Generated clients should keep their one type. */
+function joinNullableText(schema: z.core.JSONSchema.BaseSchema): void {
+  const [text, other, ...more] = schema.anyOf ?? [];
+  if (text?.type !== "string" || text.enum !== undefined || other?.type !== "null" || more.length > 0) return;
+  if (text.const !== undefined) return;
+  delete schema.anyOf;
+  Object.assign(schema, text, { type: ["string", "null"] });
+}
+
+/**
+ * Recursive schemas, such as any JSON value, contain their own definitions. This moves them to the components of the
+ * document, without duplicates.
+ */
+function liftDefinitions(document: Json, schemas: Record<string, unknown>): Json {
+  const names = new Map<string, string>();
+  const nameOf = (definition: unknown): string => {
+    const text = JSON.stringify(definition);
+    const name = names.get(text) ?? `Shared${names.size + 1}`;
+    names.set(text, name);
+    return name;
+  };
+  const visit = (value: unknown, local: Record<string, string>): unknown => {
+    if (Array.isArray(value)) return value.map((item) => visit(item, local));
+    if (typeof value !== "object" || value === null) return value;
+    const { $defs, ...rest } = value as { $defs?: Record<string, unknown> };
+    const within = { ...local };
+    for (const [key, definition] of Object.entries($defs ?? {}))
+      within[`#/$defs/${key}`] = `#/components/schemas/${nameOf(definition)}`;
+    for (const definition of Object.values($defs ?? {}))
+      schemas[nameOf(definition)] ??= visit(definition, within);
+    return Object.fromEntries(
+      Object.entries(rest).map(([key, item]) => [
+        key,
+        key === "$ref" && typeof item === "string" ? (within[item] ?? item) : visit(item, within),
+      ]),
+    );
+  };
+  return visit(document, {}) as Json;
+}
+
+function without(schema: JsonObject, names: readonly string[]): JsonObject {
+  const properties = Object.entries(schema.properties ?? {}).filter(([name]) => !names.includes(name));
+  const required = (schema.required ?? []).filter((name) => !names.includes(name));
+  const { required: _, ...rest } = schema;
+  return {
+    ...rest,
+    properties: Object.fromEntries(properties),
+    ...(required.length === 0 ? {} : { required }),
+  };
+}
+
+const problemSchema = {
+  type: "object",
+  description: "RFC 9457 problem details. Use `code` in programs; `detail` is a message for people.",
+  required: ["type", "title", "status", "detail", "code", "retryable", "requestId"],
+  properties: {
+    type: { type: "string" },
+    title: { type: "string" },
+    status: { type: "integer" },
+    detail: { type: "string" },
+    code: { type: "string", enum: Object.keys(errorTable) },
+    retryable: { type: "boolean" },
+    requestId: { type: "string" },
+    field: { type: "string" },
+  },
+};
+
+const problemResponse = {
+  description: "The request was rejected or failed.",
+  content: { "application/problem+json": { schema: { $ref: "#/components/schemas/Problem" } } },
+};

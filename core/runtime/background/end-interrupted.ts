@@ -1,0 +1,28 @@
+import type { Services } from "../services.ts";
+import type { createOpenIntents } from "./open-intents.ts";
+
+/**
+ * Ends the work that a crashed process left: first the rows of each feature, then their entries in the audit log.
+ * Restores whose datacenter has to be compared continue.
+ */
+export async function endInterrupted(
+  { comparisons, drills, log, partialRestores, restores, snapshots }: Services,
+  openIntents: ReturnType<typeof createOpenIntents>,
+): Promise<void> {
+  await comparisons.sweep();
+  const snapshotsLeft = await snapshots.cleanUpAfterCrash();
+  const restoresLeft = await restores.cleanUpAfterCrash();
+  const settled = {
+    ...snapshotsLeft,
+    recoveries: await partialRestores.resumeInterrupted(),
+    drills: await drills.cleanUpAfterCrash(),
+    restores: restoresLeft.settled + restoresLeft.openIntents.size,
+  };
+  // If a row couldn't be updated, its audit entry stays open until the next start.
+  const recovered = {
+    ...settled,
+    acts: settled.left > 0 ? 0 : await openIntents.settle(restoresLeft.openIntents),
+  };
+  if (Object.values(recovered).some((count) => count > 0))
+    log.warn({ recovered }, "cleaned up after the previous process");
+}

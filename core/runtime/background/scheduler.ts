@@ -1,0 +1,128 @@
+import { createCopier } from "#core/backup/destinations/index.ts";
+import { createSweep } from "#core/backup/retention/index.ts";
+import { createScheduleClock } from "#core/backup/schedules/index.ts";
+import { createSecondLooks } from "#core/inspect/changes/index.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import { createWatch } from "#core/monitoring/alerts/index.ts";
+import { systemRequest } from "#core/platform/audit/index.ts";
+import { createDrillSchedule } from "#core/restore/drills/index.ts";
+import type { RuntimeOptions } from "../base.ts";
+import { isOnlyMoved } from "../database/moved-database.ts";
+import type { Topic } from "../events.ts";
+import type { ExecuteByName } from "../operations.ts";
+import type { Services } from "../services.ts";
+
+const as = (name: string): Caller => ({ kind: "system", name });
+
+/** Changes of these topics can affect alerts. */
+const judged: readonly Topic[] = [
+  "approvals",
+  "clusters",
+  "copies",
+  "datacenters",
+  "drills",
+  "restores",
+  "snapshots",
+];
+
+export type Scheduler = ReturnType<typeof createScheduler>;
+
+/** Creates the workers for scheduled snapshots, drills, retention, copies and alerts. `workers.ts` starts them. */
+export function createScheduler(services: Services, execute: ExecuteByName, options: RuntimeOptions) {
+  const { stores, backups, summarizer, losses, restoringDatacenters } = services;
+
+  const drillSchedule = createDrillSchedule({
+    ...services,
+    store: stores.drills,
+    execute: (input, request) => execute("drills.start", as("schedule"), input, request),
+    everyMs: options.drillScheduleEveryMs,
+  });
+  const scheduleClock = createScheduleClock({
+    ...services,
+    store: stores.schedules,
+    take: (input, request) => execute("snapshots.take", as("schedule"), input, request),
+    restoringDatacenters,
+    everyMs: options.scheduleEveryMs,
+  });
+  const retentionSweep = createSweep({
+    ...services,
+    store: stores.retention,
+    waitingForFirstCopy: stores.copies.waitingForFirst,
+    remove: (id, request) => execute("snapshots.delete", as("retention"), { id }, request),
+    async endHolds() {
+      if (await isOnlyMoved(services))
+        await execute("retention.release", as("move check"), {}, systemRequest());
+    },
+    unpin: (id, request) => execute("snapshots.pin", as("retention"), { id, pinned: false }, request),
+    restoringDatacenters,
+    searchLosses: losses.search.catchUp,
+  });
+  const secondLooks = createSecondLooks({
+    ...services,
+    store: stores.lossRows,
+    take: (dc) => execute("snapshots.take", as("removal check"), dc, systemRequest()),
+    restoringDatacenters,
+    writtenAt: (dc, since) => services.ownWrites.writtenAt(dc, since, new Date(services.clock.nowMs())),
+  });
+  const copier = createCopier({
+    ...services,
+    store: stores.copies,
+    found: stores.found,
+    hasSeveralHosts: options.lease !== undefined,
+    remove: (id) => execute("snapshots.delete", as("destination"), { id }, systemRequest()),
+  });
+  const alertChecks = createWatch({
+    ...services,
+    store: stores.alerts,
+    facts: services.facts.fresh,
+    ask: {
+      ...services,
+      ...stores,
+      backups: backups.states,
+      databaseUses: backups.uses,
+      proxyFault: services.proxy.fault,
+    },
+  });
+  services.events.listen((topics) => {
+    if (topics.includes("snapshots")) summarizer.onChange();
+    if (topics.includes("restores") || topics.includes("recoveries")) losses.checks.onRestores();
+    if (!topics.some((topic) => judged.includes(topic))) return;
+    services.facts.changed();
+    alertChecks.onChange();
+  });
+
+  return {
+    scheduleClock,
+    drillSchedule,
+    retentionSweep,
+    secondLooks,
+    copier,
+    alertChecks,
+    /** Once at start, after the snapshots were settled. */
+    async cleanUpAfterCrash(): Promise<void> {
+      await scheduleClock.cleanUpAfterCrash();
+      await copier.cleanUpAfterCrash();
+    },
+    /** Runs retention now. It runs every ten minutes. */
+    sweep: retentionSweep.runRound,
+    /** Takes the snapshots that losses need now, if they are due. Runs every 15 seconds. */
+    checkRemovals: secondLooks.runRound,
+    /** Compares new snapshots, and runs the live check of every datacenter now. */
+    async checkLive(): Promise<void> {
+      await Promise.all([services.health.refresh(), summarizer.work()]);
+      await losses.checks.checkAll();
+    },
+    /** Creates missing copies now. Runs every 15 seconds. */
+    async copy(): Promise<void> {
+      // A running round may have started before the caller's last change.
+      await copier.idle();
+      await copier.runRound();
+      await copier.idle();
+    },
+    /** Checks for problems and sends notifications now. Runs every minute. */
+    async watch(): Promise<void> {
+      await alertChecks.runRound();
+      await alertChecks.idle();
+    },
+  };
+}

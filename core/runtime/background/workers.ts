@@ -1,0 +1,71 @@
+import type { Services } from "../services.ts";
+import type { Scheduler } from "./scheduler.ts";
+
+/** A worker without `start` only runs the jobs that it is given. */
+type Worker = { start?: () => unknown; stop: () => Promise<unknown> };
+
+type Deps = Services & {
+  scheduler: Scheduler;
+  reserve: Worker;
+  openIntents: Worker;
+  chainWatch: Worker;
+  repeats: Worker;
+};
+
+/** How long a restore that has sent data may wait for Consul's response while the process stops. */
+const restoreGraceMs = 25_000;
+
+/** Starts and stops all background work. */
+export function createWorkers(deps: Deps) {
+  const { audit, losses, restores, scheduler } = deps;
+  const { scheduleClock } = scheduler;
+  const notInRehearsal = (worker: Worker): Worker => (deps.isRehearsal ? { stop: worker.stop } : worker);
+  let restoresEnded = Promise.resolve();
+
+  /** The groups stop in this order, and the workers of a group stop together. */
+  const groups: Worker[][] = [
+    // A check of alerts can be waiting for a health round.
+    [deps.health],
+    [notInRehearsal({ start: scheduleClock.start, stop: scheduleClock.halt })],
+    // These start jobs, so they stop before the jobs do.
+    [
+      scheduler.alertChecks,
+      scheduler.copier,
+      deps.summarizer,
+      losses.search,
+      notInRehearsal(scheduler.drillSchedule),
+      notInRehearsal(scheduler.retentionSweep),
+      notInRehearsal(scheduler.secondLooks),
+      notInRehearsal(deps.backups),
+      notInRehearsal(losses.checks),
+    ],
+    [deps.comparisons],
+    [
+      deps.drills,
+      deps.reserve,
+      deps.openIntents,
+      deps.chainWatch,
+      deps.snapshots,
+      deps.partialRestores,
+      { start: restores.start, stop: () => restoresEnded },
+    ],
+    // The schedules save the results of the snapshots that have just ended.
+    [{ stop: scheduleClock.stop }],
+    [deps.repeats],
+    // Their last round includes the audit entries of all others.
+    [audit.anchors, audit.feeds],
+    [deps.seenTime],
+  ];
+
+  return {
+    start(): void {
+      for (const worker of groups.flat()) void worker.start?.();
+    },
+    /** Ends running jobs with a reason. */
+    async stop(): Promise<void> {
+      // This comes first, so that no restore starts sending data while other jobs end.
+      restoresEnded = restores.stop(restoreGraceMs);
+      for (const group of groups) await Promise.all(group.map((worker) => worker.stop()));
+    },
+  };
+}

@@ -1,0 +1,242 @@
+import { rm, writeFile } from "node:fs/promises";
+import path from "node:path";
+import type { z } from "zod";
+import { createDeletion } from "#core/backup/deletion/index.ts";
+import {
+  createImporter,
+  type Imported,
+  type ImportOptions,
+  snapshotDatacenters,
+  snapshotTarget,
+} from "#core/backup/snapshots/index.ts";
+import { createSeenTime, lockInstance, openFault } from "#core/engine/db/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
+import {
+  createChangeOperations,
+  createChangeService,
+  createLossOperations,
+  createLossReports,
+  upgradeLosses,
+} from "#core/inspect/changes/index.ts";
+import { type Clock, systemClock } from "#core/kernel/clock.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
+import { createLimits } from "#core/kernel/limits.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import { userName } from "#core/kernel/owner.ts";
+import { version } from "#core/kernel/release.ts";
+import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
+import { createUserOperations } from "#core/platform/access/index.ts";
+import { createAuditOperations, verifyArchive } from "#core/platform/audit/index.ts";
+import { createTokenOperations } from "#core/platform/tokens/index.ts";
+import { untrustedProxy } from "../api/proxy-watch.ts";
+import { openBesideServer } from "../database/open-records.ts";
+import { createEvents } from "../events.ts";
+import { createExecute } from "../execution/execute.ts";
+import { createFailureLog } from "../execution/failure-log.ts";
+import { named } from "../execution/named.ts";
+import { keyOfCommand } from "../keyring/master-key.ts";
+import type { Operations } from "../operations.ts";
+import { createRecords } from "../services/records.ts";
+import { createBackupServices } from "../services.ts";
+import { followAppliedFile } from "../settings-file/apply.ts";
+import { createTakeOver } from "../settings-file/take-over.ts";
+import { createLocalPlans } from "./local-plans.ts";
+
+export type LocalRuntime = Awaited<ReturnType<typeof openLocal>>;
+
+/** @param content an archive from inside of the file. */
+type ImportFile = (
+  file: Omit<ImportOptions, "byName" | "requestId" | "correlationId" | "isScratch">,
+  content?: AsyncIterable<Buffer>,
+) => Promise<Imported>;
+
+type Options = { env: Env; log: Logger; migrationsFolder: string; clock?: Clock; mayMigrate?: boolean };
+
+/**
+ * The part of Snapkeep for the command line: users, API tokens and the audit log, without background jobs. The server
+ * may run at the same time. A user who can open the database has full access anyway, so only invalid input is rejected.
+ * @throws AppError `not_found` if there is no Snapkeep in the data folder.
+ */
+export async function openLocal({
+  env,
+  log,
+  migrationsFolder,
+  clock: wallClock = systemClock,
+  mayMigrate = true,
+}: Options) {
+  const dataFolder = path.resolve(env.SNAPKEEP_DATA);
+  const { db, isAlone, close } = await openBesideServer({ env, dataFolder, migrationsFolder, mayMigrate });
+  const box = await keyOfCommand({ env, dataFolder, db }).catch(async (error: unknown) => {
+    await close();
+    throw error;
+  });
+  // Only the server updates this time.
+  const { clock } = await createSeenTime({ db, clock: wallClock, log });
+  const records = createRecords({ env, db, box, clock, log, dataFolder, version });
+  await records.audit.prepare();
+  await followAppliedFile({ ...records, db, box });
+  const { archivesFolder } = records;
+  const deletion = createDeletion({ db, archives: createLocalStore(archivesFolder), clock });
+  const services = createBackupServices({
+    ...records,
+    db,
+    env,
+    log,
+    dataFolder,
+    version,
+    clock,
+    box,
+    deletion,
+    events: createEvents(),
+    // Only the server checks the database.
+    recordsFault: () => null,
+    mayBeNew: env.SNAPKEEP_NEW_ARCHIVES === true,
+    runner: `command-${process.pid}`,
+  });
+  const { contents, snapshots, stores } = services;
+  const lossDeps = { store: stores.lossRows, clusters: records.clusters, clock };
+  if (mayMigrate) await upgradeLosses(lossDeps);
+  const losses = createLossReports({ ...lossDeps, datacenters: () => snapshotDatacenters(db) });
+  const operations = named({
+    ...createAuditOperations({
+      audit: records.audit,
+      scopeOf: (id) => snapshotTarget(snapshots, id),
+      rollbacks: stores.restores,
+      issueTicket: records.access.tickets.issue,
+    }),
+    ...createChangeOperations({
+      changes: createChangeService({
+        store: stores.changes,
+        losses,
+        archives: deletion.archives,
+        contents,
+        clock,
+      }),
+      snapshots,
+    }),
+    ...createLossOperations({ losses }),
+    ...createTokenOperations(records.tokens),
+    ...createUserOperations({ access: records.access }),
+    ...createEvidenceOperations(records.evidence),
+  });
+  const executing = {
+    db,
+    audit: records.audit,
+    log,
+    logFailure: createFailureLog(log),
+    limits: createLimits(),
+  };
+  const run = createExecute(executing);
+  const planned = createLocalPlans(services);
+  const requestHere = () => ({
+    requestId: newRequestId(),
+    address: "local",
+    userAgent: null,
+    door: "cli" as const,
+  });
+  const caller: Caller = { kind: "system", name: `command line (${userName()})` };
+
+  return {
+    clusters: records.clusters,
+    applySettings: createTakeOver({ executing, services, caller, requestHere }),
+    /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
+    async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
+      if (name === undefined) return;
+      const all = [...(await records.evidence.datacenters()), ...(await snapshotDatacenters(db))];
+      const known = new Set(
+        all.filter((one) => one.clusterId === (clusterId ?? one.clusterId)).map((one) => one.datacenter),
+      );
+      if (known.has(name.trim())) return;
+      const userMessage = `No datacenter named ${name}. Datacenters: ${[...known].sort().join(", ") || "none yet"}.`;
+      throw new AppError({ code: "not_found", userMessage });
+    },
+    /** Clusters, schedules, retention and destinations. */
+    plan: <Name extends keyof typeof planned>(
+      name: Name,
+      input: z.input<(typeof planned)[Name]["input"]>,
+    ): Promise<z.output<(typeof planned)[Name]["output"]>> =>
+      run((planned as Operations)[name], caller, input, requestHere()) as never,
+    untrustedProxy: () =>
+      untrustedProxy(db, { trustedHops: env.SNAPKEEP_TRUSTED_PROXIES, nowMs: clock.nowMs() }),
+    /** The folder of the archives. */
+    archivesFolder,
+    /**
+     * Adds files to the history one after the other. This isn't an operation, because only users of the host can select
+     * its files. Each import is recorded in the audit log.
+     * @throws AppError `conflict` during another import.
+     */
+    async importing<T>(work: (importFile: ImportFile) => Promise<T>): Promise<T> {
+      const unlock = lockImport(path.join(dataFolder, "import.lock"));
+      const scratch = path.join(dataFolder, "import.partial");
+      try {
+        const importer = createImporter({ ...services, archives: deletion.archives });
+        if (isAlone) await importer.sweep();
+        return await work(async (file, content) => {
+          // The last one can be a second name of a stored archive, so it is never written to again.
+          await rm(scratch, { force: true });
+          if (content !== undefined) await extractTo(scratch, content);
+          const from =
+            content === undefined
+              ? { isScratch: false }
+              : { file: scratch, isInStore: false, isScratch: true };
+          const { requestId, correlationId } = {
+            requestId: newRequestId(),
+            correlationId: newCorrelationId(),
+          };
+          const request = { ...requestHere(), requestId };
+          return importer.importFile(
+            { ...file, ...from, byName: caller.name, requestId, correlationId },
+            { action: "snapshot.import", caller, request, reason: null, correlationId },
+          );
+        });
+      } finally {
+        await rm(scratch, { force: true }).finally(unlock);
+      }
+    },
+    /** A backup contains all secrets, so its creator is recorded. */
+    noteBackup: (label: string): Promise<unknown> =>
+      records.audit.write(
+        {
+          action: "records.backup",
+          caller,
+          request: requestHere(),
+          target: { id: null, label },
+          reason: null,
+          correlationId: newCorrelationId(),
+        },
+        "ok",
+      ),
+    verifyAuditArchive: (file: string) =>
+      verifyArchive(file, records.chainKeys.chainKey, records.chainKeys.earlierKeys),
+    execute: <Name extends keyof typeof operations>(
+      name: Name,
+      input: z.input<(typeof operations)[Name]["input"]>,
+    ) => run(operations[name], caller, input, requestHere()),
+    close,
+  };
+}
+
+function lockImport(file: string): () => void {
+  try {
+    return lockInstance(file);
+  } catch (error) {
+    if (toAppError(error).code !== "conflict") throw error;
+    throw new AppError({
+      code: "conflict",
+      userMessage: "Another import is already running. Wait until it finishes.",
+    });
+  }
+}
+
+/** @throws AppError if the data folder can't hold the archive; errors of its source as they are. */
+async function extractTo(file: string, content: AsyncIterable<Buffer>): Promise<void> {
+  try {
+    await writeFile(file, content, { flag: "wx", mode: 0o600 });
+  } catch (error) {
+    const { syscall, path: about } = error as NodeJS.ErrnoException;
+    throw syscall === "write" || about === file ? openFault(file, error) : error;
+  }
+}

@@ -1,0 +1,67 @@
+import { readFile, stat, writeFile } from "node:fs/promises";
+import path from "node:path";
+import { z } from "zod";
+import type { OldDatabase, OldDatabaseCause } from "#core/backup/retention/index.ts";
+import { postgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import type { Base } from "../base.ts";
+import { databaseOf } from "./open-records.ts";
+
+const settingKey = "database.origin";
+/** In the data folder. It has the number of starts and stops, which an older database doesn't reach. */
+const counterName = "starts";
+
+const origin = z.object({
+  count: z.number(),
+  kind: z.enum(["sqlite", "postgresql"]),
+  /** What a restart or a remount keeps, but a copy doesn't. Not all file systems keep both, so one match is enough. */
+  marks: z.array(z.string()),
+});
+const storedOrigin = storedJson("the origin of its database", origin);
+type Origin = z.infer<typeof origin>;
+type Deps = Pick<Base, "dataFolder" | "db" | "env" | "images" | "isRestored" | "log"> & {
+  oldDatabase: Pick<OldDatabase, "note">;
+};
+
+/**
+ * Finds out at the start whether the database is the one that Snapkeep left. It can't tell a clone of a whole disk from
+ * the original. The markers of destinations reveal that.
+ */
+export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Promise<void> }> {
+  const { db, log } = deps;
+  const file = path.join(deps.dataFolder, counterName);
+  const stored = await readSetting(db.prisma, settingKey);
+  const before = storedOrigin.readOr(stored, null);
+  const counted = Number(await readFile(file, "utf8").catch(() => "")) || 0;
+  const now: Origin = { count: counted, ...(await identityOf(deps)) };
+  const doubt = stored !== null && before === null ? "unreadable" : causeOf(before, now);
+  const cause = deps.isRestored ? "restored" : doubt;
+  if (cause !== null) await deps.oldDatabase.note(cause);
+
+  let count = Math.max(counted, before?.count ?? 0);
+  async function advance(): Promise<void> {
+    count += 1;
+    try {
+      // The database first, so that it is never behind after a crash.
+      await writeSetting(db.prisma, settingKey, JSON.stringify({ ...now, count }));
+      await writeFile(file, `${count}\n`, { mode: 0o600 });
+    } catch (error) {
+      log.warn({ err: error }, "number of starts could not be saved");
+    }
+  }
+  await advance();
+  return { stop: advance };
+}
+
+function causeOf(before: Origin | null, now: Origin): OldDatabaseCause | null {
+  if (now.count > (before?.count ?? 0)) return "rolled back";
+  // `snapkeep records` moves the database on purpose.
+  if (before === null || before.kind !== now.kind) return null;
+  return before.marks.some((mark) => now.marks.includes(mark)) ? null : "copied";
+}
+
+async function identityOf({ db, env, images }: Deps): Promise<Omit<Origin, "count">> {
+  if (images === null) return { kind: "postgresql", marks: [await postgresqlIdentity(db)] };
+  const { ino, birthtimeMs } = await stat(databaseOf(env));
+  return { kind: "sqlite", marks: [`inode ${ino}`, ...(birthtimeMs > 0 ? [`born ${birthtimeMs}`] : [])] };
+}

@@ -1,0 +1,100 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import {
+  copyToPostgresql,
+  type Database,
+  databaseUrl,
+  lockInstance,
+  openDatabase,
+  openPostgresql,
+  saveDatabaseUrl,
+} from "#core/engine/db/index.ts";
+import { systemClock } from "#core/kernel/clock.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { version } from "#core/kernel/release.ts";
+import { systemSubject } from "#core/platform/audit/index.ts";
+import { assertKeyOf, keyOfCommand } from "../keyring/master-key.ts";
+import { createRecords } from "../services/records.ts";
+import { databaseOf, postgresqlMigrationsOf } from "./open-records.ts";
+import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
+
+export type Moved = {
+  counts: Record<string, number>;
+  /** The SQLite file, which isn't changed. */
+  file: string;
+  /** The file from which the next start reads the new address. */
+  addressFile: string;
+};
+
+/**
+ * Moves the database of an installation from its SQLite file to PostgreSQL, while no server runs. The next start uses
+ * the new one only if every row was copied and the audit log is still valid.
+ * @throws AppError; the SQLite file stays in use then.
+ */
+export async function moveRecords(options: {
+  env: Env;
+  to: string;
+  migrationsFolder: string;
+  log: Logger;
+}): Promise<Moved> {
+  const { env, to, migrationsFolder, log } = options;
+  const dataFolder = path.resolve(env.SNAPKEEP_DATA);
+  const file = databaseOf(env);
+  if (databaseUrl(env) !== null)
+    throw new AppError({ code: "conflict", userMessage: "This installation already uses PostgreSQL." });
+  if (!existsSync(file))
+    throw new AppError({
+      code: "not_found",
+      userMessage: `No Snapkeep data in ${dataFolder}. Set SNAPKEEP_DATA to the data folder.`,
+    });
+  const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
+  const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
+  /** The audit log of a database, ready to be verified. */
+  async function auditIn(db: Database) {
+    const box = await keyOfCommand({ env, dataFolder, db });
+    const { audit } = createRecords({ env, db, box, clock: systemClock, log, dataFolder, version });
+    await audit.prepare();
+    return audit;
+  }
+  try {
+    const before = await closing(openDatabase({ file, migrationsFolder, assertKey }), async (db) =>
+      (await auditIn(db)).verify(),
+    );
+    const migrations = postgresqlMigrationsOf(migrationsFolder);
+    const source = postgresqlSource(env, to);
+    const target = () => openPostgresql({ ...source, migrationsFolder: migrations, lease: null });
+    await closing(target(), async () => undefined);
+    const { counts, confirm } = await copyToPostgresql(file, source);
+    await closing(target(), async (db) => {
+      const audit = await auditIn(db);
+      const after = await audit.verify();
+      if (
+        after.state !== before.state ||
+        after.entries !== before.entries ||
+        after.broken?.entry !== before.broken?.entry
+      )
+        throw new AppError({
+          code: "conflict",
+          userMessage: `The audit log doesn't verify in PostgreSQL as it does in ${file}. The installation wasn't moved.`,
+        });
+      const about = { action: "records.move", by: "command line", target: { id: null, label: "PostgreSQL" } };
+      await audit.write(systemSubject(about), "ok");
+    });
+    await confirm();
+    markPostgresqlUsed(env);
+    return { counts, file, addressFile: saveDatabaseUrl(env, to) };
+  } finally {
+    unlock();
+  }
+}
+
+async function closing<T>(opening: Promise<Database>, work: (db: Database) => Promise<T>): Promise<T> {
+  const db = await opening;
+  try {
+    return await work(db);
+  } finally {
+    await db.close();
+  }
+}

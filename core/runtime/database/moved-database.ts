@@ -1,0 +1,33 @@
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Services } from "../services.ts";
+
+const proofMs = 30 * dayMs;
+
+/**
+ * Whether the destinations prove that a copied database was only moved, so that it lacks no pin. Each look at a marker,
+ * a listing or the backups calls `doubtMove` if it finds something newer. This checks that those looks have happened.
+ */
+export async function isOnlyMoved({
+  oldDatabase,
+  stores,
+  ownership,
+  listingTimes,
+  backups,
+  clock,
+}: Services): Promise<boolean> {
+  const found = await oldDatabase.read();
+  if (found === null || clock.seenMs() - found.seenMs < proofMs) return false;
+  // Only a backup of the database shows a later pin. Markers and copies don't.
+  let hasBackups = false;
+  for (const id of found.witnesses) {
+    const destination = await stores.copies.findDestination(id);
+    if (!destination?.enabled || !ownership.isFresh(destination) || !listingTimes.hasSucceeded(destination))
+      return false;
+    const { backup, databaseUse } = await backups.viewOf(destination);
+    if (databaseUse === "none") continue;
+    hasBackups = Date.parse(backup?.lastAt ?? "") > found.atMs;
+    if (!hasBackups) return false;
+  }
+  // Read again, because one of those looks may just have ended.
+  return hasBackups && ((await oldDatabase.read())?.witnesses.length ?? 0) > 0;
+}

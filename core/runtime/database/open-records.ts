@@ -1,0 +1,162 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import {
+  checkDatabase,
+  createDatabaseImages,
+  type Database,
+  type DatabaseImages,
+  damagedWords,
+  databaseUrl,
+  type Lease,
+  lockInstance,
+  openDatabase,
+  openPostgresql,
+} from "#core/engine/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { assertKeyOf } from "../keyring/master-key.ts";
+import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
+import { newDatabaseWarning } from "./whole-database.ts";
+
+type Options = {
+  env: Env;
+  dataFolder: string;
+  migrationsFolder: string;
+  log: Logger;
+  onWritten: (tables: ReadonlySet<string>) => void;
+  lease: Lease | null;
+};
+
+export type OpenRecords = {
+  db: Database;
+  /** For backups of the database. null for PostgreSQL, which has its own. */
+  images: DatabaseImages | null;
+  /** The damage found in the database; null: none. */
+  recordsFault: () => string | null;
+  /** Whether the check of the whole database has finished. */
+  isChecked: () => boolean;
+  close(): Promise<void>;
+};
+
+export const databaseOf = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "snapkeep.db");
+/** The migrations for PostgreSQL are in the folder beside those for SQLite. */
+export const postgresqlMigrationsOf = (migrationsFolder: string): string => `${migrationsFolder}-postgresql`;
+
+/**
+ * Opens the server's database: the one in SNAPKEEP_DATABASE_URL, or else the file in the data folder, which no other
+ * process may use.
+ */
+export async function openRecords(options: Options): Promise<OpenRecords> {
+  const { env, dataFolder, migrationsFolder, log, onWritten, lease } = options;
+  const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
+  const url = databaseUrl(env);
+  if (url !== null) {
+    const db = await openPostgresql({
+      ...postgresqlSource(env, url),
+      migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
+      lease,
+      assertKey,
+      onWritten,
+    });
+    if (env.SNAPKEEP_NEW_DATABASE === true) log.warn(newDatabaseWarning);
+    markPostgresqlUsed(env);
+    return { db, images: null, recordsFault: () => null, isChecked: () => true, close: db.close };
+  }
+  const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
+  try {
+    return await openFile(databaseOf(env), { migrationsFolder, assertKey, onWritten, log, unlock });
+  } catch (error) {
+    unlock();
+    throw error;
+  }
+}
+
+/**
+ * Opens the same database for a command, next to a server that may be running.
+ * @throws AppError `not_found` if no server ever used it.
+ */
+export async function openBesideServer(
+  options: Pick<Options, "env" | "dataFolder" | "migrationsFolder"> & { mayMigrate: boolean },
+): Promise<{ db: Database; isAlone: boolean; close(): Promise<void> }> {
+  const { env, dataFolder, migrationsFolder, mayMigrate } = options;
+  const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
+  const url = databaseUrl(env);
+  if (url !== null) {
+    const folder = postgresqlMigrationsOf(migrationsFolder);
+    const db = await openPostgresql({
+      ...postgresqlSource(env, url),
+      migrationsFolder: folder,
+      lease: null,
+      mayMigrate: false,
+      assertKey,
+    });
+    return { db, isAlone: false, close: db.close };
+  }
+  const file = databaseOf(env);
+  if (!existsSync(file))
+    throw new AppError({
+      code: "not_found",
+      userMessage: `No Snapkeep data in ${dataFolder}. Start the server once, or set SNAPKEEP_DATA to the data folder.`,
+    });
+  const unlock = lockIfAlone(path.join(dataFolder, "instance.lock"));
+  const isAlone = unlock !== null;
+  try {
+    // While a server runs, only that server can change the database's format.
+    const db = await openDatabase({ file, migrationsFolder, mayMigrate: mayMigrate && isAlone, assertKey });
+    return {
+      db,
+      isAlone,
+      async close() {
+        await db.close();
+        unlock?.();
+      },
+    };
+  } catch (error) {
+    unlock?.();
+    throw error;
+  }
+}
+
+/** @returns the function that unlocks; null while a server runs. */
+function lockIfAlone(file: string): (() => void) | null {
+  try {
+    return lockInstance(file);
+  } catch (error) {
+    if (toAppError(error).code === "conflict") return null;
+    throw error;
+  }
+}
+
+async function openFile(
+  file: string,
+  options: Pick<Options, "migrationsFolder" | "log" | "onWritten"> & {
+    assertKey: (known: string | null) => void;
+    unlock: () => void;
+  },
+): Promise<OpenRecords> {
+  const db = await openDatabase({ file, ...options });
+  const check = checkDatabase(file);
+  // The server still starts, because the readable data may be exactly what is needed.
+  let fault: string | null = null;
+  let isChecked = false;
+  const images = createDatabaseImages(db, file, () => !isChecked);
+  void check.fault.then((found) => {
+    isChecked = true;
+    if (found === null) return;
+    fault = damagedWords(file, found);
+    options.log.error(fault);
+  });
+  return {
+    db,
+    images,
+    recordsFault: () => fault,
+    isChecked: () => isChecked,
+    async close() {
+      await check.end();
+      await db.close();
+      images.close();
+      options.unlock();
+    },
+  };
+}

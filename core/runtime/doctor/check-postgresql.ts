@@ -1,0 +1,46 @@
+import { examinePostgresql, parameterWarnings } from "#core/engine/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { postgresqlSource } from "../database/postgresql-marks.ts";
+import { newDatabaseWarning, reasonToWait } from "../database/whole-database.ts";
+import type { Finding } from "./finding.ts";
+
+const protectionWords = {
+  socket: "over a socket",
+  none: "not encrypted",
+  encrypted: "encrypted, but the server's name isn't verified",
+  verified: "encrypted and verified",
+};
+
+const ignoredSchemaWords =
+  "An earlier version ignored ?schema= and created the tables in public. Snapkeep still uses them. Remove the parameter from the URL.";
+
+/** @returns whether it has Snapkeep's data, so that further checks make sense. */
+export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Finding, boolean> {
+  const name = "database";
+  try {
+    for (const text of parameterWarnings(url)) yield { name, result: "warning", text };
+    const { address, schema, protection, state, ignoresSchema } = await examinePostgresql(
+      postgresqlSource(env, url),
+    );
+    const reason = reasonToWait(env, state);
+    if (reason !== null) {
+      yield { name, result: "block", text: reason };
+      return false;
+    }
+    yield { name, result: "pass", text: `${address}, schema ${schema}, ${protectionWords[protection]}` };
+    for (const text of warningsOf(env, address, state === "empty")) yield { name, result: "warning", text };
+    if (ignoresSchema) yield { name, result: "warning", text: ignoredSchemaWords };
+    return state !== "empty";
+  } catch (error) {
+    yield { name, result: "block", text: toAppError(error).userMessage };
+    return false;
+  }
+}
+
+function* warningsOf(env: Env, address: string, isEmpty: boolean): Generator<string> {
+  if (isEmpty) yield "It is empty. The first start creates the tables.";
+  else if (env.SNAPKEEP_NEW_DATABASE === true) yield newDatabaseWarning;
+  if (/\.consul\.?:\d/.test(address))
+    yield "Consul resolves its name. If that Consul fails, Snapkeep can't restore it. Use a name that doesn't depend on Consul.";
+}

@@ -1,0 +1,15 @@
+import { renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { readOidcSettings } from "#core/platform/access/index.ts";
+import { readSettings } from "../settings-file/form.ts";
+
+/**
+ * Validates the settings before anything is written, so that the previous version can still use the database if the
+ * start fails.
+ * @throws AppError `invalid_input` with the name of the setting.
+ */
+export function checkSettings(env: Env): void {
+  readOidcSettings(env);
+  renewedConnectionFromEnv(env);
+  if (env.SNAPKEEP_SETTINGS !== undefined) readSettings(env.SNAPKEEP_SETTINGS);
+}

@@ -1,0 +1,149 @@
+import { existsSync } from "node:fs";
+import { statfs } from "node:fs/promises";
+import path from "node:path";
+import { checkDatabase, damagedWords, databaseUrl } from "#core/engine/db/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import { reachable } from "#core/kernel/command-access.ts";
+import { type Env, keptOddPaths, unknownVariables } from "#core/kernel/env.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import { bytesText } from "#core/kernel/words.ts";
+import { type LocalRuntime, openLocal } from "../commands/local.ts";
+import { openToOthers, prepareDataFolder } from "../database/data-folder.ts";
+import { databaseOf } from "../database/open-records.ts";
+import { ownAddress } from "../services/records.ts";
+import { checkPostgresql } from "./check-postgresql.ts";
+import type { Finding } from "./finding.ts";
+
+const answerMs = 15_000;
+const lowBytes = 1e9;
+
+/** Checks an installation, with or without a running server, and yields each finding immediately. */
+export async function* checkUp({
+  env,
+  migrationsFolder,
+}: {
+  env: Env;
+  migrationsFolder: string;
+}): AsyncGenerator<Finding> {
+  yield checkNode();
+  for (const name of unknownVariables())
+    yield {
+      name: "settings",
+      result: "warning",
+      text: `Unknown setting ${name}. Check the spelling.`,
+    };
+  for (const name of keptOddPaths())
+    yield {
+      name: "settings",
+      result: "warning",
+      text: `The path in ${name} contains a comment, quotes, ~ or a variable. It exists, so it is used as it is written.`,
+    };
+  const dataFolder = path.resolve(env.SNAPKEEP_DATA);
+  yield await found("data folder", async () => {
+    prepareDataFolder(dataFolder);
+    return dataFolder;
+  });
+  const isOpen = existsSync(dataFolder) ? openToOthers(dataFolder) : null;
+  if (isOpen !== null) yield { name: "data folder", result: "warning", text: isOpen };
+  if (env.isRehearsal)
+    yield { name: "data folder", result: "warning", text: "This is a rehearsal. It runs no schedules." };
+  yield await askServer(env);
+  const url = databaseUrl(env);
+  if (url !== null) {
+    if (!(yield* checkPostgresql(env, url))) return;
+  } else {
+    const file = databaseOf(env);
+    if (!existsSync(file)) {
+      yield { name: "records", result: "warning", text: "None yet. They are created on first start." };
+      return;
+    }
+    yield await found("database", async () => {
+      const fault = await checkDatabase(file).fault;
+      if (fault !== null) throw new Error(damagedWords(file, fault));
+      return "whole";
+    });
+  }
+  yield await checkDiskSpace(archivesFolderOf(env));
+  let local: LocalRuntime | null = null;
+  yield await found("key", async () => {
+    local = await openLocal({ env, log: createLogger("silent"), migrationsFolder, mayMigrate: false });
+    return "matches the database";
+  });
+  if (local === null) return;
+  yield await checkProxy(local, env);
+  yield* checkClusters(local);
+}
+
+/** Node 20 gets no fixes since April 2026, but Snapkeep still supports it. */
+export function checkNode(version = process.versions.node): Finding {
+  const isOld = Number.parseInt(version, 10) < 22;
+  return {
+    name: "Node",
+    result: isOld ? "warning" : "pass",
+    text: isOld ? `${version} no longer gets security fixes. Install Node 24.` : version,
+  };
+}
+
+async function checkProxy(local: LocalRuntime, env: Env): Promise<Finding> {
+  const count = env.SNAPKEEP_TRUSTED_PROXIES;
+  const isLocal = /^(?:127\.|::1$|localhost$)/.test(env.SNAPKEEP_HOST);
+  const isOpen = count > 0 && !isLocal && env.SNAPKEEP_PROXY_ADDRESSES === undefined;
+  const fault = isOpen
+    ? "A client that reaches this port directly can choose its address in the audit log. Set SNAPKEEP_PROXY_ADDRESSES."
+    : await local.untrustedProxy();
+  return fault === null
+    ? { name: "proxies", result: "pass", text: count === 0 ? "none seen" : `${count} trusted` }
+    : { name: "proxies", result: "warning", text: fault };
+}
+
+async function found(name: string, work: () => Promise<string>): Promise<Finding> {
+  try {
+    return { name, result: "pass", text: await work() };
+  } catch (error) {
+    const words = error instanceof Error ? error.message : String(error);
+    return { name, result: "block", text: isAppError(error) ? error.userMessage : words };
+  }
+}
+
+async function askServer(env: Env): Promise<Finding> {
+  const address = reachable(ownAddress(env));
+  try {
+    const answer = await fetch(`${address}/readyz`, {
+      headers: { accept: "application/json" },
+      signal: AbortSignal.timeout(answerMs),
+    });
+    const { version, faults } = (await answer.json()) as { version: string; faults: string[] };
+    const isFine = faults.length === 0;
+    const text = `${version} at ${address}${isFine ? "" : `: ${faults.join(" ")}`}`;
+    return { name: "server", result: isFine ? "pass" : "block", text };
+  } catch {
+    return { name: "server", result: "warning", text: `No Snapkeep server responds at ${address}.` };
+  }
+}
+
+async function checkDiskSpace(folder: string): Promise<Finding> {
+  const name = "archives";
+  if (!existsSync(folder))
+    return { name, result: "block", text: `${folder} doesn't exist. Check whether a volume is missing.` };
+  const { bavail, bsize } = await statfs(folder);
+  const free = bavail * bsize;
+  return {
+    name,
+    result: free < lowBytes ? "warning" : "pass",
+    text: `${folder}, ${bytesText(free)} free on its disk`,
+  };
+}
+
+async function* checkClusters(local: LocalRuntime): AsyncGenerator<Finding> {
+  try {
+    for (const { id, name } of await local.clusters.list()) {
+      const { checks } = await local.clusters.examine(id);
+      for (const { title, detail, result } of checks)
+        yield { name, result, text: detail === "" ? title : `${title}: ${detail}` };
+    }
+  } finally {
+    await local.clusters.close();
+    await local.close();
+  }
+}

@@ -1,0 +1,130 @@
+import { isIPv6 } from "node:net";
+import { networkInterfaces } from "node:os";
+import path from "node:path";
+import {
+  checkPostgresql,
+  holdLease,
+  type Lease,
+  parameterWarnings,
+  type Seen,
+} from "#core/engine/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { type AppError, isAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { postgresqlMigrationsOf } from "../database/open-records.ts";
+import { postgresqlSource } from "../database/postgresql-marks.ts";
+import { createWholeCheck } from "../database/whole-database.ts";
+import { assertKeyOf } from "../keyring/master-key.ts";
+import { removeDeletedWhileWaiting } from "./deleted-elsewhere.ts";
+
+/** How often a waiting instance checks whether it could take over. */
+const checkEveryMs = 10_000;
+const tidyEveryMs = 600_000;
+
+type Options = {
+  env: Env;
+  log: Logger;
+  url: string;
+  migrationsFolder: string;
+  onWaiting?: (seen: Seen) => void;
+  signal?: AbortSignal;
+};
+
+/**
+ * Waits until this instance is the active one of a PostgreSQL database. Ends the process if it can't stay the
+ * active one.
+ *
+ * @param url the address of the database
+ * @param onWaiting called regularly with the active instance while this one waits
+ * @param signal ends the waiting
+ * @throws AppError if this instance could never take over: the database refuses it or doesn't exist, is of a
+ * newer version, or is encrypted with another key
+ */
+export function becomeActive({
+  env,
+  log,
+  url,
+  migrationsFolder,
+  onWaiting,
+  signal,
+}: Options): Promise<Lease> {
+  const onLost = (reason: string): never => {
+    log.error({ reason }, "this instance is no longer the active one and ends; once restarted, it stands by");
+    process.exit(1);
+  };
+  for (const warning of parameterWarnings(url)) log.warn(warning);
+  const useless = new AbortController();
+  const check = createCheck({ env, url, migrationsFolder }, (error) => useless.abort(error));
+  const tidy = atMostEvery(tidyEveryMs, () =>
+    removeDeletedWhileWaiting({ env, migrationsFolder, log }).catch((error: unknown) =>
+      log.debug({ err: error }, "deleted snapshots could not be read"),
+    ),
+  );
+  return holdLease({
+    ...postgresqlSource(env, url),
+    address: instanceAddress(env),
+    obstacle: createWholeCheck(env),
+    onLost,
+    log,
+    signal: signal === undefined ? useless.signal : AbortSignal.any([signal, useless.signal]),
+    onWaiting(seen) {
+      onWaiting?.(seen);
+      if (seen.active === null || seen.fault !== null) return;
+      check();
+      tidy();
+    },
+  });
+}
+
+/** Checks the database regularly, and reports why this instance couldn't take it over. */
+function createCheck(
+  { env, url, migrationsFolder }: Pick<Options, "env" | "url" | "migrationsFolder">,
+  onFault: (error: AppError) => void,
+): () => void {
+  const assertKey = (known: string | null) =>
+    assertKeyOf({ env, dataFolder: path.resolve(env.SNAPKEEP_DATA) }, known);
+  const options = {
+    ...postgresqlSource(env, url),
+    migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
+    assertKey,
+  };
+  return atMostEvery(checkEveryMs, () =>
+    checkPostgresql(options).catch((error: unknown) => {
+      if (isAppError(error) && error.code === "conflict") onFault(error);
+    }),
+  );
+}
+
+function atMostEvery(everyMs: number, work: () => Promise<void>): () => void {
+  let dueMs = 0;
+  return () => {
+    if (performance.now() < dueMs) return;
+    dueMs = performance.now() + everyMs;
+    void work();
+  };
+}
+
+/** Ends the address of an instance that accepts tunnels. Earlier versions ignore it, and have none. */
+export const tunnelMarks = { required: "#tunnel", preferred: "#tunnel-or-plain" };
+
+/** The address for other instances. One with `https:` belongs to a proxy, which has a certificate. */
+function instanceAddress(env: Env): string {
+  const origin = env.SNAPKEEP_INSTANCE_URL ?? ownOrigin(env);
+  const { SNAPKEEP_INSTANCE_ENCRYPTION: isWanted } = env;
+  if (isWanted === false || !origin.startsWith("http:")) return origin;
+  // Released settings have to keep working behind a service mesh, which can refuse tunnels.
+  return `${origin}${isWanted === true ? tunnelMarks.required : tunnelMarks.preferred}`;
+}
+
+function ownOrigin({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
+  const isEverywhere = host === "0.0.0.0" || host === "::";
+  const own = isEverywhere ? (outsideAddress() ?? "127.0.0.1") : host;
+  return `http://${isIPv6(own) ? `[${own}]` : own}:${port}`;
+}
+
+/** The first address of this host that other hosts can reach, IPv4 before IPv6. */
+function outsideAddress(): string | null {
+  const all = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
+  const outside = all.filter(({ internal, address }) => !internal && !address.startsWith("fe80:"));
+  return (outside.find(({ family }) => family === "IPv4") ?? outside[0])?.address ?? null;
+}

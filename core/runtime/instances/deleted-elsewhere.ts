@@ -1,0 +1,47 @@
+import path from "node:path";
+import { createDeletion, type Deletion } from "#core/backup/deletion/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import { systemClock } from "#core/kernel/clock.ts";
+import type { Env } from "#core/kernel/env.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { openBesideServer } from "../database/open-records.ts";
+
+// Without a shared folder, the active instance can only delete the archives of its own host.
+
+const hasOwnFolder = (env: Env): boolean => env.SNAPKEEP_NEW_ARCHIVES === true;
+
+/** Removes this host's archives of snapshots that were deleted while another host was active. */
+export async function removeDeletedElsewhere(deps: {
+  env: Env;
+  deletion: Deletion;
+  log: Logger;
+}): Promise<void> {
+  const { env, deletion, log } = deps;
+  if (!hasOwnFolder(env)) return;
+  try {
+    const ids = await deletion.removeDeleted();
+    if (ids.length > 0)
+      log.info({ ids }, "removed the archives of snapshots that were deleted on another host");
+  } catch (error) {
+    log.warn({ err: error }, "the archives of deleted snapshots could not be removed");
+  }
+}
+
+/** The same while this instance stands by, which can last for months. @throws if the database has another version. */
+export async function removeDeletedWhileWaiting(options: {
+  env: Env;
+  migrationsFolder: string;
+  log: Logger;
+}) {
+  const { env, log } = options;
+  if (!hasOwnFolder(env)) return;
+  const dataFolder = path.resolve(env.SNAPKEEP_DATA);
+  const { db, close } = await openBesideServer({ ...options, dataFolder, mayMigrate: false });
+  const deletion = createDeletion({
+    db,
+    archives: createLocalStore(archivesFolderOf(env)),
+    clock: systemClock,
+  });
+  await removeDeletedElsewhere({ env, deletion, log }).finally(close);
+}

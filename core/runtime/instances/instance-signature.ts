@@ -1,0 +1,41 @@
+import path from "node:path";
+import type { Env } from "#core/kernel/env.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { keyOfWaiting } from "../keyring/master-key.ts";
+
+type Sign = (text: string) => string;
+
+/** Signs messages between the instances of one installation. */
+export const signatureOf =
+  (box: SecretBox): Sign =>
+  (text) =>
+    box.sign("instance", text);
+
+/** A rotation can replace the key file while an instance waits. */
+const readEveryMs = 1_000;
+
+/** The same for a waiting instance. Null until the first instance has created the key. */
+export function createInstanceSignature(env: Env): () => Sign | null {
+  const installation = { env, dataFolder: path.resolve(env.SNAPKEEP_DATA) };
+  let box: SecretBox | null = null;
+  let readMs = 0;
+  function latest(before: SecretBox): SecretBox {
+    if (performance.now() - readMs < readEveryMs) return before;
+    readMs = performance.now();
+    try {
+      return keyOfWaiting(installation) ?? before;
+    } catch {
+      // Requests are still passed on while the shared folder can't be read.
+      return before;
+    }
+  }
+  return () => {
+    box ??= keyOfWaiting(installation);
+    const known = box;
+    if (known === null) return null;
+    return (text) => {
+      box = latest(box ?? known);
+      return signatureOf(box)(text);
+    };
+  };
+}

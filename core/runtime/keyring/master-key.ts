@@ -1,0 +1,135 @@
+import { randomBytes } from "node:crypto";
+import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  type Database,
+  isKeyFileOf,
+  keyFileOf,
+  markInFile,
+  markOfKey,
+  oldKeyFiles,
+  readKeyMark,
+  settleKeyFile,
+  writeKeyMark,
+} from "#core/engine/db/index.ts";
+import { type Env, secretCharsMin } from "#core/kernel/env.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { ownAsFolder } from "#core/kernel/owner.ts";
+import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
+import { type Keyring, readKeyring } from "./keyring.ts";
+
+type Installation = { env: Env; dataFolder: string };
+
+export const newKey = (): string => randomBytes(32).toString("base64url");
+
+/**
+ * The keys of the server. The instance key is created at the first start, and only a rotation replaces it. Entries of the
+ * audit log signed with another key would break the chain forever, like manipulated ones.
+ * @throws AppError `conflict` if the database has another key, unless SNAPKEEP_KEY_LOST confirms that it is lost.
+ */
+export async function keyOfServer(
+  installation: Installation & { db: Database; log: Logger },
+): Promise<Keyring> {
+  const { env, dataFolder, db, log } = installation;
+  const known = await readKeyMark(db);
+  const isLost = env.SNAPKEEP_KEY_LOST === true;
+  const key = readKey(installation, known, known === null || isLost);
+  if (key !== null && markOfKey(key) === known) {
+    if (isLost) log.warn("SNAPKEEP_KEY_LOST is set, but the key is correct; remove this setting");
+    return readKeyring(db, key);
+  }
+  if (key === null || (known !== null && !isLost)) throw otherKey(installation, known);
+  await writeKeyMark(db, markOfKey(key));
+  if (known !== null)
+    log.error(
+      { dataFolder },
+      "SNAPKEEP_KEY_LOST: using a new instance key. The audit log hash chain is broken here, and Consul tokens have to be entered again",
+    );
+  return readKeyring(db, key);
+}
+
+/**
+ * Checks the key before the database is migrated, so that the previous version can still use it after a mistake.
+ * @throws AppError `conflict`
+ */
+export function assertKeyOf(installation: Installation, known: string | null): void {
+  if (known === null || installation.env.SNAPKEEP_KEY_LOST === true) return;
+  const key = readKey(installation, known, false);
+  if (key === null || markOfKey(key) !== known) throw otherKey(installation, known);
+}
+
+/**
+ * The same for a command, which neither creates nor changes the key.
+ * @throws AppError `conflict`
+ */
+export const keyOfCommand = async (installation: Installation & { db: Database }): Promise<Keyring> =>
+  readKeyring(installation.db, await instanceKeyOf(installation));
+
+/** @throws AppError `conflict` if it isn't that of the database. */
+export async function instanceKeyOf(installation: Installation & { db: Database }): Promise<string> {
+  const known = await readKeyMark(installation.db);
+  const key = readKey(installation, known, false);
+  if (key !== null && (known === null || markOfKey(key) === known)) return key;
+  throw otherKey(installation, known);
+}
+
+/** The key for a waiting instance; null until the first instance has created it. */
+export function keyOfWaiting(installation: Installation): SecretBox | null {
+  const key = readKey(installation, null, false);
+  return key === null ? null : createSecretBox(key);
+}
+
+/**
+ * Uses SNAPKEEP_SECRET, or else the key file; null if there is neither and none may be created.
+ * @param known the mark in the database
+ */
+function readKey({ env, dataFolder }: Installation, known: string | null, mayCreate: boolean): string | null {
+  if (env.SNAPKEEP_SECRET !== undefined) return env.SNAPKEEP_SECRET;
+  settleKeyFile(dataFolder, known);
+  const file = keyFileOf(dataFolder);
+  if (!existsSync(file)) {
+    if (!mayCreate) return null;
+    writeFileSync(file, `${newKey()}\n`, { mode: 0o600, flag: "wx" });
+    ownAsFolder(file);
+  }
+  chmodSync(file, 0o600);
+  return checked(readFileSync(file, "utf8").trim(), file);
+}
+
+function checked(secret: string, where: string): string {
+  if (secret.length >= secretCharsMin) return secret;
+  throw new AppError({
+    code: "invalid_input",
+    userMessage: `${where} must have at least ${secretCharsMin} characters.`,
+  });
+}
+
+function otherKey({ env, dataFolder }: Installation, known: string | null): AppError {
+  const file = keyFileOf(dataFolder);
+  return new AppError({
+    code: "conflict",
+    userMessage: `The database in ${dataFolder} was encrypted with another key. ${whereLooked(env, file)} ${wayOn({ env, dataFolder }, known)}`,
+  });
+}
+
+function whereLooked(env: Env, file: string): string {
+  if (env.SNAPKEEP_SECRET !== undefined) return "The key in SNAPKEEP_SECRET doesn't match.";
+  return existsSync(file)
+    ? `SNAPKEEP_SECRET is not set, and the key in ${file} doesn't match.`
+    : `SNAPKEEP_SECRET is not set, and ${file} doesn't exist.`;
+}
+
+function wayOn({ env, dataFolder }: Installation, known: string | null): string {
+  const file = keyFileOf(dataFolder);
+  if (env.SNAPKEEP_SECRET !== undefined && isKeyFileOf(dataFolder, known))
+    return `The correct key is in ${file}. Unset SNAPKEEP_SECRET.`;
+  const old = oldKeyFiles(dataFolder).find((one) => markInFile(one) === known);
+  if (old !== undefined)
+    return `The database is from before a rotation, and its key is in ${old}. Move ${file} away, and copy that file in its place.`;
+  return (
+    `Set SNAPKEEP_SECRET to its previous value, or restore ${file} from a backup. ` +
+    "After snapkeep key rotate, use the new key. A database from before a rotation needs the old one. " +
+    "Only if the key is permanently lost: start the server once with SNAPKEEP_KEY_LOST=true. This leaves a permanent " +
+    "break in the audit log, and you have to set up Consul tokens, authenticator apps, destinations and channels again."
+  );
+}

@@ -1,0 +1,129 @@
+import { isIPv6 } from "node:net";
+import path from "node:path";
+import { readProxies } from "#core/engine/consul/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { followSecret } from "#core/kernel/env.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { createManagedSettings } from "#core/kernel/managed-settings.ts";
+import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { postJson } from "#core/monitoring/channels/index.ts";
+import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
+import { createAccessService, readOidcSettings } from "#core/platform/access/index.ts";
+import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
+import {
+  createClusterService,
+  createClusterStore,
+  createSeenDatacenters,
+} from "#core/platform/clusters/index.ts";
+import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
+import { assertCurrent, chainKeysOf, fingerprintKeyOf, type Keyring } from "../keyring/keyring.ts";
+import { auditReceivers } from "./audit-receivers.ts";
+
+export type RecordsDeps = {
+  env: Env;
+  db: Database;
+  box: Keyring;
+  clock: Clock;
+  log: Logger;
+  dataFolder: string;
+  /** The version of Snapkeep. */
+  version: string;
+  whenActive?: (() => Promise<void>) | undefined;
+};
+
+/** The services that only need the database, for the server and the command line. */
+export function createRecords({ env, db, box, clock, log, dataFolder, version, whenActive }: RecordsDeps) {
+  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
+  const baseUrl = env.SNAPKEEP_BASE_URL ?? ownAddress(env);
+  const chainKeys = chainKeysOf(box);
+  const anchorUrl = followSecret(env, "SNAPKEEP_AUDIT_ANCHOR_URL");
+  const audit = createAuditService({
+    db,
+    clock,
+    log,
+    ...chainKeys,
+    assertKey: () => assertCurrent(db, box),
+    folder: path.join(dataFolder, "audit"),
+    anchors: {
+      file: env.SNAPKEEP_AUDIT_ANCHOR_FILE ?? null,
+      url: env.SNAPKEEP_AUDIT_ANCHOR_URL ?? null,
+      everyMs: env.SNAPKEEP_AUDIT_ANCHOR_MINUTES * 60_000,
+      post: (url, anchor) => postJson(anchorUrl() ?? url, anchor, targets),
+    },
+    receivers: auditReceivers(env, targets),
+  });
+  const managed = createManagedSettings();
+  const clusters = createClusterService({
+    managed,
+    store: createClusterStore(db),
+    box,
+    clock,
+    targets,
+    proxies: readProxies(env),
+    whenActive,
+    isRehearsal: env.isRehearsal,
+  });
+  const access = createAccessService({
+    db,
+    clock,
+    box,
+    baseUrl,
+    oidc: readOidcSettings(env),
+    readClientSecret: followSecret(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
+    localSignIn: env.SNAPKEEP_LOCAL_SIGN_IN,
+    findCluster: async (nameOrId) => clusterNamed(await clusters.list(), nameOrId),
+    noteGroupRoles: ({ provider, userId, name, from, before, after }, tx) => {
+      const target = { id: userId, label: name };
+      const subject = systemSubject({ action: "person.grants", by: provider, target });
+      return audit.write({ ...subject, changes: { before, after } }, "ok", from, tx);
+    },
+  });
+  const tokens = createTokenService({
+    store: createTokenStore(db),
+    clock,
+    grantsOfUser: access.grantsOfUser,
+  });
+  const evidence = {
+    store: createEvidenceStore(db),
+    clusters,
+    datacenters: createSeenDatacenters(db).read,
+    access,
+    tokens,
+    installedAt: audit.beginsAt,
+    verify: audit.verify,
+    version,
+    clock,
+  };
+  return {
+    isRehearsal: env.isRehearsal,
+    managed,
+    targets,
+    baseUrl,
+    chainKeys,
+    /** The key for the fingerprints of secrets in the index of an archive's contents. */
+    fingerprintKey: fingerprintKeyOf(box),
+    archivesFolder: archivesFolderOf(env),
+    audit,
+    clusters,
+    access,
+    tokens,
+    evidence,
+  };
+}
+
+/** The server's own address, used if none is configured. */
+export function ownAddress({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
+  return `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+}
+
+/** IDs have priority over names. Otherwise, a user who renames a cluster could get roles meant for another. */
+export function clusterNamed(
+  clusters: readonly { id: string; name: string }[],
+  nameOrId: string,
+): string | null {
+  const found = clusters.find(({ id }) => id === nameOrId) ?? clusters.find(({ name }) => name === nameOrId);
+  return found?.id ?? null;
+}
