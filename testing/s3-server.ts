@@ -169,7 +169,9 @@ function start(program: string, { port, folder, accessKeyId, secretAccessKey, do
     ? {
         args: [
           "server",
-          ...["--quiet", "--address", address],
+          "--quiet",
+          "--address",
+          address,
           ...(tls === undefined ? [] : ["--certs-dir", folder]),
           buckets,
         ],
@@ -184,11 +186,15 @@ function start(program: string, { port, folder, accessKeyId, secretAccessKey, do
       }
     : {
         args: [
-          ...["--port", address],
+          "--port",
+          address,
           ...(region === undefined ? [] : ["--region", region]),
           ...(tls === undefined ? [] : ["--cert", certificate, "--key", key]),
           ...(domain === undefined ? [] : ["--virtual-domain", domain]),
-          ...["posix", "--versioning-dir", versions, buckets],
+          "posix",
+          "--versioning-dir",
+          versions,
+          buckets,
         ],
         env: { ROOT_ACCESS_KEY: accessKeyId, ROOT_SECRET_KEY: secretAccessKey },
       };

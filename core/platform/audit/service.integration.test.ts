@@ -110,7 +110,10 @@ describe("entry numbers have no gap", () => {
     const child = spawn(
       process.execPath,
       [
-        ...["--import", "tsx", "--input-type=module", "--eval"],
+        "--import",
+        "tsx",
+        "--input-type=module",
+        "--eval",
         `import { openTestDatabase } from ${at("../../../testing/test-records.ts")};
         import { createAuditService } from ${at("./index.ts")};
         import { actOf } from ${at("../../../testing/fixtures/audit-fixture.ts")};

@@ -69,7 +69,10 @@ describe.each(["removals.confirm", "losses.markIntended"] as const)("%s", (opera
     await sql(
       `INSERT INTO "Loss" ("id", "clusterId", "clusterName", "datacenter", "level", "isSeenTwice", "startedAt", "grewAt", "seenAt", "fallsJson")
         VALUES ('m-1', ?, ?, 'dc1', 'critical', true, ?, ?, ?, ?)`,
-      ...[ids[name], name, ...Array(3).fill(new Date().toISOString()), lost("keys")],
+      ids[name],
+      name,
+      ...Array(3).fill(new Date().toISOString()),
+      lost("keys"),
     );
     return snapkeep.execute(operation, { id: "m-1", reason });
   }

@@ -43,7 +43,11 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
             UNION SELECT "id" FROM "Copy" WHERE "destinationId" = ? AND "state" IN (${notGoodSql}) AND ${rulesJson === null})
           AND NOT "isFound" AND "leftSeenAt" <= ? AND "state" <> 'expired'
           AND ("lockedUntil" IS NULL OR "lockedUntil" <= ?) AND ("nextTryAt" IS NULL OR "nextTryAt" <= ?) LIMIT ${atOnce}`,
-        ...[id, id, seenBefore, now, now],
+        id,
+        id,
+        seenBefore,
+        now,
+        now,
       ),
     async setStates(ids: readonly string[], from: CopyState, state: CopyState): Promise<void> {
       for (let at = 0; at < ids.length; at += atOnce) {

@@ -83,7 +83,10 @@ const ends = [`"c"."leftAt"`, `"c"."leftSeenAt"`, `"c"."lockedUntil"`, `"c"."nex
 
 const columns = ({ jsonArray, jsonFlag, jsonTime }: SqlDialect): string =>
   jsonArray(
-    ...[`"c"."id"`, `"c"."snapshotId"`, `"c"."state"`, `"c"."bytes"`],
+    `"c"."id"`,
+    `"c"."snapshotId"`,
+    `"c"."state"`,
+    `"c"."bytes"`,
     jsonArray(...flags.map(jsonFlag)),
     jsonArray(...dates.map(jsonTime)),
     jsonArray(...ends.map(jsonTime)),

@@ -75,7 +75,8 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
         const [found] = await prisma.$queryRawUnsafe<{ id: string }[]>(
           `SELECT "id" FROM "Copy" ${dialect.indexedBy("Copy_counts_idx")} WHERE "destinationId" = ? AND ${condition}
             ORDER BY "checkedAt" NULLS FIRST LIMIT 1`,
-          ...[destinationId, ...params],
+          destinationId,
+          ...params,
         );
         return found === undefined ? null : prisma.copy.findUnique({ where: { id: found.id } });
       };
@@ -124,7 +125,11 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
             AND "n"."datacenter" IS NOT DISTINCT FROM "s"."datacenter" AND "n"."state" = 'verified'
             AND "n"."foundIn" IS NOT DISTINCT FROM "s"."foundIn" ORDER BY "takenAt" DESC, "id" DESC LIMIT 1)
         ORDER BY "s"."takenAt" LIMIT ${atOnce}`,
-        ...[destinationId, takenBefore, destinationId, takenBefore, fetchedBefore],
+        destinationId,
+        takenBefore,
+        destinationId,
+        takenBefore,
+        fetchedBefore,
       );
       const rows = await prisma.copy.findMany({ where: { id: { in: found.map(({ id }) => id) } } });
       return rows.sort((a, b) => a.takenAt.getTime() - b.takenAt.getTime());
