@@ -162,7 +162,7 @@ describe("an archive thread", () => {
 describe("a thread that has finished its job", () => {
   /** Ends the idle thread of earlier tests and stops the time. @returns the threads that start from now on. */
   async function watchThreads(): Promise<Worker[]> {
-    await takeThread("normal").terminate();
+    await takeThread().terminate();
     const started: Worker[] = [];
     const note = (worker: Worker) => void started.push(worker);
     process.on("worker", note);

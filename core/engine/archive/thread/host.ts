@@ -83,9 +83,7 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
 
 /** Gives a job to a thread. After the first `release`, the thread is no longer the job's. */
 function assign(job: ThreadJob, onLost: (reason: unknown) => void) {
-  // Comparisons and drills can run slower than pages. A new snapshot can't, because Consul waits for it.
-  const priority = job.kind === "verify" ? "normal" : "low";
-  const worker = takeThread(priority);
+  const worker = takeThread();
   const { port1: port, port2 } = new MessageChannel();
   const order: JobOrder = { job, port: port2 };
   worker.postMessage(order, [port2]);
@@ -97,7 +95,7 @@ function assign(job: ThreadJob, onLost: (reason: unknown) => void) {
     isReleased = true;
     worker.off("error", onLost).off("exit", onExit);
     port.close();
-    if (isReusable) returnThread(priority, worker);
+    if (isReusable) returnThread(worker);
     else void worker.terminate();
   };
   return { port, release };

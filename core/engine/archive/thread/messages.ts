@@ -33,8 +33,6 @@ export type FactsJob = { readonly kind: "facts"; readonly sampleKeys: number; re
 /** The jobs of an archive thread. */
 export type ThreadJob = VerifyJob | CompareJob | FactsJob;
 
-export type ThreadPriority = "normal" | "low";
-
 /** Starts a job. All further messages about it go through its port. */
 export type JobOrder = { readonly job: ThreadJob; readonly port: MessagePort };
 

@@ -1,12 +1,11 @@
 // The program of an archive thread. For each job, it reads bytes, processes them and sends one result. Started by pool.ts.
 
-import { parentPort, workerData } from "node:worker_threads";
+import { parentPort } from "node:worker_threads";
 import { startCompareJob } from "./compare-job.ts";
 import { startFactsJob } from "./facts-job.ts";
 import { createFollower } from "./follower.ts";
 import type { Job } from "./job.ts";
-import { lowerPriority } from "./lower-priority.ts";
-import type { FromThread, JobOrder, ThreadJob, ThreadPriority, ToThread } from "./messages.ts";
+import type { FromThread, JobOrder, ThreadJob, ToThread } from "./messages.ts";
 import { createThreadOutput, type ThreadOutput } from "./output.ts";
 import { createUsedBlocks } from "./used-blocks.ts";
 import { startVerifyJob } from "./verify-job.ts";
@@ -60,5 +59,4 @@ function run({ job: wanted, port }: JobOrder): void {
 }
 
 if (parentPort === null) throw new Error("This is the program of a thread.");
-if ((workerData as ThreadPriority) === "low") lowerPriority();
 parentPort.on("message", run);
