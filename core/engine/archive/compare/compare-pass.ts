@@ -81,7 +81,8 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
       if (at === 1) versions.add(record);
       tables[at].add(record, raw);
     };
-    return readSide(sources[at], { ...keys[at].sink, other }, start, signal);
+    const { recognizes } = tables[at];
+    return readSide(sources[at], { ...keys[at].sink, other, recognizes }, start, signal);
   };
   const sides = [open(0), open(1)] as const;
   const mergeSide = (at: 0 | 1): MergeSide => {

@@ -5,7 +5,7 @@ import type { RecordSink } from "./side.ts";
 
 /** Holds the keys of one archive: a few for a merge, or all of them in memory. */
 export type KeySink = {
-  readonly sink: Omit<RecordSink, "other">;
+  readonly sink: Omit<RecordSink, "other" | "recognizes">;
   /** The next key for the merge; null when none waits. */
   readonly head: () => KvEntry | null;
   readonly shift: () => void;

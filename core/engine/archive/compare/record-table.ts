@@ -5,6 +5,8 @@ import type { FieldValue, OtherRecord, RecordFields, RecordKind } from "../recor
 import { canonicalRecord } from "./canonical.ts";
 import { churnOfKind, type RecordSide } from "./contract.ts";
 import { isMap } from "./derived-fields.ts";
+import { hasSameBytes } from "./same-bytes.ts";
+import { versionIn } from "./server-versions.ts";
 
 /**
  * The stored data of a record: about 300 bytes with its identity and its share of the map. `raw` is the whole record
@@ -12,7 +14,16 @@ import { isMap } from "./derived-fields.ts";
  * both records.
  */
 export type RecordEntry = RecordSide & {
+  readonly kind: RecordKind;
+  readonly identity: string;
   readonly typeName: string;
+  /** How many records of its table came before it. */
+  readonly position: number;
+  /**
+   * false: the same record of the other archive must be decoded, too. It could get another identity there, or it tells
+   * which Consul wrote that archive.
+   */
+  readonly canBeShared: boolean;
   /** Only records that differ have one, and those whose `raw` isn't kept until their counterpart comes. */
   digest: string | null;
   raw: string | null;
@@ -21,10 +32,11 @@ export type RecordEntry = RecordSide & {
 /** All records of one archive except its keys, by kind and identity. */
 export type RecordTable = ReadonlyMap<RecordKind, ReadonlyMap<string, RecordEntry>>;
 
-/** Fills a table: call `add` for each record. */
+/** Fills a table: call `add` for each record that `recognizes` hasn't taken. */
 export type TableSide = {
   readonly table: RecordTable;
   readonly add: (record: OtherRecord, raw?: Uint8Array) => void;
+  readonly recognizes: (raw: Uint8Array) => boolean;
 };
 
 /**
@@ -34,54 +46,81 @@ const rawBytesMax = 64 * 1024 * 1024;
 
 /** The tables of both archives, A first. */
 export function createRecordTables(): readonly [TableSide, TableSide] {
-  const tables = [createTable(), createTable()] as const;
   let rawBytes = 0;
-  const side = (at: 0 | 1): TableSide => {
-    const [own, other] = [tables[at], tables[1 - at]];
-    const add = (record: OtherRecord, raw?: Uint8Array): void => {
-      const [identity, entry] = own.add(record);
-      const counterpart = other?.entries.get(record.kind)?.get(identity);
-      const text =
-        raw === undefined ? null : Buffer.from(raw.buffer, raw.byteOffset, raw.length).toString("latin1");
-      const isKept =
-        text !== null && churnOfKind(record.kind) !== "always" && rawBytes + text.length <= rawBytesMax;
-      if (counterpart !== undefined && (text === null || counterpart.raw !== text))
-        digestIfDifferent(record, entry, counterpart);
-      if (counterpart === undefined && !isKept) entry.digest = digestOf(record);
-      if (counterpart !== undefined && isSameContent(counterpart, entry)) {
-        rawBytes -= counterpart.raw?.length ?? 0;
-        counterpart.raw = null;
-      } else if (isKept) {
-        entry.raw = text;
-        rawBytes += text.length;
-      }
-    };
-    return { table: own.entries, add };
+  const dropRaw = (entry: RecordEntry): void => {
+    rawBytes -= entry.raw?.length ?? 0;
+    entry.raw = null;
   };
-  return [side(0), side(1)];
+
+  function add(own: Table, other: Table, record: OtherRecord, raw?: Uint8Array): void {
+    const entry = toEntry(record, uniqueIdentity(own, record), own.inOrder.length);
+    const counterpart = insert(own, other, entry);
+    const isKept =
+      raw !== undefined && churnOfKind(record.kind) !== "always" && rawBytes + raw.length <= rawBytesMax;
+    if (counterpart !== undefined) digestIfDifferent(record, entry, counterpart);
+    else if (!isKept) entry.digest = digestOf(record);
+    if (counterpart !== undefined && isSameContent(counterpart, entry)) dropRaw(counterpart);
+    else if (isKept) {
+      entry.raw = Buffer.from(raw.buffer, raw.byteOffset, raw.length).toString("latin1");
+      rawBytes += raw.length;
+    }
+  }
+
+  /** Both tables get the same entry, because the position of an identical record is never reported. */
+  function recognizes(own: Table, other: Table, raw: Uint8Array): boolean {
+    const expected = other.inOrder[other.expectedAt];
+    if (expected === undefined || expected.raw === null || !expected.canBeShared) return false;
+    if (entryIn(own, expected) !== undefined || !hasSameBytes(raw, expected.raw)) return false;
+    insert(own, other, expected);
+    dropRaw(expected);
+    return true;
+  }
+
+  const side = (own: Table, other: Table): TableSide => ({
+    table: own.entries,
+    add: (record, raw) => add(own, other, record, raw),
+    recognizes: (raw) => recognizes(own, other, raw),
+  });
+  const [a, b] = [createTable(), createTable()];
+  return [side(a, b), side(b, a)];
 }
 
-function createTable() {
-  const entries = new Map<RecordKind, Map<string, RecordEntry>>();
-  const repeats = new Map<string, number>();
-  const add = (record: OtherRecord): readonly [string, RecordEntry] => {
-    let ofKind = entries.get(record.kind);
-    if (ofKind === undefined) {
-      ofKind = new Map();
-      entries.set(record.kind, ofKind);
-    }
-    // An identity should be unique. If it isn't, no record is lost, and the nth is compared with the nth.
-    let identity = record.identity;
-    while (ofKind.has(identity)) {
-      const count = (repeats.get(`${record.kind} ${record.identity}`) ?? 1) + 1;
-      repeats.set(`${record.kind} ${record.identity}`, count);
-      identity = `${record.identity} (${count})`;
-    }
-    const entry = toEntry(record);
-    ofKind.set(identity, entry);
-    return [identity, entry];
-  };
-  return { entries, add };
+type Table = {
+  readonly entries: Map<RecordKind, Map<string, RecordEntry>>;
+  readonly inOrder: RecordEntry[];
+  /** The position after the latest pair. Consul sorts its records, so the other archive usually has that one next. */
+  expectedAt: number;
+  /** How often an identity has occurred, if more than once. */
+  readonly repeats: Map<string, number>;
+};
+
+const createTable = (): Table => ({ entries: new Map(), inOrder: [], expectedAt: 0, repeats: new Map() });
+
+const entryIn = ({ entries }: Table, { kind, identity }: RecordEntry): RecordEntry | undefined =>
+  entries.get(kind)?.get(identity);
+
+/** @returns the entry's counterpart, if the other table has it already */
+function insert(own: Table, other: Table, entry: RecordEntry): RecordEntry | undefined {
+  const ofKind = own.entries.get(entry.kind) ?? new Map<string, RecordEntry>();
+  own.entries.set(entry.kind, ofKind.set(entry.identity, entry));
+  own.inOrder.push(entry);
+  const counterpart = entryIn(other, entry);
+  if (counterpart !== undefined) {
+    own.expectedAt = own.inOrder.length;
+    other.expectedAt = counterpart.position + 1;
+  }
+  return counterpart;
+}
+
+/** An identity should be unique. If it isn't, no record is lost, and the nth is compared with the nth. */
+function uniqueIdentity({ entries, repeats }: Table, record: OtherRecord): string {
+  let identity = record.identity;
+  while (entries.get(record.kind)?.has(identity) === true) {
+    const count = (repeats.get(`${record.kind} ${record.identity}`) ?? 1) + 1;
+    repeats.set(`${record.kind} ${record.identity}`, count);
+    identity = `${record.identity} (${count})`;
+  }
+  return identity;
 }
 
 /** 128 bits of SHA-256 identify the content, 64 the churn, with one character per byte. */
@@ -92,8 +131,12 @@ export function isSameContent(a: RecordEntry, b: RecordEntry): boolean {
   return a.digest === b.digest || a.digest?.slice(0, contentBytes) === b.digest?.slice(0, contentBytes);
 }
 
-function toEntry(record: OtherRecord): RecordEntry {
+function toEntry(record: OtherRecord, identity: string, position: number): RecordEntry {
   return {
+    kind: record.kind,
+    identity,
+    position,
+    canBeShared: identity === record.identity && record.kind !== "unknown" && versionIn(record) === "",
     type: record.type,
     offset: record.offset,
     bytes: record.bytes,

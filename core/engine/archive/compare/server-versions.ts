@@ -9,16 +9,10 @@ const nodesMax = 100_000;
 export function createServerVersions() {
   const versions = new Map<string, string>();
   return {
-    add({ kind, fields }: OtherRecord): void {
-      const service = kind === "service" ? fieldsOf(fields, "Service") : null;
-      const version =
-        service !== null && textOf(service, "Service") === "consul"
-          ? textOf(fieldsOf(service, "Meta"), "version")
-          : kind === "node"
-            ? textOf(fieldsOf(fields, "NodeMeta"), "consul-version")
-            : "";
+    add(record: OtherRecord): void {
+      const version = versionIn(record);
       if (version !== "" && versions.size < nodesMax) {
-        versions.set(textOf(fields, "ID"), version);
+        versions.set(textOf(record.fields, "ID"), version);
       }
     },
     /** The latest version among the servers of the raft configuration, or null if the catalog doesn't contain it. */
@@ -27,4 +21,11 @@ export function createServerVersions() {
       return found.sort((a, b) => a.localeCompare(b, "en", { numeric: true })).at(-1) ?? null;
     },
   };
+}
+
+/** The Consul version of a record's node, or an empty string if the record doesn't name it. */
+export function versionIn({ kind, fields }: OtherRecord): string {
+  if (kind === "node") return textOf(fieldsOf(fields, "NodeMeta"), "consul-version");
+  const service = kind === "service" ? fieldsOf(fields, "Service") : null;
+  return textOf(service, "Service") === "consul" ? textOf(fieldsOf(service, "Meta"), "version") : "";
 }

@@ -52,6 +52,10 @@ export function readSide(
       pace.seen(record.offset + record.bytes);
       sink.other(record, raw);
     },
+    recognizes: (raw, offset) => {
+      pace.seen(offset + raw.length);
+      return sink.recognizes(raw, offset);
+    },
   });
   const stop = (): void => {
     verifier.abort();

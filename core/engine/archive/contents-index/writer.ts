@@ -29,7 +29,7 @@ export type ContentsIndexSummary = {
   readonly lateKeys: number;
 };
 
-export type ContentsIndexWriter = Required<RecordVisitor> & {
+export type ContentsIndexWriter = Required<Pick<RecordVisitor, "kv" | "other">> & {
   /**
    * Finishes the index. It can't be opened before.
    *

@@ -28,6 +28,7 @@ export function createRecordDecoder(
   const reader = new KvReader();
   const showKv = visitor?.kv;
   const showOther = visitor?.other;
+  const recognizes = visitor?.recognizes;
   const finishKv = (source: Uint8Array, range: RecordRange, hasHole: boolean): void => {
     counter.add(kvsType, range.bytes);
     if (showKv !== undefined) {
@@ -56,9 +57,10 @@ export function createRecordDecoder(
         return;
       }
       const raw = bytesOf(record);
-      const other = decode(raw, record, limits.recordValuesMax);
+      const isRecognized = recognizes !== undefined && callVisitor(recognizes, raw, record.offset);
+      const other = isRecognized ? null : decode(raw, record, limits.recordValuesMax);
       counter.add(record.type, record.bytes);
-      if (showOther !== undefined) {
+      if (showOther !== undefined && other !== null) {
         callVisitor(showOther, other, raw);
       }
     },

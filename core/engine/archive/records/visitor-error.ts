@@ -7,9 +7,9 @@ export class VisitorError extends Error {
   }
 }
 
-export function callVisitor<T extends unknown[]>(visit: (...args: T) => void, ...args: T): void {
+export function callVisitor<T extends unknown[], Result>(visit: (...args: T) => Result, ...args: T): Result {
   try {
-    visit(...args);
+    return visit(...args);
   } catch (error) {
     throw new VisitorError(error);
   }

@@ -102,4 +102,9 @@ export type RecordVisitor = {
   readonly kv?: (record: KvRecord) => void;
   /** `raw` contains the record's own bytes for `decodeRecord`. It is only valid during the call. */
   readonly other?: (record: OtherRecord, raw?: Uint8Array) => void;
+  /**
+   * Gets each record before `other`. If it returns true, the record isn't decoded and counts as valid, so the visitor
+   * must have seen the same one decoded.
+   */
+  readonly recognizes?: (raw: Uint8Array, offset: number) => boolean;
 };
