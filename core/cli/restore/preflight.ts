@@ -1,4 +1,4 @@
-import { outlineOf } from "#core/engine/archive/changes/index.ts";
+import { type Outline, outlineArchive, outlineOf } from "#core/engine/archive/changes/index.ts";
 import { compareArchives } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
@@ -76,8 +76,8 @@ export async function findReplacedWorkloads(
 ): Promise<WorkloadImpact | undefined> {
   if (safetyFile === null) return undefined;
   try {
-    const live = await indexOf({ open: () => readFile(safetyFile) });
-    return findWorkloadImpact({ live: await outlineOf(live), snapshot: await outlineOf(index) }, Date.now());
+    const live = await outlineFile(safetyFile);
+    return findWorkloadImpact({ live, snapshot: await outlineOf(index) }, Date.now());
   } catch {
     return workloadsIn(lines);
   }
@@ -89,9 +89,15 @@ function versionOf({ version, isServer }: RestoreTarget, ofServers: string | nul
   return isEnterprise(version) && !isEnterprise(ofServers) ? `${ofServers}+ent` : ofServers;
 }
 
-async function indexOf(archive: Pick<ArchiveFile, "open">): Promise<ContentsIndex> {
-  const { index } = await makeInMemory(archive);
-  if (index !== null) return index;
+async function indexOf(archive: ArchiveFile): Promise<ContentsIndex> {
+  return (await makeInMemory(archive)).index ?? rejectChanged();
+}
+
+async function outlineFile(file: string): Promise<Outline> {
+  return (await outlineArchive(readFile(file), createRunFingerprinter())) ?? rejectChanged();
+}
+
+function rejectChanged(): never {
   throw new AppError({
     code: "archive_invalid",
     userMessage: "The archive has changed since it was verified.",
@@ -136,7 +142,7 @@ async function compareWithLive(
   const report = await fetchSnapshot(target, file, undefined, new AbortController().signal);
   const open = () => readFile(file);
   const { summary } = await compareArchives(open, () => archive.open(), { primary });
-  const sides = { snapshot: await outlineOf(index), live: await outlineOf(await indexOf({ open })) };
+  const sides = { snapshot: await outlineOf(index), live: await outlineFile(file) };
   return {
     lines: liveLines({ ...sides, datacenter, targetVersion, nowMs: Date.now() }),
     total: summary?.total ?? null,

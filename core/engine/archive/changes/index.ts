@@ -14,6 +14,7 @@ export { countRecords, folderName } from "./counts.ts";
 export { type Earlier, type FoundMissing, findMissingKeys } from "./missing-keys.ts";
 export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
 export { type Outline, outlineOf } from "./outline.ts";
+export { outlineArchive } from "./outline-archive.ts";
 export { compareRecords } from "./record-changes.ts";
 export { isLasting, recordsOf } from "./records.ts";
 export { summarizeChanges } from "./summarize.ts";

@@ -1,5 +1,5 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { createOutliner } from "../changes/outline.ts";
+import { createOutlinePass } from "../changes/outline-archive.ts";
 import {
   type ContentsFacts,
   type ContentsIndexWriter,
@@ -47,25 +47,8 @@ type Indexing = {
 };
 
 function createOutlining(fingerprintKey: string): Indexing {
-  const inspector = createInspector({ kvDepth: 0 });
-  const outliner = createOutliner(createFingerprinter(fingerprintKey));
-  return {
-    visitor: {
-      kv: (record) => {
-        inspector.kv?.(record);
-        outliner.kv(record);
-      },
-      other: (record) => {
-        inspector.other?.(record);
-        outliner.other(record);
-      },
-    },
-    finish: (report) => {
-      if (!report.ok) return nothing;
-      const inspection = inspector.result(report);
-      return { ...nothing, inspection, outline: outliner.result(inspection) };
-    },
-  };
+  const { visitor, finish } = createOutlinePass(createFingerprinter(fingerprintKey));
+  return { visitor, finish: (report) => ({ ...nothing, ...finish(report) }) };
 }
 
 /** A failed index says nothing about the archive. It is dropped and can be created again later. */

@@ -67,9 +67,9 @@ async function take(
   const subject = { ...ofRestore, action: "snapshot.take", target, reason: note, correlationId };
   const { id, start } = await db.transaction(async (tx) => {
     await audit.write(subject, "intent", null, tx);
-    return snapshots.prepareTake(input, { ...by, ...from, source }, tx);
+    return snapshots.prepareTake(input, { ...by, ...from, source, onOutline: () => undefined }, tx);
   });
-  if (from.temporary !== undefined) contents.postponeIndex(id);
+  contents.postponeIndex(id);
   start(subject);
   return snapshots.ended(id);
 }

@@ -1,0 +1,44 @@
+import type { Inspection, VerifyReport } from "../contract.ts";
+import { createInspector } from "../inspect/inspector.ts";
+import type { RecordVisitor } from "../records/visitor.ts";
+import type { Fingerprinter } from "../redaction/redacted-value.ts";
+import { verifyArchive } from "../verify/verify-archive.ts";
+import { createOutliner, type Outline } from "./outline.ts";
+
+type OutlinePass = {
+  readonly visitor: RecordVisitor;
+  /** null if the archive isn't good. */
+  readonly finish: (report: VerifyReport) => { inspection: Inspection; outline: Outline } | null;
+};
+
+/** Inspects and outlines an archive while it is verified. */
+export function createOutlinePass(fingerprintOf: Fingerprinter): OutlinePass {
+  const inspector = createInspector({ kvDepth: 0 });
+  const outliner = createOutliner(fingerprintOf);
+  return {
+    visitor: {
+      kv: (record) => {
+        inspector.kv?.(record);
+        outliner.kv(record);
+      },
+      other: (record) => {
+        inspector.other?.(record);
+        outliner.other(record);
+      },
+    },
+    finish: (report) => {
+      if (!report.ok) return null;
+      const inspection = inspector.result(report);
+      return { inspection, outline: outliner.result(inspection) };
+    },
+  };
+}
+
+/** null if the archive isn't good. */
+export async function outlineArchive(
+  source: AsyncIterable<Uint8Array>,
+  fingerprintOf: Fingerprinter,
+): Promise<Outline | null> {
+  const { visitor, finish } = createOutlinePass(fingerprintOf);
+  return finish(await verifyArchive(source, { visitor }))?.outline ?? null;
+}
