@@ -1,0 +1,137 @@
+import { z } from "zod";
+import type { SnapshotState } from "#core/backup/snapshots/names.ts";
+import { recordKinds } from "#core/engine/archive/contract.ts";
+import { typedString } from "#core/kernel/typed-string.ts";
+import { datacenterHealth } from "#core/platform/clusters/contract.ts";
+import { impactChanges, impactGroups, preflightNames } from "./names.ts";
+
+export const preflightLine = z.object({
+  name: z.enum(preflightNames),
+  result: z.enum(["pass", "warning", "block"]),
+  /** A sentence without a full stop: "Your token disappears after the restore". */
+  title: z.string(),
+  /** The reason with numbers and names. Can be empty. */
+  detail: z.string(),
+  /** How to fix a warning or a blocker. Empty for a passed check. */
+  todo: z.string(),
+  /** For a warning: what the user confirms, in the first person ("I can still sign in to Consul with a token …"). */
+  accept: z.string(),
+  /** The warning follows from any restore onto empty servers, so the console doesn't ask. `accepted` still needs it. */
+  isExpected: z.boolean().optional(),
+});
+export type PreflightLine = z.infer<typeof preflightLine>;
+
+const counts = { comesBack: z.number(), reverts: z.number(), disappears: z.number() };
+export const impactKey = z.object({
+  /** The key's text; not UTF-8 shows as replacement characters. */
+  label: z.string(),
+  change: z.enum(impactChanges),
+  /** The value's bytes now, and in the snapshot; null where the key isn't there. */
+  liveBytes: z.number().nullable(),
+  snapshotBytes: z.number().nullable(),
+  /** Looks like a credential by its name. */
+  closed: z.boolean(),
+});
+export const impact = z.object({
+  /** ISO time at which the live state was read. */
+  readAt: z.string(),
+  /** The target only has what Consul itself writes on new servers. */
+  isTargetEmpty: z.boolean().optional(),
+  total: z.object(counts),
+  /** How many of these belong to the primary datacenter, which sends them again. */
+  replicated: z.number().default(0),
+  groups: z.array(z.object({ group: z.enum(impactGroups), ...counts })),
+  kinds: z.array(z.object({ kind: z.enum(recordKinds), typeName: z.string(), ...counts })),
+  /** The first keys by name; the rest are in the comparison. */
+  keys: z.array(impactKey),
+  keysTotal: z.number(),
+  /** `/comparisons?id=<id>` shows all differences while this process keeps them. */
+  comparisonId: z.string(),
+});
+export type Impact = z.infer<typeof impact>;
+
+const snapshotFacts = z.object({
+  id: z.string(),
+  takenAt: z.string(),
+  datacenter: z.string().nullable(),
+  clusterName: z.string(),
+  note: z.string(),
+  raftIndex: z.number().nullable(),
+  archiveBytes: z.number().nullable(),
+  state: typedString<SnapshotState>(),
+  consulVersion: z.string().nullable(),
+});
+/** Whether a restore can run without a safety snapshot, and the reason as a sentence. */
+export const withoutSafety = z.object({ allowed: z.boolean(), why: z.string() });
+export type WithoutSafety = z.infer<typeof withoutSafety>;
+const targetHealth = datacenterHealth.pick({
+  clusterId: true,
+  clusterName: true,
+  datacenter: true,
+  state: true,
+  leader: true,
+  problem: true,
+  consulVersion: true,
+  serversTotal: true,
+  serversHealthy: true,
+  raftIndex: true,
+});
+/** The target's current state, read again with each request. */
+const targetFacts = targetHealth.extend({
+  /** Whether restores into it require approval. */
+  needsApproval: z.boolean(),
+  /** The size and duration of its last snapshot, as an estimate for the safety snapshot. null: there is none. */
+  lastSnapshotBytes: z.number().nullable(),
+  lastSnapshotMs: z.number().nullable(),
+  /** The duration of its last restore, from the first byte to the end of the comparison. null: there was none. */
+  expectedMs: z.number().nullable(),
+  withoutSafety,
+});
+export const preflight = z.object({
+  id: z.string(),
+  state: z.enum(["running", "ready", "failed"]),
+  /** The current step: `target`, `comparing`, and finally `done`. */
+  phase: z.enum(["target", "taking", "comparing", "done"]),
+  /** 0 to 1 where known. */
+  progress: z.number().nullable(),
+  snapshot: snapshotFacts,
+  target: targetFacts,
+  byName: z.string(),
+  startedAt: z.string(),
+  finishedAt: z.string().nullable(),
+  /** After this time, it must run again. null until it is ready. */
+  validUntil: z.string().nullable(),
+  /** Blockers first, then warnings, then passed checks. Grows during the preflight. */
+  lines: z.array(preflightLine),
+  /** null until it is ready, or if the live state could not be read (a blocker says why). */
+  impact: impact.nullable(),
+  failureText: z.string().nullable(),
+});
+export type Preflight = z.infer<typeof preflight>;
+
+export const snapshotAndTarget = {
+  snapshotId: z.string().min(1).max(60),
+  clusterId: z.string().min(1).max(60),
+  datacenter: z.string().trim().min(1).max(200),
+};
+export const oneTimeToken = z.string().trim().max(4096).optional();
+export const startPreflightInput = z.object({
+  ...snapshotAndTarget,
+  /** The token that the restore will use instead of the cluster's; never stored. */
+  token: oneTimeToken,
+});
+export type StartPreflightInput = z.input<typeof startPreflightInput>;
+
+/** Whether a token is in the snapshot and is a management token. For "Check token". The token is not stored. */
+export const checkTokenInput = z.object({
+  id: z.string().min(1).max(60),
+  token: z.string().trim().min(1).max(4096),
+});
+export const tokenCheck = z.object({
+  inSnapshot: z.boolean(),
+  /** null if it isn't in the snapshot. */
+  accessorId: z.string().nullable(),
+  isManagement: z.boolean(),
+  text: z.string(),
+});
+export type TokenCheck = z.infer<typeof tokenCheck>;
