@@ -10,14 +10,19 @@ import { wireSnapshots } from "./services/snapshots.ts";
 
 export type Services = ReturnType<typeof createServices>;
 
-/** Creates the services of all features, lower layers first. None of them works until it is called or started. */
+/** Creates the services of all features, lower layers first. This starts no background work. */
 export function createServices(base: Base, options: TestIntervals) {
-  const backup = { ...base, ...createBackupServices(base, options) };
-  const databaseBackups = wireDatabaseBackups(backup, options);
-  const notifications = wireNotifications(backup);
-  const inspection = wireInspection({ ...backup, ...notifications }, options);
-  const lower = { ...backup, ...databaseBackups, ...notifications, ...inspection };
-  return { ...lower, ...wireRestores(lower), ...wireMonitoring(lower), tickets: base.access.tickets };
+  const withBackup = { ...base, ...createBackupServices(base, options) };
+  const databaseBackups = wireDatabaseBackups(withBackup, options);
+  const notifications = wireNotifications(withBackup);
+  const inspection = wireInspection({ ...withBackup, ...notifications }, options);
+  const lowerLayers = { ...withBackup, ...databaseBackups, ...notifications, ...inspection };
+  return {
+    ...lowerLayers,
+    ...wireRestores(lowerLayers),
+    ...wireMonitoring(lowerLayers),
+    tickets: base.access.tickets,
+  };
 }
 
 export type BackupServices = ReturnType<typeof createBackupServices>;

@@ -1,4 +1,4 @@
-// The program of the thread that simulate-aside.ts starts.
+// The program of the thread that simulate-in-thread.ts starts.
 import { parentPort, workerData } from "node:worker_threads";
 import { simulate } from "./simulate.ts";
 

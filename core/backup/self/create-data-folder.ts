@@ -18,8 +18,8 @@ export type NewFiles = {
   /** @returns the SHA-256 of the written data. */
   write(name: string, content: AsyncIterable<Buffer>): Promise<string>;
   drop(name: string): Promise<void>;
-  /** The path of a file until all are verified. */
-  unfinished(name: string): string;
+  /** Where a file is until all files are verified and get their final names. */
+  temporaryPath(name: string): string;
 };
 
 /**
@@ -38,13 +38,14 @@ export async function createDataFolder<Report extends { names: readonly string[]
     name.startsWith(`${archivesName}/`)
       ? path.join(archives, path.posix.basename(name))
       : path.join(dataFolder, ...name.split("/"));
-  const unfinished = (name: string) => `${pathOf(name)}${unfinishedSuffix}`;
+  const temporaryPath = (name: string) => `${pathOf(name)}${unfinishedSuffix}`;
   const journal = path.join(dataFolder, journalName);
-  const leftovers = async () => [
+  const listLeftovers = async () => [
     ...(await leftoversIn(dataFolder, dataFolder, "set SNAPKEEP_DATA to another folder")),
     ...(withArchives ? await leftoversIn(archives, dataFolder, "restore with --without-archives") : []),
   ];
-  await leftovers();
+  // This throws if a folder has other files, before anything is created in it.
+  await listLeftovers();
   await makeFolder(dataFolder);
   const unlock = lockInstance(path.join(dataFolder, lockName));
   const createdFiles: string[] = [];
@@ -53,23 +54,24 @@ export async function createDataFolder<Report extends { names: readonly string[]
     return writeFile(file, content);
   }
   try {
-    // Only under the lock, because they can be those of a running restore. The journal vouches for the others.
-    for (const file of await leftovers()) if (file !== journal) await rm(file, { force: true });
+    // Without the lock, these could be the files of a running restore. The journal is deleted last, because only it
+    // marks files that already have their final names as leftovers.
+    for (const file of await listLeftovers()) if (file !== journal) await rm(file, { force: true });
     await rm(journal, { force: true });
-    const drop = (name: string) => rm(unfinished(name), { force: true });
+    const drop = (name: string) => rm(temporaryPath(name), { force: true });
     const report = await fill({
-      unfinished,
-      write: (name, content) => write(unfinished(name), content),
+      temporaryPath,
+      write: (name, content) => write(temporaryPath(name), content),
       drop,
     });
     const otherNames = report.names.filter((name) => name !== databaseName);
     if (env.isRehearsal) {
-      await write(unfinished(rehearsalName), [Buffer.from(rehearsalText)]);
+      await write(temporaryPath(rehearsalName), [Buffer.from(rehearsalText)]);
       otherNames.push(rehearsalName);
     }
     await write(journal, [Buffer.from(otherNames.map(pathOf).join("\n"))]);
     for (const name of [...otherNames, databaseName]) {
-      await rename(unfinished(name), pathOf(name));
+      await rename(temporaryPath(name), pathOf(name));
       createdFiles.push(pathOf(name));
     }
     await rm(journal);

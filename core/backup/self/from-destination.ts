@@ -39,7 +39,7 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
     async (newFiles) => {
       const restored = await chosen.restore(newFiles);
       const note = restoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
-      noteInCopy(newFiles.unfinished(databaseName), restoredKey, note);
+      noteInCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
       return restored;
     },
   );

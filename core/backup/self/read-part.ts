@@ -85,8 +85,8 @@ const isSame = (one: Buffer, other: Buffer | undefined): boolean =>
   one.length === other?.length && timingSafeEqual(one, other);
 
 async function applyChanges(newFiles: NewFiles, about: PartAbout, blocks: readonly number[]): Promise<void> {
-  const database = await open(newFiles.unfinished(databaseName), "r+");
-  const changes = await open(newFiles.unfinished(changesName), "r");
+  const database = await open(newFiles.temporaryPath(databaseName), "r+");
+  const changes = await open(newFiles.temporaryPath(changesName), "r");
   try {
     let from = 0;
     for (const block of blocks) {

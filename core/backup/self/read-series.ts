@@ -56,7 +56,7 @@ async function applyParts(reading: Reading, most: number): Promise<Applied | nul
 }
 
 async function examine({ newFiles }: Reading, about: PartAbout): Promise<ReturnType<typeof examineCopy>> {
-  const file = newFiles.unfinished(databaseName);
+  const file = newFiles.temporaryPath(databaseName);
   const sumOfSums = createHash("sha256");
   for await (const block of createReadStream(file, { highWaterMark: blockBytes }))
     sumOfSums.update(

@@ -33,7 +33,7 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
       for (const name of sums.keys()) if (!names.includes(name)) await newFiles.drop(name);
       // A rehearsal doesn't get production's archive folder, so it uses the copies.
       const note = restoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
-      noteInCopy(newFiles.unfinished(databaseName), restoredKey, note);
+      noteInCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
       return { names };
     });
     return {

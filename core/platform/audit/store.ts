@@ -28,6 +28,7 @@ import { parseStoredRow, parseStoredRows } from "./rows.ts";
 
 /** The data of a new entry. The store adds the entry number, the hash and the seal. */
 export type NewAuditEntry = Omit<Columns, "entry"> & ColumnTypes["AuditEntry"];
+/** The number and hash of the latest entry, with their signature. */
 export type Head = Link & { seal: string };
 /** A segment's row in the database, with times as stored. */
 export type SegmentRow = {
@@ -43,6 +44,7 @@ export type SegmentRow = {
   fileBytes: number;
   archivedAt: string | null;
 };
+/** `first` and `last` are the entry numbers in the database, without archived entries. */
 export type Bounds = { head: Head | null; first: number | null; last: number | null; segments: SegmentRow[] };
 export type AuditStore = ReturnType<typeof createAuditStore>;
 
@@ -118,12 +120,13 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
   async function appendIn(tx: Tx, newEntry: NewAuditEntry): Promise<number> {
     if (knownHead !== null) {
       const { hash: previousHash, entry: last } = knownHead;
-      const entry = await appendAt(tx, newEntry, { entry: last + 1, previousHash });
+      const entry = await appendAfterHead(tx, newEntry, { entry: last + 1, previousHash });
       if (entry !== null) return entry;
     }
     const position = await nextPosition(tx);
-    const appended = position.isHead ? await appendAt(tx, newEntry, position) : null;
+    const appended = position.followsHead ? await appendAfterHead(tx, newEntry, position) : null;
     if (appended !== null) return appended;
+    // The head is missing, forged or behind the last row, so the row and a new head are written separately.
     const { fields, hash, seal, headSeal } = toChainedRow(newEntry, position);
     const { entry } = position;
     await tx.$executeRawUnsafe(insertSql, ...fields.slice(1), hash, seal);
@@ -135,8 +138,12 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
 
   type ChainPosition = { entry: number; previousHash: string };
 
-  /** @returns null if the row doesn't belong there. Nothing is written then. */
-  async function appendAt(tx: Tx, newEntry: NewAuditEntry, position: ChainPosition): Promise<number | null> {
+  /** @returns null if the head has moved or the position is taken. Nothing is written then. */
+  async function appendAfterHead(
+    tx: Tx,
+    newEntry: NewAuditEntry,
+    position: ChainPosition,
+  ): Promise<number | null> {
     const row = toChainedRow(newEntry, position);
     if (!(await onDatabase.append(tx, row))) return null;
     knownHead = { entry: position.entry, hash: row.hash };
@@ -153,13 +160,13 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
    * The position of the next row. A missing or forged head isn't repaired from the last row, because that would hide a
    * truncated log. Instead, the row starts a new chain, and verifying always finds the break.
    */
-  async function nextPosition(tx: Tx): Promise<ChainPosition & { isHead: boolean }> {
+  async function nextPosition(tx: Tx): Promise<ChainPosition & { followsHead: boolean }> {
     const [locked] = await queryTexts(boundsSql.lockHead, tx);
     if (locked !== undefined) {
       const [head, last] = parseTransientJson<[Head, number | null]>(locked);
       if (head.seal === seals.head(head.entry, head.hash)) {
         const entry = Math.max(head.entry, last ?? 0) + 1;
-        return { entry, previousHash: head.hash, isHead: entry === head.entry + 1 };
+        return { entry, previousHash: head.hash, followsHead: entry === head.entry + 1 };
       }
     }
     // To a process with a replaced key, the head only looks forged. Its row would break the chain forever.
@@ -168,7 +175,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     return {
       entry: Math.max(last ?? 0, segments.at(-1)?.lastEntry ?? 0) + 1,
       previousHash: firstPreviousHash,
-      isHead: false,
+      followsHead: false,
     };
   }
 
@@ -177,7 +184,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     dialect,
     onDatabase,
 
-    /** The latest entry up to this one about a restore of the database; null if there is none. */
+    /** The number of the latest entry that records a restore of the database, up to `entry`; null if there is none. */
     async restoredBefore(entry: number): Promise<number | null> {
       const latest = dialect.jsonText(dialect.jsonArray(`max("entry")`));
       const query = `SELECT ${latest} AS "json" FROM "AuditEntry" WHERE "action" = 'records.restore' AND "entry" <= ${givenEntry}`;
@@ -217,7 +224,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       );
       return (await queryTexts(query))[0] ?? null;
     },
-    /** Both ends of the log at the same time. */
+    /** Reads both ends of the log in one statement, so that they are consistent. */
     bounds: (tx?: Tx): Promise<Bounds> => queryJson(boundsSql.bounds, tx),
     /** Whether there are rows but none has a hash, as before the first start after the upgrade. */
     isUnchained: (): Promise<boolean> =>
@@ -262,13 +269,13 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
           data: { seal: next.segment(one) },
         });
     },
-    /** @returns how many rows went. */
+    /** @returns the number of deleted rows. */
     removeEntries: (first: number, last: number): Promise<number> =>
       db.prisma.$executeRawUnsafe(`DELETE FROM "AuditEntry" WHERE "entry" BETWEEN ? AND ?`, first, last),
 
     setting: (key: string) => readSetting(db.prisma, key),
     putSetting: (key: string, value: string) => writeSetting(db.prisma, key, value),
-    /** Adds an ending to the keys with this beginning. */
+    /** Appends `suffix` to the key of each setting that starts with `prefix`. */
     renameSettings: (prefix: string, suffix: string): Promise<number> =>
       db.prisma.$executeRawUnsafe(
         `UPDATE "Setting" SET "key" = "key" || ? WHERE substr("key", 1, ${prefix.length}) = ?`,

@@ -21,7 +21,7 @@ export async function endInterrupted(
   // If a row couldn't be updated, its audit entry stays open until the next start.
   const recovered = {
     ...settled,
-    acts: settled.left > 0 ? 0 : await openIntents.settle(restoresLeft.openIntents),
+    acts: settled.left > 0 ? 0 : await openIntents.closeInterrupted(restoresLeft.openIntents),
   };
   if (Object.values(recovered).some((count) => count > 0))
     log.warn({ recovered }, "cleaned up after the previous process");

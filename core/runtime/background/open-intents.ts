@@ -6,20 +6,23 @@ import type { AuditService } from "#core/platform/audit/index.ts";
 const sweepEveryMs = 3_600_000;
 const neverUsed = "The link was not used.";
 
-/** Ensures that every intent in the audit log gets an outcome. */
+/**
+ * An intent is the audit entry that is written before an action. It is open until a second entry has the outcome.
+ * This writes the outcomes that no action will write: those of unused links, and of actions that a crash interrupted.
+ */
 export function createOpenIntents(deps: { audit: AuditService; tickets: TicketService; log: Logger }) {
   const { audit, tickets, log } = deps;
 
-  /** An unused ticket has an intent entry. It gets its outcome a day later. */
-  async function sweep(): Promise<void> {
+  /** A ticket is the link of an upload or a download. An unused one gets its outcome a day after it has expired. */
+  async function closeUnusedTickets(): Promise<void> {
     const unused = new Set((await tickets.sweep()).map((ticket) => ticket.correlationId));
-    // Also without tickets: each search starts where the last one ended, so that none has to read months of entries.
+    // Searches even if no ticket is unused. Each search starts where the last one ended, so regular ones stay short.
     for (const intent of await audit.openIntents()) {
       if (unused.has(intent.correlationId)) await audit.write(intent, "failed", neverUsed);
     }
   }
 
-  const rounds = createRounds(sweep, {
+  const rounds = createRounds(closeUnusedTickets, {
     name: "unused links",
     firstAfterMs: 0,
     everyMs: sweepEveryMs,
@@ -33,13 +36,13 @@ export function createOpenIntents(deps: { audit: AuditService; tickets: TicketSe
      * @param resumed correlation IDs of resumed actions
      * @returns the number of closed entries
      */
-    async settle(resumed: ReadonlySet<string>): Promise<number> {
-      const { open, late } = await tickets.unused();
+    async closeInterrupted(resumed: ReadonlySet<string>): Promise<number> {
+      const { open: validTickets, late: expiredTickets } = await tickets.unused();
       const interrupted = (await audit.openIntents()).filter(
-        ({ correlationId }) => !open.has(correlationId) && !resumed.has(correlationId),
+        ({ correlationId }) => !validTickets.has(correlationId) && !resumed.has(correlationId),
       );
       for (const intent of interrupted)
-        if (late.has(intent.correlationId)) await audit.write(intent, "failed", neverUsed);
+        if (expiredTickets.has(intent.correlationId)) await audit.write(intent, "failed", neverUsed);
         else await audit.write(intent, "unknown", "Snapkeep stopped before this finished.");
       return interrupted.length;
     },

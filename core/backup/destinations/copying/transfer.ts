@@ -34,8 +34,8 @@ export async function copyTo(
   throw new AppError({ code: "storage_failed", userMessage });
 }
 
-/** Removes the object that a new copy replaces. */
-export async function removeBefore(
+/** Removes the objects that a new copy replaces. */
+export async function removeReplacedObjects(
   { removeReplaced }: Pick<Deletion, "removeReplaced">,
   driver: Driver,
   { id, objectName, version }: Pick<CopyRecord, "id" | "objectName" | "version">,

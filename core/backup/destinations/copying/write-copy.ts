@@ -14,7 +14,7 @@ import type { Ownership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import type { Checks } from "../verification/checks.ts";
 import { hiddenVersionOf } from "../verification/hidden-version.ts";
-import { copyTo, removeBefore } from "./transfer.ts";
+import { copyTo, removeReplacedObjects } from "./transfer.ts";
 
 /** The last delay repeats, so an unreachable destination is tried twice a day for as long as it takes. */
 const retryDelaysMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minuteMs);
@@ -30,7 +30,8 @@ export type CopyWriterDeps = {
   clock: Clock;
   log: Logger;
 };
-type WrittenCopy = Stored & { objectName?: string; copiedAt: Date };
+/** `objectName` is only set if the file was written now, and not if an existing one was verified. */
+type VerifiedCopy = Stored & { objectName?: string; copiedAt: Date };
 /** Passes the bytes of an archive to `put`. */
 type ArchiveSource = (put: (bytes: Readable) => Promise<void>) => Promise<void>;
 
@@ -48,7 +49,7 @@ export function createCopyWriter(
 ) {
   const { store, drivers, ownership, deletion, snapshots, checks, locks, clock, log } = deps;
   const now = (): Date => new Date(clock.nowMs());
-  /** Snapshots that are currently read, and the destination that reads them. */
+  /** The name of the destination that each snapshot is being copied to. */
   const destinationBySnapshot = new Map<string, string>();
   snapshots.addChangeGuard(async (id) => {
     const name = destinationBySnapshot.get(id);
@@ -68,7 +69,7 @@ export function createCopyWriter(
   ): Promise<void> {
     const { userMessage: text, said } = failure;
     const waiting = { state: "waiting", text, said } as const;
-    // A stop says nothing about the destination.
+    // The transfer was cancelled, which doesn't count as a failure of the destination.
     if (driver.signal.aborted) return void (await store.update(copy.id, { ...waiting, nextTryAt: now() }));
     log.warn({ snapshotId: copy.snapshotId, destination: name, reason: fullText(failure) }, "copy failed");
     const waitMs = retryDelaysMs[Math.min(copy.attempts, retryDelaysMs.length - 1)] ?? dayMs;
@@ -78,8 +79,8 @@ export function createCopyWriter(
   }
 
   /**
-   * Reads the known version, or else what the name leads to, or else what its deletion has hidden. A bucket that was
-   * restored or replicated has the file, but not its version.
+   * Reads the first of these that exists: the recorded version, the current one, and one that a deletion has hidden.
+   * A bucket that was restored or replicated has the file, but not the recorded version.
    */
   async function readExisting(
     driver: Driver,
@@ -106,7 +107,7 @@ export function createCopyWriter(
     destination: DestinationRecord,
     driver: Driver,
     copy: CopyRecord,
-  ): Promise<WrittenCopy | null> {
+  ): Promise<VerifiedCopy | null> {
     const snapshot = await snapshotOf(copy);
     // The file of another program or installation is only read.
     const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
@@ -122,11 +123,12 @@ export function createCopyWriter(
       return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? now(), ...lock };
     }
     if (condition === "hidden") {
-      // Downloads need the version for as long as writing fails.
+      // Saved first, so that downloads can use the hidden version even if the write fails.
       await store.update(copy.id, { version });
       return write(destination, driver, { ...copy, version }, fromVersion(driver, copy.objectName, version));
     }
-    if (typeof condition === "string" && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
+    const isKnownBad = typeof condition === "string";
+    if (isKnownBad && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
       return write(destination, driver, copy, fromArchive);
     if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
     else await checks.noteBad({ ...copy, state: "copying" }, condition);
@@ -143,7 +145,7 @@ export function createCopyWriter(
       stored = await copyTo(deletion, driver, copy, source, options).finally(() => source.destroy());
     };
     await from(put);
-    await removeBefore(deletion, driver, copy, stored);
+    await removeReplacedObjects(deletion, driver, copy, stored);
     const lock = stored.lockedUntil === null ? {} : await locks.read(driver, { ...copy, ...stored });
     return { ...stored, ...lock, objectName: copy.objectName, copiedAt: now() };
   }
@@ -156,17 +158,17 @@ export function createCopyWriter(
       destinationBySnapshot.set(snapshotId, destination.name);
       await store.update(id, { state: "copying" });
       try {
-        const written = await readOrWrite(destination, driver, copy);
-        if (written === null) return true;
-        // If the disk was unmounted since the last check, this copy is in the folder below it, not on the disk.
-        const isDisk = destination.kind === "folder";
-        const holdReason = isDisk ? await ownership.whyHeld(destination, driver, { atOnce: true }) : null;
+        const verified = await readOrWrite(destination, driver, copy);
+        if (verified === null) return true;
+        // If the disk was unmounted since the last check, this copy went into the empty mount point.
+        const isFolder = destination.kind === "folder";
+        const holdReason = isFolder ? await ownership.whyHeld(destination, driver, { atOnce: true }) : null;
         if (holdReason !== null) {
-          const isBelowMountPoint = written.objectName !== undefined;
+          const wasJustWritten = verified.objectName !== undefined;
           await store.update(id, {
             state: "waiting",
             text: holdReason,
-            ...(isBelowMountPoint && { copiedAt: null }),
+            ...(wasJustWritten && { copiedAt: null }),
           });
           return false;
         }
@@ -174,7 +176,7 @@ export function createCopyWriter(
           state: "good",
           attempts: 0,
           nextTryAt: null,
-          ...written,
+          ...verified,
           checkedAt: now(),
           text: null,
         });
