@@ -127,6 +127,7 @@ export function createCopyWriter(
       await store.update(copy.id, { version });
       return write(destination, driver, { ...copy, version }, fromVersion(driver, copy.objectName, version));
     }
+    // A read error doesn't prove that the file is bad, so it is no reason to overwrite it.
     const isKnownBad = typeof condition === "string";
     if (isKnownBad && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
       return write(destination, driver, copy, fromArchive);
