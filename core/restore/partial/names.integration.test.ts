@@ -113,7 +113,7 @@ it("a rejected name doesn't affect other keys, and the plan lists it with a solu
   const odd = [" first", "last ", "a%20b", "/slash", "up/../down"];
   const names = [...Array.from({ length: 200 }, (_, at) => `plain/${at}`), ...odd];
   const { plan, applied, live } = await cleanUpAfterCrash(names, [{ prefix: "" }]);
-  expect(applied).toMatchObject({ state: "applied" });
+  expect(applied).toMatchObject({ state: checksNames ? "partial" : "applied" });
   expect(live.size).toBe(checksNames ? 200 : 205);
   if (!checksNames) return expect(plan.notes).toEqual([]);
   expect(plan.notes).toEqual([
