@@ -19,7 +19,7 @@ import { startStandby } from "./start-standby.ts";
 import { createStaticFiles } from "./static-files.ts";
 
 // V8 otherwise lets garbage grow to a multiple of the data in use, which a long job reaches.
-setFlagsFromString("--heap-growing-percent=30");
+setFlagsFromString("--heap-growing-percent=20");
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 /** In a build, all files are beside the program. Otherwise they are in the checkout. */
