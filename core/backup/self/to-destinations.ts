@@ -102,7 +102,9 @@ export function createDestinationBackups(deps: Deps) {
     }
   }
 
-  const rounds = createRounds(runRound, {
+  /** Resolves when the parts that a killed process was packing are gone. */
+  let cleared = Promise.resolve();
+  const rounds = createRounds(() => cleared.then(runRound), {
     name: "database backups",
     everyMs: deps.backupsEveryMs ?? checkEveryMs,
     log,
@@ -131,8 +133,10 @@ export function createDestinationBackups(deps: Deps) {
     },
     /** For alerts: whether each destination gets the database. */
     uses: async () => Promise.all((await store.destinations()).map(states.standingOf)),
-    async start(): Promise<void> {
-      await rm(folder, { recursive: true, force: true });
+    start(): void {
+      cleared = rm(folder, { recursive: true, force: true }).catch((error: unknown) =>
+        log.warn({ err: error }, "unfinished backups could not be removed"),
+      );
       rounds.start();
     },
     async stop(): Promise<void> {
@@ -149,6 +153,6 @@ export const noBackups: ReturnType<typeof createDestinationBackups> = {
   viewOf: async () => ({ backup: null, databaseUse: "none" }),
   states: async () => [],
   uses: async () => [],
-  start: async () => undefined,
+  start: () => undefined,
   stop: async () => undefined,
 };
