@@ -1,24 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import {
-  ago,
-  daysAgo,
-  dc1,
-  prepareDeletionFixtures,
-  type Step,
-} from "../../../testing/fixtures/deletion-fixture.ts";
-import { type RetentionFixture, withRetention } from "../../../testing/fixtures/retention-fixture.ts";
-import { refusal } from "../../../testing/refusal.ts";
+import { ago, daysAgo, dc1, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures, type RetentionFixture } from "#testing/fixtures/retention-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import { noRules } from "./names.ts";
 import type { RetentionRecord } from "./store.ts";
 
 type Change = Partial<RetentionRecord>;
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 const input = { ...noRules, last: 5, clusterId: "c", datacenter: null, enabled: true };
 
 /** The cluster `c` has the rules `g`, which keep five snapshots. */
 async function fixtureWith(...more: Change[]) {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   await fixture.addCluster("c");
   for (const rules of [...more, {}]) await fixture.putRules({ last: 5, ...rules });
   return fixture;

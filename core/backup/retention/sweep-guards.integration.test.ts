@@ -5,21 +5,20 @@ import {
   daysAgo,
   dc1,
   inTurn,
-  prepareDeletionFixtures,
   type SnapshotChange,
   type Step,
   series,
-} from "../../../testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "../../../testing/fixtures/retention-fixture.ts";
+} from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createSweep } from "./sweep.ts";
 
 type Fixture = Awaited<ReturnType<typeof fixtureWith>>;
 type Row = [string, Step<Fixture>];
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 
 /** The rules only keep the snapshot `new`. */
 async function fixtureWith(others: Record<string, SnapshotChange>) {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   const { snapshots, retention, db } = fixture;
   await fixture.addCluster("c");
   await fixture.putRules();

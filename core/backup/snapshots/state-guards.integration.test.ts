@@ -5,25 +5,19 @@ import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
-import {
-  ago,
-  inTurn,
-  prepareDeletionFixtures,
-  type SnapshotChange,
-  type Step,
-} from "#testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { ago, inTurn, type SnapshotChange, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { goodStateOf } from "./outcomes.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 const archive = writeArchive();
 const checksumOf = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
 
 /** The snapshot `s` has a real archive. `other` shows that the folder is the right one. */
 async function openFixture() {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   await fixture.addSnapshots({
     s: { archiveBytes: archive.length, archiveSha256: checksumOf(archive) },
     other: {},

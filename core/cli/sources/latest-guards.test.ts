@@ -1,11 +1,9 @@
 import { randomBytes } from "node:crypto";
-import { mkdirSync, writeFileSync } from "node:fs";
-import path from "node:path";
 import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { runHere } from "#testing/fixtures/command-fixture.ts";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 
 type Files = Record<string, Uint8Array | string>;
 
@@ -32,12 +30,7 @@ async function encrypted(archive: Buffer, identity = key): Promise<Uint8Array> {
 }
 
 function runWith(files: Files, args: string[]) {
-  const folder = makeTempFolder("snapkeep-latest-");
-  onTestFinished(() => removeTempFolder(folder));
-  for (const [name, content] of Object.entries({ kit: `# The kit\r\n${key.toLowerCase()}\r\n`, ...files })) {
-    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    writeFileSync(path.join(folder, name), content);
-  }
+  const folder = folderWith({ kit: `# The kit\r\n${key.toLowerCase()}\r\n`, ...files });
   return runHere(folder, args);
 }
 

@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from "vitest";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { keyOf } from "#core/kernel/permission.ts";
-import { daysAgo, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { daysAgo } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createCountStore } from "./count-store.ts";
 import { createLossStore } from "./losses/store.ts";
 import { createUsualCounts, type UsualCounts } from "./usual-counts.ts";
@@ -51,13 +51,13 @@ const rows: Record<string, Row> = {
   },
 };
 
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 const toDatacenter = (datacenter: string) => ({ clusterId: "c", datacenter });
 let found: Awaited<ReturnType<UsualCounts["latestFull"]>>;
 
 // Each row is a datacenter, and all are read at once, as for the forecast.
 beforeAll(async () => {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   const { prisma } = fixture.db;
   await fixture.addCluster("c");
   for (const [name, { taken }] of Object.entries(rows)) {

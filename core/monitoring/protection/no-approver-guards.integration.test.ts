@@ -1,23 +1,26 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
 import { z } from "zod";
 import { operation } from "#core/engine/db/index.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import { cluster, settingsWith } from "#testing/data/protection-settings.ts";
-import { type ApprovalFixture, dc1, openApprovalFixture, user } from "#testing/fixtures/approval-fixture.ts";
+import {
+  type ApprovalFixture,
+  dc1,
+  prepareApprovalFixture,
+  user,
+} from "#testing/fixtures/approval-fixture.ts";
 import { createApprovalGuard } from "./approval-guard.ts";
 import type { ClusterSettings } from "./protection.ts";
 
 type Change = Partial<ClusterSettings>;
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
 beforeEach(async () => {
-  await fixture.reset();
   const prod = await fixture.prisma.cluster.findFirstOrThrow();
   await fixture.prisma.cluster.create({ data: { ...prod, id: "c-stage", name: "stage" } });
 });
-afterAll(() => fixture.close());
 
 const settings = (prod: Change, stage: Change) =>
   settingsWith({ clusters: [cluster({ id: dc1.clusterId, ...prod }), cluster({ id: "c-stage", ...stage })] });

@@ -1,20 +1,18 @@
 import { rootCertificates } from "node:tls";
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import {
   type ApprovalFixture,
   dc1,
-  openApprovalFixture,
+  prepareApprovalFixture,
   restoreRow,
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterInput } from "./contract.ts";
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
-beforeEach(() => fixture.reset());
-afterAll(() => fixture.close());
 
 const ok = /^ok$/;
 const address = "http://consul.invalid";

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { startedBy } from "#core/platform/jobs/index.ts";
@@ -6,8 +6,8 @@ import {
   type ApprovalFixture,
   at,
   dc1,
-  openApprovalFixture,
   partialRestoreRow,
+  prepareApprovalFixture,
   restoreRow,
   system,
   tokenOf,
@@ -27,11 +27,10 @@ const otherCluster = { clusterId: "c-other" };
 const confirmed = { confirmDatacenter: "dc1", reason: "a test of approvals" };
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
 beforeEach(async () => {
-  await fixture.reset();
   await fixture.addSnapshot("s-1");
   const about = { ...dc1, clusterName: "prod", snapshotId: "s-1", archiveSha256: "checksum", byName: "ada" };
   const times = { clusterUpdatedAt: at(0), startedAt: at(0), finishedAt: at(0) };
@@ -39,7 +38,6 @@ beforeEach(async () => {
     data: { id: "p-1", state: "ready", ...about, ...times, correlationId: "p-1" },
   });
 });
-afterAll(() => fixture.close());
 
 async function begin(how: "request" | "prepare", caller: Caller = ada, more = {}): Promise<string> {
   const input = startRestoreInput.parse({

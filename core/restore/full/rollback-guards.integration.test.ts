@@ -1,11 +1,11 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { startedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,
   at,
   dc1,
-  openApprovalFixture,
+  prepareApprovalFixture,
   restoreRow,
   user,
 } from "#testing/fixtures/approval-fixture.ts";
@@ -19,14 +19,12 @@ const watched = (untilMs = 1): Row => ({ phase: "watching", watchUntil: at(until
 const unknown = (endMs: number): Row => ({ state: "unknown", finishedAt: at(endMs) });
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
 beforeEach(async () => {
-  await fixture.reset();
   await fixture.addSnapshot("s-safety");
 });
-afterAll(() => fixture.close());
 
 const addRestore = (more: Row, id = "r-1") =>
   fixture.prisma.restore.create({

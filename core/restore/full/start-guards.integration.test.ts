@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { startedBy } from "#core/platform/jobs/index.ts";
@@ -6,8 +6,8 @@ import {
   type ApprovalFixture,
   at,
   dc1,
-  openApprovalFixture,
   partialRestoreRow,
+  prepareApprovalFixture,
   restoreRow,
   user,
 } from "#testing/fixtures/approval-fixture.ts";
@@ -31,15 +31,13 @@ type Situation = {
 };
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
 beforeEach(async () => {
-  await fixture.reset();
   await fixture.changeCluster({ restoreApproval: "none" });
   await fixture.addSnapshot("s-1");
 });
-afterAll(() => fixture.close());
 
 const addRestore = (more: RestoreChange, id = "r-1") =>
   fixture.prisma.restore.create({ data: restoreRow(id, more) });

@@ -1,11 +1,11 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import {
   type ApprovalFixture,
   at,
-  openApprovalFixture,
   partialRestoreRow,
+  prepareApprovalFixture,
   request,
   restoreRow,
   user,
@@ -20,11 +20,9 @@ const input = { id: "v-1", reason: "a test of approvals" };
 const needsApproval = "someone else must approve";
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
-beforeEach(() => fixture.reset());
-afterAll(() => fixture.close());
 
 const approvals = () =>
   fixture.createApprovals({

@@ -1,12 +1,12 @@
 import path from "node:path";
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { startedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,
   at,
-  openApprovalFixture,
   partialRestoreRow,
+  prepareApprovalFixture,
   restoreRow,
   user,
 } from "#testing/fixtures/approval-fixture.ts";
@@ -20,11 +20,9 @@ type Row = Parameters<typeof partialRestoreRow>[1];
 type Situation = { row?: Row; other?: Row; restore?: Parameters<typeof restoreRow>[1]; accepted?: string[] };
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
-beforeEach(() => fixture.reset());
-afterAll(() => fixture.close());
 
 const ok = /^ok$/;
 const input = { id: "v-1", reason: "a test" };

@@ -3,13 +3,13 @@ import { expect, it } from "vitest";
 import { createDatabaseImages, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { ago, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { ago } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
 import { checkDatabaseOrigin } from "./database-origin.ts";
 import { isOnlyMoved } from "./moved-database.ts";
 
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 
 it.each<[string, string | null, { origin?: object; isRestored?: true }]>([
   ["is the same", null, {}],
@@ -21,7 +21,7 @@ it.each<[string, string | null, { origin?: object; isRestored?: true }]>([
 ])(
   "if the database %s, the reason to keep earlier snapshots is: %s",
   async (_, reason, { origin, isRestored = false }) => {
-    const fixture = withRetention(await newFixture());
+    const fixture = await newFixture();
     const { db, folder } = fixture;
     const parent = path.dirname(folder);
     const images = isOnPostgresql
@@ -66,7 +66,7 @@ it.each<[string, boolean, Partial<typeof proof>, Partial<typeof proof>?]>([
   ["none gets backups", false, { databaseUse: "none" }, { databaseUse: "none" }],
   ["something newer is found during the check", false, { isDoubted: true }],
 ])("if %s, a copied database counts as moved: %s", async (...[, isMoved, first, second]) => {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   const seenOf = ({ id }: { id: string }) => ({ ...proof, ...(id === "a" ? first : second) });
   const { enabled, afterMs, isDoubted } = seenOf({ id: "a" });
   await fixture.addDestinations({ a: { enabled }, b: {} });

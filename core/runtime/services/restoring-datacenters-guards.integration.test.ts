@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { keyOf } from "#core/kernel/permission.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 import { restoreStates } from "#core/restore/full/names.ts";
@@ -7,18 +7,16 @@ import { partialRestoreStates } from "#core/restore/partial/names.ts";
 import {
   type ApprovalFixture,
   dc1,
-  openApprovalFixture,
   partialRestoreRow,
+  prepareApprovalFixture,
   restoreRow,
 } from "#testing/fixtures/approval-fixture.ts";
 import { findRestoringDatacenters } from "./restoring-datacenters.ts";
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
-beforeEach(() => fixture.reset());
-afterAll(() => fixture.close());
 
 // Each state has a datacenter of the same name.
 const datacentersOf = (...states: string[]) =>

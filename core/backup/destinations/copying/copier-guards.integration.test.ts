@@ -5,8 +5,8 @@ import { describe, expect, it } from "vitest";
 import { noRules } from "#core/backup/retention/names.ts";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { daysAgo, inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createListingTimes } from "../listing/listing-times.ts";
 import { claimMs } from "../ownership/claims.ts";
@@ -17,11 +17,11 @@ import { createCopier } from "./copier.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
 type Row = [string, Step<Fixture>];
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 
 /** A round deletes the copy `left@a`, which has outlived its snapshot, and the local archive of `old`. */
 async function openFixture({ isRehearsal = false } = {}) {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   const { copies: store, db, deletion, clock } = fixture;
   const latest = { takenAt: daysAgo(1) };
   const left = { takenAt: daysAgo(50), leftAt: daysAgo(40), leftSeenAt: daysAgo(40) };

@@ -3,15 +3,8 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
-import {
-  ago,
-  content,
-  daysAgo,
-  inTurn,
-  prepareDeletionFixtures,
-  type Step,
-} from "#testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { ago, content, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createLocks } from "../expiry/locks.ts";
 import { createFromCopies } from "../local-archives/from-copies.ts";
@@ -20,11 +13,11 @@ import { createChecks } from "../verification/checks.ts";
 import { createCopyWriter } from "./write-copy.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 
 /** The copy `s@a` waits to be written to a disk that has its marker. */
 async function openFixture() {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   await fixture.addDestinations({ a: {}, b: {} });
   await fixture.addSnapshots({ s: {} });
   await fixture.addCopies({ "s@a": { state: "waiting", copiedAt: null } });

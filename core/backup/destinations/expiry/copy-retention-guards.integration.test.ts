@@ -7,24 +7,23 @@ import {
   type CopyChange,
   daysAgo,
   inTurn,
-  prepareDeletionFixtures,
   type Step,
   series,
-} from "../../../../testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "../../../../testing/fixtures/retention-fixture.ts";
+} from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createCopyRetention } from "./copy-retention.ts";
 import { createLocks } from "./locks.ts";
 
 type Fixture = Awaited<ReturnType<typeof fixtureWith>>;
 type Row = [string, Step<Fixture>];
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 const keepLast = (last: number) => ({ rulesJson: JSON.stringify({ ...noRules, last }) });
 const leftAgo = (ms: number) => ({ leftAt: ago(ms), leftSeenAt: ago(ms) });
 const outlived = leftAgo(30 * dayMs);
 
 /** The destination `a` has these copies, and that of the latest snapshot. */
 async function fixtureWith(others: Record<string, CopyChange>) {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   await fixture.addDestinations({ a: {}, b: {} });
   await fixture.addSnapshots({ new: { takenAt: daysAgo(1) } });
   await fixture.addCopies({ ...others, "new@a": { takenAt: daysAgo(1) } });

@@ -2,25 +2,19 @@ import { createReadStream, rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import {
-  ago,
-  daysAgo,
-  inTurn,
-  prepareDeletionFixtures,
-  type Step,
-} from "../../../../testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "../../../../testing/fixtures/retention-fixture.ts";
-import { refusal } from "../../../../testing/refusal.ts";
+import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import { createChecks } from "../verification/checks.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
 type Row = [string, Step<Fixture>];
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 
 /** The destination `a` replaces local archives after 7 days, and has copies of all three snapshots. */
 async function openFixture() {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   const [old, next, latest] = [{ takenAt: daysAgo(30) }, { takenAt: daysAgo(20) }, { takenAt: daysAgo(10) }];
   await fixture.addDestinations({ a: { giveUpDays: 7 } });
   await fixture.addSnapshots({ old, next, latest });

@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
 import {
   type ApprovalFixture,
   at,
   dc1,
-  openApprovalFixture,
+  prepareApprovalFixture,
   user,
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -13,14 +13,12 @@ import { createMarkOperations } from "./mark-operations.ts";
 import { createLossStore } from "./store.ts";
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
 beforeEach(async () => {
-  await fixture.reset();
   await fixture.prisma.loss.deleteMany();
 });
-afterAll(() => fixture.close());
 
 type LossChange = Partial<Prisma.LossCreateInput>;
 const lacking = (count: number) => ({

@@ -1,19 +1,17 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import {
   type ApprovalFixture,
   at,
-  openApprovalFixture,
+  prepareApprovalFixture,
   restoreRow,
 } from "#testing/fixtures/approval-fixture.ts";
 import { userWith } from "#testing/runtime.ts";
 import { previousAccessorOf, whyNotSaveToken } from "./previous-token.ts";
 
 let fixture: ApprovalFixture;
-beforeAll(async () => {
-  fixture = await openApprovalFixture();
+prepareApprovalFixture((opened) => {
+  fixture = opened;
 });
-beforeEach(() => fixture.reset());
-afterAll(() => fixture.close());
 
 const address = "http://consul.invalid";
 type Situation = { row?: Parameters<typeof restoreRow>[1]; addresses?: string[]; accessorId?: null };
