@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import {
   copyFileSync,
   existsSync,
@@ -13,7 +14,11 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { verifyArchive } from "./archive-file.ts";
+import { readArchive, verifyArchive } from "./archive-file.ts";
+import { createSeals } from "./canonical.ts";
+import { createFolderFiles } from "./folder-files.ts";
+import { createSegments } from "./segments.ts";
+import { createAuditStore } from "./store.ts";
 
 let fixture: AuditFixture;
 const size = 10;
@@ -75,8 +80,23 @@ describe("archiving", () => {
     fixture.now.ms -= 60 * dayMs;
     for (let i = 36; i <= 40; i += 1) await fixture.audit.write(actOf(), "ok");
     fixture.now.ms += 61 * dayMs;
-    const { archivedThrough } = await fixture.audit.archive(10);
-    expect(archivedThrough).toBe(20);
+    expect(await fixture.audit.archive(10)).toMatchObject({ archivedThrough: 20 });
+    expect(await fixture.audit.archive(4)).toMatchObject({ archivedThrough: 30 });
+  });
+
+  it("removes no rows if the new file doesn't verify", async () => {
+    const seals = createSeals(testChainKey);
+    const deps = { store: createAuditStore(fixture.db, seals), folder: fixture.archives };
+    const segments = createSegments({
+      ...deps,
+      seals: { ...seals, segment: () => randomUUID() },
+      clock: { nowMs: () => fixture.now.ms, monotonicMs: () => 0 },
+      folderFiles: createFolderFiles(deps),
+      sentThrough: async () => 35,
+      entriesPerSegment: size,
+    });
+    await expect(segments.archive(1)).rejects.toThrow("Could not verify the new archive file");
+    expect(await entries()).toEqual({ first: 1, last: 35 });
   });
 
   it("removes archived rows from search, pages and counts", async () => {
@@ -121,6 +141,13 @@ describe("a file alone", () => {
     expect(await verifyArchive(fileOf(11), "another key")).toMatchObject({ ok: false });
   });
 
+  it("that was shortened together with its header doesn't verify", async () => {
+    const { header, rows } = await readArchive(fileOf(11));
+    const lines = [{ ...header, lastEntry: 11, lastHash: rows[0]?.[1] }, rows[0]];
+    rewrite(11, () => lines.map((line) => JSON.stringify(line)).join("\n"));
+    expect(await verifyArchive(fileOf(11), testChainKey)).toMatchObject({ ok: false });
+  });
+
   it("that was changed is found out, with the entry", async () => {
     rewrite(11, (text) => text.replace("day 14", "day 41"));
     expect(await verifyArchive(fileOf(11), testChainKey)).toMatchObject({ ok: false, broken: { entry: 14 } });
@@ -161,8 +188,10 @@ describe("is found by the check of the whole log:", () => {
   });
 
   it("a record of a file that was changed with it", async () => {
+    rewrite(11, (text) => text.replace("day 14", "day 41"));
+    const { fileSha256 } = await readArchive(fileOf(11));
     await fixture.tamper((ask) =>
-      ask(`UPDATE "AuditSegment" SET "fileSha256" = '${"0".repeat(64)}' WHERE "firstEntry" = 11`),
+      ask(`UPDATE "AuditSegment" SET "fileSha256" = '${fileSha256}' WHERE "firstEntry" = 11`),
     );
     expect(await verdict()).toBe("archive 11");
   });
@@ -205,7 +234,37 @@ describe("is found by the check of the whole log:", () => {
   });
 });
 
+/** Leaves the entries 6 to 10 in the log, although they are archived. */
+async function crashWhileRemoving(): Promise<void> {
+  // A row that refers to an entry keeps it from being removed.
+  await fixture.raw(async (ask) => {
+    await ask(`CREATE TABLE "Stop" ("entry" INTEGER REFERENCES "AuditEntry" ("entry"))`);
+    await ask(`INSERT INTO "Stop" VALUES (6)`);
+  });
+  await expect(fixture.audit.archive(20)).rejects.toThrow();
+  await fixture.raw(async (ask) => {
+    await ask(`DROP TABLE "Stop"`);
+    await ask(`DELETE FROM "AuditEntry" WHERE "entry" < 6`);
+  });
+}
+
 describe("a crash", () => {
+  it.each([
+    ["deleted", () => rmSync(fileOf(1))],
+    ["damaged", () => writeFileSync(fileOf(1), "half")],
+  ])("leaves rows that stay if their file was %s since", async (_, accident) => {
+    await crashWhileRemoving();
+    accident();
+    await fixture.audit.archive(20);
+    expect(await entries()).toEqual({ first: 6, last: 35 });
+  });
+
+  it("leaves rows that are still compared with their file", async () => {
+    await crashWhileRemoving();
+    await fixture.tamper((ask) => ask(`UPDATE "AuditEntry" SET "reason" = 'x' WHERE "entry" = 7`));
+    expect(await verdict()).toBe("inserted 7");
+  });
+
   it("before the record leaves a file that the next run writes again", async () => {
     await fixture.audit.archive(20);
     writeFileSync(`${fileOf(11)}.partial`, "half");
@@ -217,16 +276,7 @@ describe("a crash", () => {
   });
 
   it("in the middle of removing leaves rows that verify, and that the next run removes", async () => {
-    // A row that refers to an entry keeps it from being removed.
-    await fixture.raw(async (ask) => {
-      await ask(`CREATE TABLE "Stop" ("entry" INTEGER REFERENCES "AuditEntry" ("entry"))`);
-      await ask(`INSERT INTO "Stop" VALUES (6)`);
-    });
-    await expect(fixture.audit.archive(20)).rejects.toThrow();
-    await fixture.raw(async (ask) => {
-      await ask(`DROP TABLE "Stop"`);
-      await ask(`DELETE FROM "AuditEntry" WHERE "entry" < 6`);
-    });
+    await crashWhileRemoving();
     expect(await entries()).toEqual({ first: 6, last: 35 });
     expect(await verdict()).toBe("intact");
     expect(await fixture.audit.archive(20)).toMatchObject({

@@ -1,10 +1,18 @@
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import { makeFolder } from "#core/kernel/owner.ts";
-import { archiveName, checkArchive, firstChanged, readArchive, writeArchive } from "./archive-file.ts";
+import {
+  archiveName,
+  checkArchive,
+  firstChanged,
+  readArchive,
+  sha256,
+  writeArchive,
+} from "./archive-file.ts";
 import { canonicalOf, columnOf, type Seals, type StoredRow } from "./canonical.ts";
 import { type ArchiveReport, type AuditSegment, firstPreviousHash, segmentEntries } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
@@ -39,10 +47,11 @@ export function createSegments(deps: Deps) {
   async function removeArchived(segments: readonly SegmentRow[]): Promise<number> {
     let removed = 0;
     const { first } = await store.bounds();
-    for (const { firstEntry, lastEntry } of segments) {
+    for (const { firstEntry, lastEntry, fileSha256 } of segments) {
       if (first === null || first > lastEntry) continue;
-      // The file is on another host, which may be gone. Then these rows are all that is left.
-      if (!(await folderFiles.hadArchive(firstEntry))) continue;
+      // The file can be damaged, or on another host that is gone. Then these rows are all that is left.
+      const bytes = await readFile(path.join(folder, archiveName(firstEntry, lastEntry))).catch(() => null);
+      if (bytes === null || sha256(bytes) !== fileSha256) continue;
       for (let from = firstEntry; from <= lastEntry; from += removeBatch) {
         removed += await store.removeEntries(from, Math.min(from + removeBatch - 1, lastEntry));
         await nextTurn();
