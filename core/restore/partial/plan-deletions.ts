@@ -1,5 +1,6 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { readPrimary } from "#core/engine/consul/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { someOf } from "#core/kernel/words.ts";
 import { plannedBytesMax, transactionOpsMax } from "./contract.ts";
@@ -8,7 +9,6 @@ import { isPathKey, transactionValueBytesMax } from "./keys.ts";
 import { isLock } from "./locks.ts";
 import { tooMuch } from "./plan-archive.ts";
 import type { NewItem } from "./plan-item.ts";
-import { primaryOf } from "./plan-records.ts";
 import { isHidden, type KeyReading, type Reading, readKeys } from "./read-keys.ts";
 import { endpointOf, standOf } from "./records/index.ts";
 import type { Deletions } from "./selection.ts";
@@ -93,7 +93,8 @@ async function* entryItems(
   plan: Appender,
 ): AsyncGenerator<NewItem | KeptItem> {
   const endpoint = endpointOf("config-entry");
-  const primary = identities.length === 0 ? null : await primaryOf(reading);
+  // Consul would delete the entry in all datacenters, so an unanswered question must fail the plan.
+  const primary = identities.length === 0 ? null : await readPrimary(reading.client, reading.datacenter);
   for (const id of identities) {
     const slash = id.indexOf("/");
     const name = { Kind: id.slice(0, slash), Name: id.slice(slash + 1) };
@@ -103,7 +104,7 @@ async function* entryItems(
       throw error;
     });
     if (live === null) continue;
-    if (primary !== null) yield { label, why: `it belongs to ${primary}` };
+    if (primary !== null) yield { label, why: `it belongs to ${primary.datacenter}` };
     else if (live === "hidden") yield { label, why: unreadable };
     else {
       const record = { body: live.body, ref: live.ref };

@@ -141,7 +141,7 @@ const isLocal = ({ kind, fields }: WantedRecord): boolean =>
  * The datacenter that Consul forwards the other writes to, for all datacenters at once. Only users with access to it can
  * make them. null: there is none.
  */
-export async function primaryOf({ client, datacenter }: Reading): Promise<string | null> {
+async function primaryOf({ client, datacenter }: Reading): Promise<string | null> {
   return (await readPrimary(client, datacenter).catch(() => null))?.datacenter ?? null;
 }
 
