@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { compareIdentity } from "#core/engine/archive/identity/index.ts";
@@ -250,9 +250,44 @@ describe("nothing is sent", () => {
     expect(told.nextSteps).toContainEqual(expect.stringMatching(/^Restart 1 workload .*: checkout\./));
   });
 
+  it.each([
+    ["the archive is replaced", "changing.snap", "no longer matches its checksum"],
+    ["another program takes its name", "contested.snap", "contested.snap"],
+  ])("if %s during the safety snapshot", async (_, name, words) => {
+    rmSync(path.join(fixture.folder, "contested.snap"), { force: true });
+    await fixture.write("changing.snap", archive);
+    const other = writeArchive();
+    const run = async () => {
+      if (leftOvers().includes("contested.snap.partial")) await fixture.write(name, other);
+    };
+    await proxy.use({ kind: "at-response-byte", atByte: 0, run }, { method: "GET", path: "/v1/snapshot" });
+    const args = ["restore", "changing.snap", "--confirm", "dc1", "--safety-out", "contested.snap"];
+    expect((await fixture.run(args, { env: env() })).errors).toContain(words);
+    expect(putRequests()).toEqual([]);
+    expect(readFileSync(path.join(fixture.folder, name))).toEqual(other);
+    // A follower's snapshot can lack the latest writes.
+    expect(proxy.requests.filter(({ url }) => /snapshot.*stale/.test(url))).toEqual([]);
+  });
+
+  it("by --repair-only, which fails if it can't read the nodes", async () => {
+    await proxy.use(
+      { kind: "answer-at-once", status: 403, text: "Permission denied" },
+      { path: "/v1/catalog/nodes" },
+    );
+    expect(await restore(["--repair-only"])).toMatchObject({
+      code: 1,
+      out: expect.stringContaining("Could not repair"),
+    });
+    expect(putRequests()).toEqual([]);
+  });
+
   it("over a file that is there", async () => {
     const taken = readFileSync(path.join(fixture.folder, "a.snap"));
-    expect(await restore(["--safety-out", "a.snap"])).toMatchObject({ code: 2, out: "" });
+    expect(await restore(["--safety-out", "a.snap"])).toMatchObject({
+      code: 2,
+      out: "",
+      errors: expect.stringContaining("won't be overwritten"),
+    });
     expect(readFileSync(path.join(fixture.folder, "a.snap")).equals(taken)).toBe(true);
     expect(putRequests()).toEqual([]);
   });

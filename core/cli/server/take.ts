@@ -35,7 +35,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await complain(io, `The result of ${visible(id)} is unknown. ${snapshot.message}`);
     return exitCodes.found;
   }
-  const { isGood, text } = judge(snapshot);
+  const { isGood, text } = judgeSnapshot(snapshot);
   if (format === "json") await io.out.write(`${JSON.stringify(snapshot)}\n`);
   else if (isGood) await io.out.write(`${visible(id)}\n`);
   await io.out.flush();
@@ -63,7 +63,12 @@ async function waitForEnd(api: Api, id: string, io: CommandIo): Promise<Snapshot
 }
 
 /** A verified archive that Consul is certain to reject protects no deployment. */
-function judge(snapshot: SnapshotDetail): { isGood: boolean; text: string } {
+export function judgeSnapshot(
+  snapshot: Pick<
+    SnapshotDetail,
+    "id" | "state" | "mode" | "datacenter" | "clusterName" | "archiveBytes" | "failureText" | "loadProblem"
+  >,
+): { isGood: boolean; text: string } {
   const { id, state, datacenter, clusterName, archiveBytes, failureText, loadProblem } = snapshot;
   const name = `Snapshot ${id} of ${datacenter} in ${clusterName}`;
   const isStaleOnRequest = state === "stale" && snapshot.mode === "stale";

@@ -1,4 +1,5 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import {
   address,
   browserAfter,
@@ -17,6 +18,7 @@ import {
 } from "#testing/servers/oidc-provider.ts";
 import { callbackPath } from "./auth.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
+import { discover, toProviderConfig } from "./provider.ts";
 import type { AccessDeps, AccessService } from "./service.ts";
 
 const baseUrl = "http://127.0.0.1:8680";
@@ -358,4 +360,35 @@ it("another issuer's discovery document is not believed", async () => {
   const { port } = new URL(okta.issuer);
   const access = fixture.build({ oidc: settings({ issuer: `http://localhost:${port}` }) });
   expect(await verdict(away(access))).toBe("conflict: Okta is not responding. Local accounts still work.");
+});
+
+it("a sign-in never continues on another site", async () => {
+  const { url, browser } = await away(fixture.access, "//other.invalid/page");
+  const back = await createOidcBrowser().signIn(url, "grace", backTo);
+  expect(await finish(back.search.slice(1), browser)).toMatchObject({ next: "/" });
+});
+
+it.each<[string, idToken: object, userInfo: object, judged: object[]]>([
+  ["adds groups", { sub: "a" }, { sub: "a", groups: ["sre"] }, [{ sub: "a", groups: ["sre"] }]],
+  ["of another user is ignored", { sub: "a" }, { sub: "b", groups: ["sre"] }, [{ sub: "a" }]],
+  [
+    "replaces no signed claim",
+    { sub: "a", groups: [] },
+    { sub: "a", groups: ["sre"] },
+    [{ sub: "a", groups: [] }],
+  ],
+  ["without a subject admits nobody", { sub: "" }, { sub: "", groups: ["sre"] }, []],
+])("the provider's user info %s", async (_, claims, userInfo, expected) => {
+  const proxy = await startFaultProxy({ target: okta.issuer });
+  onTestFinished(() => proxy.stop());
+  await proxy.use({ kind: "answer-at-once", status: 200, text: JSON.stringify(userInfo) });
+  const discovered = { ...(await discover(okta.issuer)), userinfo_endpoint: `${proxy.address}/me` };
+  const judged: object[] = [];
+  const config = toProviderConfig(settings(), discovered, async (all) => {
+    judged.push(all);
+    return true;
+  });
+  const idToken = `.${Buffer.from(JSON.stringify(claims)).toString("base64url")}.`;
+  await config.getUserInfo?.({ idToken, accessToken: "token" });
+  expect(judged).toEqual(expected);
 });

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { holdLock } from "#testing/consul/rebuilt-cluster.ts";
@@ -9,7 +10,7 @@ import {
   readTree,
   writeKeys,
 } from "#testing/fixtures/partial-restore-fixture.ts";
-import { clusterId } from "#testing/runtime.ts";
+import { administrator, clusterId, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { DifferenceSelection } from "./contract.ts";
 
@@ -33,12 +34,14 @@ async function deploy(target: ConsulTarget, value: string, protocol: string): Pr
   await writeEntry(target, "shop", protocol);
 }
 
-async function compare() {
+async function compare(live = dc) {
   const { execute } = fixture.snapkeep();
-  const ref = await execute("comparisons.start", { a: { snapshotId: fixture.snapshotId }, b: dc });
+  const ref = await execute("comparisons.start", { a: { snapshotId: fixture.snapshotId }, b: live });
   await waitFor("the comparison", async () => (await execute("comparisons.get", ref)).summary);
-  const plan = async (selection: DifferenceSelection = {}) =>
-    fixture.settled((await execute("recoveries.planDifferences", { ...ref, ...dc, ...selection })).id);
+  const plan = async (selection: DifferenceSelection = {}, caller = administrator) =>
+    fixture.settled(
+      (await execute("recoveries.planDifferences", { ...ref, ...dc, ...selection }, caller)).id,
+    );
   return { ...(await execute("comparisons.restorable", ref)), plan };
 }
 
@@ -129,4 +132,18 @@ it("offers changed config entries for the picked snapshot", async () => {
     .snapkeep()
     .execute("datacenters.pick", { ...dc, snapshotId: fixture.snapshotId });
   expect(reverted.at(-1)?.selections).toEqual([{ kind: "config-entry", identity: "service-defaults/shop" }]);
+});
+
+it("a comparison with another cluster deletes nothing, and a plan needs the permission for both", async () => {
+  const { execute } = fixture.snapkeep();
+  const { httpAddress, token } = fixture.target;
+  const { id } = await execute("clusters.create", { name: randomUUID(), addresses: [httpAddress], token });
+  const other = { ...dc, clusterId: id };
+  const { groups, plan } = await compare(other);
+  const additions = groups.filter(({ action }) => action === "delete").map((group) => group.id);
+  await expect(plan({ groups: additions })).rejects.toThrow("must be from the target datacenter");
+  const restorer = userWith("restorer", dc);
+  await expect(plan({}, restorer)).rejects.toThrow(/comparison/i);
+  const grants = [...restorer.grants, { role: "viewer", ...other }];
+  await expect(plan({}, { ...restorer, grants })).rejects.toMatchObject({ code: "forbidden" });
 });

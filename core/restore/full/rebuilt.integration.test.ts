@@ -38,6 +38,7 @@ const untilHealthy = () =>
 beforeAll(async () => {
   consul = await startConsulServer({ acl: true });
   await seedKeys({ client: consul.target(), count: 30 });
+  await callConsul(consul.target(), "PUT", "/v1/session/create", { Checks: [], NodeChecks: [] });
   const rules = /<<'RULES'\n(.*?)\nRULES/s.exec(readPage("consul-token.md"))?.[1] ?? "";
   tokens.management = consul.managementToken ?? "";
   tokens.documented = await createToken(consul.target(), "snapkeep", rules);
@@ -122,6 +123,8 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
       safetySnapshot: { state: "verified" },
     });
     expect(repairsOf(row)).toEqual(["Nodes repaired"]);
+    // Ending the old host's session can delete keys, so only a user decides that.
+    expect(await callConsul(consul.target(), "GET", "/v1/session/list")).toHaveLength(1);
     await expect.poll(verdict).toMatchObject({ isInTrouble: false });
     const { lastGood } = await snapkeep.execute("datacenters.check", dc);
     const { lines } = await words.preflight({ ...dc, snapshotId: lastGood?.id ?? "" });

@@ -57,3 +57,35 @@ it.each<[string, string, Situation, RegExp?]>([
   const left = await readSessions(consul.connection());
   expect(left.some((one) => one.ID === ID)).toBe(verb === "keeps");
 });
+
+it.each<[string, string, { rules?: string; failingPath?: RegExp }]>([
+  ["the token can't write the node", "lacks node:write", { rules: rules("read", "write") }],
+  ["the transaction fails", "rpc error", { failingPath: /txn/ }],
+  ["the session can't be ended", "rpc error", { failingPath: /destroy/ }],
+])("a repair fails and leaves the session if %s", async (_, words, situation) => {
+  const [name, oldId, address] = [`node-${randomUUID()}`, randomUUID(), "192.0.2.1"];
+  await consul.call("PUT", "/v1/catalog/register", { Node: name, ID: oldId, Address: address });
+  const { ID } = await consul.call<{ ID: string }>("PUT", "/v1/session/create", {
+    Node: name,
+    Checks: [],
+    NodeChecks: [],
+  });
+  const archived = { nodes: new Map(), sessions: new Map([[ID, []]]) };
+  const replaced = [
+    { name, oldId, oldAddress: address, id: randomUUID(), address, hasServiceAddress: false },
+  ];
+  const { connection, proxy } = await consul.behindProxy();
+  // Without members, the repair relies on what the preflight found.
+  await proxy.use({ kind: "answer-at-once", status: 200, text: "[]" }, { path: "/v1/agent/members" });
+  if (situation.failingPath)
+    await proxy.use(
+      { kind: "answer-at-once", status: 500, text: "rpc error" },
+      { path: situation.failingPath },
+    );
+  if (situation.rules) connection.token = await consul.tokenWith(situation.rules);
+
+  expect(await refusal(repairNodes(connection, { archived, replaced }, { endSessions: true }))).toMatch(
+    words,
+  );
+  expect(await readSessions(consul.connection())).toContainEqual(expect.objectContaining({ ID }));
+});

@@ -4,7 +4,13 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { newDataFolder, startRuntime, type TestRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
+import {
+  newDataFolder,
+  type OperationName,
+  startRuntime,
+  type TestRuntime,
+  type TestRuntimeOptions,
+} from "#testing/runtime.ts";
 import { withRecordsFile } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -52,11 +58,15 @@ const changes = async (of: TestRuntime): Promise<string[]> =>
 
 it("a file configures clusters, schedules, retention and channels once, and users can't change them", async () => {
   const settings = {
-    clusters: [{ name: "prod", addresses: ["127.0.0.1:1"], tokenFile: write("token", "s3cret\n") }],
+    clusters: [
+      { name: "prod", addresses: [consul.server.httpAddress], tokenFile: write("token", "s3cret\n") },
+    ],
     schedules: [{ cluster: "prod", cron: "32 * * * *" }],
     retention: [{ cluster: "prod", daily: 30 }],
-    destinations: [{ name: "second", rules: { weekly: 8 }, config: { kind: "folder", path: "/mnt/second" } }],
-    channels: [{ name: "ops", config: { kind: "slack", url: "http://127.0.0.1:1/" } }],
+    destinations: [
+      { name: "second", rules: { weekly: 8 }, config: { kind: "folder", path: path.join(folder, "second") } },
+    ],
+    channels: [{ name: "ops", config: { kind: "slack", url: `${consul.server.httpAddress}/hook` } }],
   };
   const first = await start(settings);
   const [schedule] = (await first.execute("schedules.list", {})).schedules;
@@ -79,11 +89,22 @@ it("a file configures clusters, schedules, retention and channels once, and user
     (await execute("copies.destinations", {})).destinations[0]?.rules;
   expect(await rulesThere(first)).toMatchObject({ weekly: 8, last: 0 });
   const there = /This is managed in .*settings\.json/;
-  await expect(first.execute("schedules.remove", { id: schedule?.id ?? "" })).rejects.toThrow(there);
-  await expect(first.execute("retention.save", { clusterId: prod?.id ?? "", last: 1 })).rejects.toThrow(
-    there,
-  );
-  await expect(first.execute("clusters.remove", { id: prod?.id ?? "" })).rejects.toThrow(there);
+  const [retention] = (await first.execute("retention.list", {})).retentions;
+  const [destination] = (await first.execute("copies.destinations", {})).destinations;
+  const [channel] = (await first.execute("alerts.channels", {})).channels;
+  const edits: [OperationName, object][] = [
+    ["clusters.update", { id: prod?.id, name: "prod", addresses: [consul.server.httpAddress] }],
+    ["clusters.remove", { id: prod?.id }],
+    ["schedules.save", { id: schedule?.id, clusterId: prod?.id, cron: "0 * * * *" }],
+    ["schedules.remove", { id: schedule?.id }],
+    ["retention.save", { clusterId: prod?.id, last: 1 }],
+    ["retention.remove", { id: retention?.id }],
+    ["copies.saveDestination", { ...settings.destinations[0], id: destination?.id }],
+    ["copies.removeDestination", { id: destination?.id }],
+    ["alerts.saveChannel", { ...settings.channels[0], id: channel?.id }],
+    ["alerts.removeChannel", { id: channel?.id }],
+  ];
+  for (const [name, input] of edits) await expect(first.execute(name, input), name).rejects.toThrow(there);
 
   expect(await changes(await start(settings))).toHaveLength(5);
   const destinations = settings.destinations.map(({ rules: _, ...rest }) => rest);

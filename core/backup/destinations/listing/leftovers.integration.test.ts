@@ -45,7 +45,8 @@ describe("leftovers in a bucket", () => {
 
   it("by a killed upload of Snapkeep is removed after a day; uploads of others are not touched", async () => {
     const own = "snapkeep/prod/dc1/2026-12-19T18-40-18Z-s-0123456789ab.snap.age";
-    const others = ["snapkeep/report.pdf", "theirs/prod/dc1/2026-12-19T18-40-18Z-s-0123456789ab.snap"];
+    // The other prefix is as long as Snapkeep's, so that only its letters differ.
+    const others = ["snapkeep/report.pdf", "stranger/prod/dc1/2026-12-19T18-40-18Z-s-0123456789ab.snap"];
     for (const Key of [own, ...others]) {
       const where = { Bucket: "open", Key };
       const { UploadId } = await client.send(new CreateMultipartUploadCommand(where));
@@ -60,6 +61,18 @@ describe("leftovers in a bucket", () => {
     await removeLeftovers(driver);
     expect(await uploads()).toEqual(others);
     driver.close();
+  });
+
+  it("from a test that may still be running stays", async () => {
+    await s3.createBucket("recent", { isLocked: true });
+    await s3.put("recent", "snapkeep/snapkeep-test-1-2", Buffer.from("test"));
+    const driver = await open("recent");
+    await guarded.deletion.removeLeftovers(driver, {
+      isOwn: isCopyName,
+      before: new Date(Date.now() - hourMs),
+    });
+    driver.close();
+    expect(await s3.versions("recent")).toHaveLength(1);
   });
 
   it("of a folder by a killed process is removed after a day; files of others are not touched", async () => {

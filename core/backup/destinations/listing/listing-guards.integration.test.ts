@@ -4,14 +4,8 @@ import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import { backupPrefix } from "#core/backup/deletion/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import {
-  content,
-  daysAgo,
-  inTurn,
-  prepareDeletionFixtures,
-  type Step,
-} from "#testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { content, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { copyRow } from "../copying/copy-row.ts";
 import { writeMarker } from "../ownership/marker.ts";
 import { createOwnership } from "../ownership/ownership.ts";
@@ -19,7 +13,7 @@ import { createFoundStore } from "../queries/found-store.ts";
 import { reconcile } from "./reconcile.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 const snapshotId = "s-000000000001";
 const copyId = `a/${snapshotId}`;
 const nameOf = (id: string, year = 2026) => `prod/dc1/${year}-11-19T12-30-00Z-${id}.snap`;
@@ -27,7 +21,7 @@ const name = nameOf(snapshotId);
 
 /** The disk `a` has its marker and one good copy, and Snapkeep has just seen that it is mounted. */
 async function openFixture() {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   await fixture.addDestinations({ a: {} });
   await fixture.addSnapshots({ [snapshotId]: {} });
   const row = copyRow("a", await fixture.snapshots.get(snapshotId), name);
@@ -144,4 +138,14 @@ it.each([
   await fixture.setDestination("a", { adopts: true });
   await fixture.put(file);
   expect(await fixture.list()).toMatchObject({ removed, unknown: [{ name: file }] });
+});
+
+it.each([false, true])("a copy is checked at once if it is listed as archived: %s", async (isArchived) => {
+  const fixture = await openFixture();
+  const { list } = fixture.driver;
+  fixture.driver.list = async function* (start) {
+    for await (const file of list(start)) yield { ...file, isArchived };
+  };
+  await fixture.list();
+  expect((await fixture.copy(copyId)).nextTryAt).toEqual(isArchived ? daysAgo(0) : null);
 });

@@ -1,22 +1,16 @@
 import { rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import {
-  ago,
-  daysAgo,
-  inTurn,
-  prepareDeletionFixtures,
-  type Step,
-} from "../../../../testing/fixtures/deletion-fixture.ts";
-import { withRetention } from "../../../../testing/fixtures/retention-fixture.ts";
+import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createChecks } from "./checks.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareRetentionFixtures();
 
 /** The archive of `s` exists only as the copy `s@a`, which was last read 30 days ago. */
 async function openFixture() {
-  const fixture = withRetention(await newFixture());
+  const fixture = await newFixture();
   await fixture.addDestinations({ a: {}, b: {} });
   await fixture.addSnapshots({ s: { awayAt: ago(0) } });
   await fixture.addCopies({ "s@a": {} });
@@ -36,7 +30,7 @@ async function openFixture() {
     }));
     await checks.check(await fixture.destination("a"), driver, await fixture.copy("s@a"));
   }
-  return { ...fixture, hooks, check };
+  return { ...fixture, hooks, checks, check };
 }
 
 const nothing = () => null;
@@ -92,4 +86,19 @@ describe("after a check, a copy and its snapshot", () => {
       snapshot,
     ]);
   });
+});
+
+it.each([
+  ["good", false],
+  ["waiting", true],
+])("a copy that was just read is %s before a deletion if it is hidden: %s", async (state, isHidden) => {
+  const fixture = await openFixture();
+  await fixture.setCopy("s@a", { version: "1" });
+  await fixture.check();
+  const versions = { isHidden: async () => isHidden, async *listHidden() {} };
+  const driver = await fixture.open("a", (whole) => ({ ...whole, versions }));
+  expect(await fixture.checks.vouch(await fixture.destination("a"), driver, await fixture.copy("s@a"))).toBe(
+    !isHidden,
+  );
+  expect(await fixture.copy("s@a")).toMatchObject({ state });
 });

@@ -1,11 +1,16 @@
 import { existsSync } from "node:fs";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
+import { Readable } from "node:stream";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
+import { driverConfig } from "#core/engine/storage/contract.ts";
+import { openDriver } from "#core/engine/storage/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { s3Refusal } from "#testing/data/bucket-rules.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { hiddenVersionOf } from "./hidden-version.ts";
 
 let consul: SingleServer;
 let s3: S3Server;
@@ -108,4 +113,44 @@ it("the hidden copy of a deleted snapshot stays for its remaining days, and then
   await s3.hide(bucket);
   expect(await copyAfter(31 * dayMs)).toBeUndefined();
   expect(await versions()).toEqual([]);
+});
+
+async function openBucket() {
+  const { accessKeyId, secretAccessKey } = s3;
+  const config = driverConfig.parse({
+    kind: "s3",
+    bucket,
+    endpoint: proxy.address,
+    accessKeyId,
+    secretAccessKey,
+  });
+  const driver = await openDriver(config, {
+    targets: createTargetPolicy(true),
+    signal: new AbortController().signal,
+  });
+  onTestFinished(() => driver.close());
+  return driver;
+}
+
+it("only the last version of a deleted name counts as hidden", async () => {
+  const driver = await openBucket();
+  const put = (name: string) => driver.put(name, Readable.from([Buffer.from("x")]), { bytes: 1 });
+  for (const name of ["a", "a", "a.deleted"]) await put(name);
+  const { version } = await put("a.deleted");
+  await s3.hide(bucket, ".deleted");
+  expect(await hiddenVersionOf(driver, "a.deleted")).toBe(version);
+  expect(await hiddenVersionOf(driver, "a")).toBeNull();
+});
+
+it("only storage classes that can't be read at once count as archived", async () => {
+  const classes = { STANDARD: false, GLACIER_IR: false, GLACIER: true, DEEP_ARCHIVE: true };
+  // The servers for tests have no such classes.
+  const objects = Object.keys(classes).map(
+    (name) => `<Contents><Key>snapkeep/${name}</Key><StorageClass>${name}</StorageClass></Contents>`,
+  );
+  const text = `<ListBucketResult>${objects.join("")}</ListBucketResult>`;
+  await proxy.use({ kind: "answer-at-once", status: 200, text }, { path: /list-type=2/ });
+  const listed = [];
+  for await (const { name, isArchived } of (await openBucket()).list()) listed.push([name, isArchived]);
+  expect(listed).toEqual(Object.entries(classes));
 });

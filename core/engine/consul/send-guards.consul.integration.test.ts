@@ -1,0 +1,64 @@
+import { createHash } from "node:crypto";
+import { Readable } from "node:stream";
+import { expect, it } from "vitest";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { fetchArchive } from "#testing/consul-http.ts";
+import type { Fault } from "#testing/faults/fault-types.ts";
+import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { type ArchiveSource, assertUnchanged, sendArchive } from "./send-archive.ts";
+
+const consul = prepareConsul();
+const sourceOf = (bytes: Buffer): ArchiveSource => ({
+  bytes: bytes.length,
+  sha256: createHash("sha256").update(bytes).digest("hex"),
+  open: async () => Readable.from([Buffer.from(bytes)]),
+});
+
+it.each([
+  ["archive", /^ok$/],
+  ["archivE", /^archive_invalid/],
+])("an archive that now reads %s gets %s", async (text, outcome) => {
+  const archive = { ...sourceOf(Buffer.from("archive")), open: sourceOf(Buffer.from(text)).open };
+  expect(await refusal(assertUnchanged(archive, new AbortController().signal))).toMatch(outcome);
+});
+
+it.each<[string, string, { fault?: Fault; isCancelled?: true; isUnrecorded?: true }]>([
+  ["succeeded", "Consul accepts it", {}],
+  [
+    "unknown",
+    "a proxy responds with an error",
+    { fault: { kind: "answer-after-upload", status: 504, text: "" } },
+  ],
+  ["unknown", "the response is lost", { fault: { kind: "cut-request", when: "after-body" } }],
+  ["cancelled", "the user cancels while it is opened", { isCancelled: true }],
+  ["failed", "the database can't record the first byte", { isUnrecorded: true }],
+])("sending an archive ends as %s if %s", async (state, _, { fault, isCancelled, isUnrecorded }) => {
+  const archive = sourceOf(await fetchArchive(consul.target()));
+  const { connection, proxy } = await consul.behindProxy();
+  if (fault) await proxy.use(fault, { method: "PUT" });
+  const cancelling = new AbortController();
+  let isRecorded = false;
+  const outcome = await sendArchive({
+    ...connection,
+    archive: {
+      ...archive,
+      open() {
+        if (isCancelled) cancelling.abort();
+        return archive.open();
+      },
+    },
+    signal: cancelling.signal,
+    idleTimeoutMs: minuteMs,
+    answerTimeoutMs: minuteMs,
+    async beforeFirstByte() {
+      if (isUnrecorded) throw new Error("The disk is full.");
+      isRecorded = true;
+    },
+    onBytes: () => {},
+    onAllSent: () => {},
+  });
+  expect(outcome.state).toBe(state);
+  expect(isRecorded).toBe(!isCancelled && !isUnrecorded);
+  expect(proxy.requests.some(({ requestBodyBytes }) => requestBodyBytes > 0)).toBe(isRecorded);
+});
