@@ -5,14 +5,16 @@ import { type ConsulClient, parseAs, readList } from "#core/engine/consul/index.
 export type Where = { client: ConsulClient; datacenter: string; token: string | undefined };
 export type LiveNode = { name: string; id: string; address: string };
 /** `segment` is a network segment of Consul Enterprise. An agent only knows the members of its own. */
-export type Member = LiveNode & { isAlive: boolean; segment: string };
+export type Member = LiveNode & { isAlive: boolean; isServer: boolean; segment: string };
 
 export const inDatacenter = ({ datacenter }: Where): string => `dc=${encodeURIComponent(datacenter)}`;
 const texts = z.record(z.string(), z.string()).nullish();
 
 const fromLeader = (where: Where, path: string): string => `${path}?${inDatacenter(where)}&consistent`;
 
-const memberTags = z.object({ dc: z.string(), id: z.string(), segment: z.string() }).partial();
+const memberTags = z
+  .object({ dc: z.string(), id: z.string(), role: z.string(), segment: z.string() })
+  .partial();
 const member = z.object({
   Name: z.string(),
   Addr: z.string(),
@@ -36,6 +38,7 @@ export async function readMembers({ client, datacenter, token }: Where): Promise
         id: Tags?.id ?? "",
         address: Addr,
         isAlive: Status === alive,
+        isServer: Tags?.role === "consul",
         segment: Tags?.segment ?? "",
       }));
   const isPoor = (json: unknown): boolean => membersIn(json).length === 0;

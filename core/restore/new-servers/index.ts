@@ -3,5 +3,5 @@ export { type Member, readMembers, type Where } from "./consul-nodes.ts";
 export { planRepair, type RepairPlan, repairNodes } from "./repair.ts";
 export { findReplaced, type ReplacedNode, replacedNode } from "./replaced.ts";
 export { findStaleNodes, hasSameAddress } from "./stale-nodes.ts";
-export { strandedClients } from "./stranded.ts";
+export { areStillStranded, strandedClients } from "./stranded.ts";
 export { otherNameWarning, replacedWarning } from "./words.ts";

@@ -14,6 +14,7 @@ const member = (more: Partial<Member> = {}): Member => ({
   id: "new",
   address: "10.0.0.2",
   isAlive: true,
+  isServer: false,
   segment: "",
   ...more,
 });

@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
+import { dayMs } from "#core/kernel/durations.ts";
 import { createArchived } from "./archived.ts";
-import type { LiveNode } from "./consul-nodes.ts";
-import { strandedClients } from "./stranded.ts";
+import type { LiveNode, Member } from "./consul-nodes.ts";
+import { areStillStranded, strandedClients } from "./stranded.ts";
 
 const addresses = {
   server: "10.0.0.1",
@@ -23,4 +24,15 @@ it.each<[string, LiveNode[], string[]]>([
   ["an old client has joined", [server, { name: "db", id: "old db", address: addresses.db }], []],
 ])("finds the clients to join if %s", (_, members, found) => {
   expect(strandedClients(members, archived.result(), ["server", "Web", "db", "odd"])).toEqual(found);
+});
+
+const member = (isServer: boolean): Member => ({ ...server, isServer, isAlive: true, segment: "" });
+
+it.each<[string, Member[] | null, number, boolean]>([
+  ["ends when a client has joined", [member(true), member(false)], 0, false],
+  ["goes on while all members are servers", [member(true)], dayMs - 1, true],
+  ["goes on while the members are unknown", null, 0, true],
+  ["ends after a day", [member(true)], dayMs, false],
+])("the wait for clients %s", (_, members, sinceRestoreMs, isWaiting) => {
+  expect(areStillStranded(members, sinceRestoreMs)).toBe(isWaiting);
 });

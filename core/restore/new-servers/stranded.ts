@@ -1,6 +1,7 @@
 import { isIP } from "node:net";
+import { dayMs } from "#core/kernel/durations.ts";
 import type { Archived } from "./archived.ts";
-import type { LiveNode } from "./consul-nodes.ts";
+import type { LiveNode, Member } from "./consul-nodes.ts";
 
 /** Clients still gossip with each other, so one that responds brings the others along. */
 const addressesMax = 20;
@@ -27,4 +28,12 @@ export function strandedClients(
     .filter((node) => !servers.has(node) && isIP(node.address) !== 0)
     .map(({ address }) => address);
   return [...new Set(addresses)].slice(0, addressesMax);
+}
+
+/**
+ * The leader removes the nodes of stranded clients within a minute. The catalog is then right, but their applications are
+ * still down. After a day, the datacenter is taken to have no clients on purpose.
+ */
+export function areStillStranded(members: readonly Member[] | null, sinceRestoreMs: number): boolean {
+  return sinceRestoreMs < dayMs && !members?.some(({ isServer }) => !isServer);
 }

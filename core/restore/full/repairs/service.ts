@@ -2,12 +2,14 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { readTokenSelf } from "#core/engine/consul/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
 import { conflict, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
+  areStillStranded,
   findStaleNodes,
   hasSameAddress,
   planRepair,
@@ -35,6 +37,7 @@ export type RepairsDeps = {
   clusters: ClusterService;
   snapshots: SnapshotService;
   contents: ContentsService;
+  clock: Clock;
   log: Logger;
 };
 
@@ -47,7 +50,7 @@ export const openRepairsOf = ({
 
 /** What is still wrong after a restore has succeeded: nodes with old addresses, and a rejected token of Snapkeep. */
 export function createRepairs(deps: RepairsDeps) {
-  const { db, store, clusters, snapshots, contents, log } = deps;
+  const { db, store, clusters, snapshots, contents, clock, log } = deps;
   /** The last check of each restore, while it runs. */
   const checking = new Map<string, Promise<unknown>>();
   const rounds = createRounds(checkEachOpen, {
@@ -94,11 +97,15 @@ export function createRepairs(deps: RepairsDeps) {
       findStaleNodes({ ...saved, token: used }, replaced).catch(() => null);
     const nodes = (await read(working)) ?? (token === working ? null : await read(token));
     if (nodes === null) return { ...last, isTokenRejected };
+    const stranded = areStillStranded(nodes.members, clock.nowMs() - row.startedAt.getTime())
+      ? (await store.linesOf(row)).flatMap((line) => line.stranded ?? [])
+      : [];
+    const absentNodes = Math.max(nodes.absent.length, stranded.length);
     return {
       staleNodes: nodes.stale.length,
       sameAddressNodes: nodes.stale.filter(hasSameAddress).length,
-      unsyncedNodes: nodes.unsynced.length,
-      absentNodes: nodes.absent.length,
+      unsyncedNodes: nodes.unsynced.length - nodes.absent.length + absentNodes,
+      absentNodes,
       isTokenRejected,
     };
   }
