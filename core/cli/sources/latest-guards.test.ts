@@ -23,6 +23,11 @@ function ofDay(day: number, { servers = ["a"], records = [register({})] } = {}):
   return writeArchive({ records, meta });
 }
 
+function withKeys(day: number, length: number): Buffer {
+  const keys = Array.from({ length }, (_, n) => ({ type: 2, value: kvsEntry(`${n}`, Buffer.from("x"), 9) }));
+  return ofDay(day, { records: [register({}), ...keys] });
+}
+
 async function encrypted(archive: Buffer, identity = key): Promise<Uint8Array> {
   const encrypter = new Encrypter();
   encrypter.addRecipient(await identityToRecipient(identity));
@@ -68,6 +73,9 @@ it.each<[string, Files, string[], string]>([
     [],
     "c",
   ],
+  ["with half of the keys", { a: withKeys(1, 40), b: withKeys(2, 20) }, [], "b"],
+  ["after an earlier cleanup", { a: withKeys(1, 40), b: withKeys(2, 12), c: withKeys(3, 12) }, [], "c"],
+  ["without the key of an earlier copy", { [`${copy(1)}.age`]: secret, [copy(2)]: second }, [], copy(2)],
   ["without safety snapshots", { a: first, "before-restore-dc1.snap": second }, [], "a"],
   ["without unfinished files", { a: first, "b.partial": second }, [], "a"],
   ["without backups of the database", { a: first, "snapkeep-database/1.age": secret }, [], "a"],
@@ -90,6 +98,8 @@ it.each<[string, Uint8Array]>([
 
 it.each<[string, Files, string[], string]>([
   ["no archive", {}, [], "No good archive"],
+  ["most keys gone", { a: withKeys(1, 40), b: withKeys(2, 19) }, [], "after an accident"],
+  ["several empty archives", { a: withKeys(1, 40), b: ofDay(2), c: ofDay(3) }, [], "40 keys and records"],
   ["two datacenters", { a: first, b: ofDc2 }, [], "several datacenters"],
   [
     "two clusters",

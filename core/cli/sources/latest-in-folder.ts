@@ -9,6 +9,7 @@ import { type CommandIo, complain } from "../io.ts";
 import { loadProblemOf } from "../load-text.ts";
 import { formatTime } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
+import { assertNotEmptied } from "./emptied-archive.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
 
 type FolderSearch = {
@@ -32,16 +33,20 @@ export async function latestInFolder(
   if (folder.trim() === "" || folder.includes("://"))
     throw new UsageError("--in needs a folder on this host. Download the copies of a bucket first.");
   const all = await listArchives(folder, search.keys, io);
-  for (const { file, takenMs } of ofOneDatacenter(folder, all, search)) {
+  const candidates = ofOneDatacenter(folder, all, search);
+  const open = (file: string) => openInFolder(file, search.keys, io);
+  for (const [at, candidate] of candidates.entries()) {
+    const { file, takenMs } = candidate;
     const time = formatTime(takenMs);
     if (takenMs > Date.now() + hourMs)
       throw new UsageError(
         `${visible(file)} is from ${time}, so a clock is or was wrong. Name a file instead of latest.`,
       );
-    const archive = await openInFolder(file, search.keys, io);
+    const archive = await open(file);
     const { report, inspection } = await inspectArchive(archive.open());
     const problem = loadProblemOf(inspection);
     if (report.ok && problem?.isCertain !== true) {
+      await assertNotEmptied({ ...candidate, inspection }, candidates.slice(at + 1), open);
       const keys = countOf(inspection.kv.count, "key");
       await complain(io, `The latest good archive is ${visible(file)}, from ${time}, with ${keys}.`);
       return archive;

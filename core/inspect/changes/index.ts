@@ -14,7 +14,7 @@ export { lostWords, missingWords } from "./losses/words.ts";
 export { createChangeOperations } from "./operations.ts";
 export { createRoutine, routineMs, type Unusual } from "./routine.ts";
 export { toChange } from "./rows.ts";
-export { findLost } from "./rule.ts";
+export { fewerLeast, findLost, isLargeFall } from "./rule.ts";
 export { type ChangeService, createChangeService, sinceOf } from "./service.ts";
 export { createChangeStore } from "./store.ts";
 export { createSummaries } from "./summaries.ts";

@@ -1,0 +1,41 @@
+import { type Inspection, inspectArchive } from "#core/engine/archive/index.ts";
+import { fewerLeast, isLargeFall } from "#core/inspect/changes/index.ts";
+import { countOf } from "#core/kernel/words.ts";
+import type { ArchiveFile } from "../archive-file.ts";
+import { UsageError } from "../exit.ts";
+import { formatTime } from "../numbers.ts";
+import { visible } from "../visible-text.ts";
+import type { FolderArchive } from "./folder-archives.ts";
+
+/** Nodes, instances and tokens come and go, so they don't count. */
+const recordsIn = ({ kv, counts }: Inspection): number =>
+  kv.count + counts.configEntries + counts.aclPolicies + counts.serviceNames;
+
+const choiceText = ({ file, takenMs }: FolderArchive, records: number): string =>
+  `  ${visible(file)} (${formatTime(takenMs)}, ${countOf(records, "key or record", "keys and records")})`;
+
+/**
+ * Schedules and safety snapshots also save a datacenter after its accident. This compares the latest archive with the
+ * last one before it that isn't nearly empty.
+ * @param earlier newest first
+ * @throws UsageError if most records are gone, because only the user knows whether that was intended.
+ */
+export async function assertNotEmptied(
+  latest: FolderArchive & { inspection: Inspection },
+  earlier: readonly FolderArchive[],
+  open: (file: string) => Promise<ArchiveFile>,
+): Promise<void> {
+  const left = recordsIn(latest.inspection);
+  for (const one of earlier) {
+    // An earlier copy may need another recovery kit.
+    const read = await open(one.file)
+      .then((archive) => inspectArchive(archive.open()))
+      .catch(() => null);
+    const had = read?.report.ok ? recordsIn(read.inspection) : 0;
+    if (isLargeFall(had, left))
+      throw new UsageError(
+        `The latest archive lacks most data of an earlier one, so it may be from after an accident. Name a file instead of latest:\n${choiceText(latest, left)}\n${choiceText(one, had)}`,
+      );
+    if (had >= fewerLeast) return;
+  }
+}
