@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { consulToken } from "#core/kernel/consul-token.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import {
@@ -28,7 +29,7 @@ export const takeInput = z.object({
   /** Use only this address of the cluster, for a stale snapshot while there is no leader. */
   address: z.string().max(300).optional(),
   /** A token for this operation only. Never stored or logged. */
-  token: z.string().trim().max(4096).optional(),
+  token: consulToken.optional(),
 });
 export type TakeInput = z.input<typeof takeInput>;
 /** For a program that waits for the archive. */

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { consulToken } from "#core/kernel/consul-token.ts";
 import { tidyAddress } from "#core/kernel/typed-text.ts";
 import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
 
@@ -32,7 +33,7 @@ export const clusterInput = z.object({
       "Don't put a username or password in the address. Use the HTTP basic auth field",
     ),
   /** Write-only. undefined keeps the stored token, an empty text removes it. */
-  token: z.string().trim().max(4096).optional(),
+  token: consulToken.optional(),
   /** `user:password` of a gateway in front of Consul, as in CONSUL_HTTP_AUTH. Write-only, like the token. */
   httpAuth: z.string().trim().max(4096).optional(),
   caPem: pem.optional(),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
+import { consulToken } from "#core/kernel/consul-token.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import { datacenterHealth } from "#core/platform/clusters/contract.ts";
 import { impactChanges, impactGroups, preflightNames } from "./names.ts";
@@ -114,7 +115,7 @@ export const snapshotAndTarget = {
   clusterId: z.string().min(1).max(60),
   datacenter: z.string().trim().min(1).max(200),
 };
-export const oneTimeToken = z.string().trim().max(4096).optional();
+export const oneTimeToken = consulToken.optional();
 export const startPreflightInput = z.object({
   ...snapshotAndTarget,
   /** The token that the restore will use instead of the cluster's; never stored. */
@@ -125,7 +126,7 @@ export type StartPreflightInput = z.input<typeof startPreflightInput>;
 /** Whether a token is in the snapshot and is a management token. For "Check token". The token is not stored. */
 export const checkTokenInput = z.object({
   id: z.string().min(1).max(60),
-  token: z.string().trim().min(1).max(4096),
+  token: consulToken.min(1),
 });
 export const tokenCheck = z.object({
   inSnapshot: z.boolean(),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { keyName } from "#core/inspect/contents/contract.ts";
+import { consulToken } from "#core/kernel/consul-token.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   consulsOwn,
@@ -40,7 +41,7 @@ const plannedSelection = z.union([
 ]);
 export type PlannedSelection = z.infer<typeof plannedSelection>;
 
-const token = z.string().trim().max(4096).optional();
+const token = consulToken.optional();
 export const planInput = z.object({
   snapshotId: z.string().min(1).max(60),
   clusterId: z.string().min(1).max(60),

@@ -1,0 +1,19 @@
+import { expect, it } from "vitest";
+import { consulToken } from "./consul-token.ts";
+
+const secret = "11111111-aaaa-4bbb-8ccc-222222222222";
+const accessor = "33333333-aaaa-4bbb-8ccc-444444444444";
+
+it.each([
+  ` "${secret}"\r\n`,
+  `${secret}\u200b`,
+  `SecretID:         ${secret}`,
+  `AccessorID:       ${accessor}SecretID:         ${secret}Description:      Bootstrap Token`,
+  JSON.stringify({ AccessorID: accessor, SecretID: secret }),
+])("finds the token in %j", (pasted) => {
+  expect(consulToken.parse(pasted)).toBe(secret);
+});
+
+it.each(["", '""', "Root token"])("leaves %j as it is", (token) => {
+  expect(consulToken.parse(token)).toBe(token);
+});
