@@ -81,6 +81,7 @@ beforeAll(async () => {
     ownWrites: async ({ datacenter }) => ({
       restored: restored.snapshotId.startsWith(datacenter) ? restored : null,
       undone: [],
+      deletions: [],
     }),
   });
   found = await latestFull(Object.keys(rows).map(toDatacenter), daysAgo(0));

@@ -99,6 +99,8 @@ export type Reason = {
   most?: RecordCounts;
   /** By how much the usual counts decrease. */
   fewer?: RecordCounts;
+  /** They don't decrease below these. */
+  least?: RecordCounts;
 };
 
 /**
@@ -147,11 +149,12 @@ function recentAt(nowMs: number, history: readonly Counted[], reasons: readonly 
 /** Lowers the counts by everything that was explained since then. */
 function lower(counts: RecordCounts, sinceMs: number, reasons: readonly Reason[]): RecordCounts {
   const lowered: Record<string, number> = { ...counts };
-  for (const { atMs, most, fewer } of reasons) {
+  for (const { atMs, most, fewer, least } of reasons) {
     if (atMs < sinceMs) continue;
     for (const [name, count] of Object.entries(lowered)) {
       const all = name.startsWith("folder:") ? "keys" : name;
-      lowered[name] = Math.max(0, Math.min(count, most?.[name] ?? count) - (fewer?.[all] ?? 0));
+      const floor = Math.min(count, least?.[name] ?? 0);
+      lowered[name] = Math.max(floor, Math.min(count, most?.[name] ?? count) - (fewer?.[all] ?? 0));
     }
   }
   return lowered;

@@ -21,6 +21,8 @@ export type OwnWrites = {
   restored: { id: string; snapshotId: string; at: Date } | null;
   /** Undone partial restores, with the maximum number of records that each removed. */
   undone: readonly { at: Date; removed: RecordCounts }[];
+  /** Partial restores that deleted up to `count` keys and config entries which their snapshot lacks. */
+  deletions: readonly { at: Date; snapshotId: string; count: number }[];
 };
 
 export type UsualCounts = ReturnType<typeof createUsualCounts>;
@@ -45,7 +47,7 @@ export function createUsualCounts(deps: {
   /** What the usual counts before a time are found from. `explained`: the reasons, and the latest restore. */
   async function usualBefore(dc: Datacenter, at: Date, counts: RecordCounts | null = null) {
     const { since } = usualPeriod(at);
-    const { restored, undone } = await deps.ownWrites(dc, since, at);
+    const { restored, undone, deletions } = await deps.ownWrites(dc, since, at);
     const span = { since, until: at, restoreId: restored?.id ?? "" };
     const recent = await store.history(dc, span);
     const older = await store.latestUntil(dc, since);
@@ -55,6 +57,10 @@ export function createUsualCounts(deps: {
       ...undone.map(({ at, removed }) => ({ atMs: at.getTime(), fewer: removed })),
       ...losses.map(reasonOf),
     ];
+    for (const { at, snapshotId, count } of deletions) {
+      const least = (await countsOf(snapshotId)) ?? {};
+      reasons.push({ atMs: at.getTime(), fewer: { keys: count, config: count }, least });
+    }
     if (restored === null) return { history, reasons, explained: reasons, restoreId: null };
     const atMs = restored.at.getTime();
     // If the archive can't be read any more, uses the first snapshot after it.

@@ -1,3 +1,5 @@
+export { deletedItems } from "./deleted-items.ts";
+export { createPartialRestoreFiles, type PartialRestoreFiles } from "./files.ts";
 export { isLock } from "./locks.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { tooMuch } from "./plan-archive.ts";

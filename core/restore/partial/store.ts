@@ -43,6 +43,12 @@ export function createPartialRestoreStore(db: Database) {
         where: { clusterId, datacenter, undoneAt: { gte: since, lte: until } },
         select: { undoneAt: true, countsJson: true, selectionJson: true },
       }),
+    /** The partial restores that were applied in a datacenter in this period, and not undone. */
+    inEffectIn: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>
+      prisma.recovery.findMany({
+        where: { clusterId, datacenter, appliedAt: { gte: since, lte: until }, state: { not: "undone" } },
+        select: { id: true, snapshotId: true, appliedAt: true, countsJson: true },
+      }),
     /** All that were applied in a datacenter since then, oldest first. */
     appliedIn: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
       prisma.recovery.findMany({

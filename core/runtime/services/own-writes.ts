@@ -1,16 +1,30 @@
+import { createNameSet } from "#core/engine/archive/changes/index.ts";
 import type { OwnWrites } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { RestoreStore } from "#core/restore/full/index.ts";
-import { type PartialRestoreStore, removedByUndo } from "#core/restore/partial/index.ts";
+import {
+  deletedItems,
+  type PartialRestoreFiles,
+  type PartialRestoreStore,
+  parseFacts,
+  removedByUndo,
+} from "#core/restore/partial/index.ts";
+
+type WriteStores = {
+  restores: Pick<RestoreStore, "lastReplacing">;
+  partialRestores: Pick<PartialRestoreStore, "inEffectIn" | "lastApplied" | "undoneIn">;
+};
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
-export function createOwnWrites({
-  restores,
-  partialRestores,
-}: {
-  restores: Pick<RestoreStore, "lastReplacing">;
-  partialRestores: Pick<PartialRestoreStore, "lastApplied" | "undoneIn">;
-}) {
+export function createOwnWrites({ restores, partialRestores }: WriteStores, plans: PartialRestoreFiles) {
+  async function deletionsIn(dc: Datacenter, since: Date, until: Date) {
+    return (await partialRestores.inEffectIn(dc, since, until)).flatMap((row) => {
+      const { id, snapshotId, appliedAt: at } = row;
+      const count = parseFacts(row).counts.delete;
+      return at === null || count === 0 ? [] : [{ id, snapshotId, at, count }];
+    });
+  }
+
   return {
     async between(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
       const restore = await restores.lastReplacing(dc, since, until);
@@ -23,7 +37,19 @@ export function createOwnWrites({
         undone: undone.flatMap(({ undoneAt, ...row }) =>
           undoneAt === null ? [] : [{ at: undoneAt, removed: removedByUndo(row) }],
         ),
+        deletions: await deletionsIn(dc, since, until),
       };
+    },
+
+    /** The additions that partial restores have deleted. */
+    async deletedIn(dc: Datacenter, since: Date, until: Date) {
+      const keys = createNameSet();
+      const configEntries = new Set<string>();
+      for (const plan of await deletionsIn(dc, since, until))
+        for await (const { kind, id } of deletedItems(plans, plan.id))
+          if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
+          else configEntries.add(id);
+      return { keys, configEntries };
     },
 
     /** When something was last written back. */

@@ -5,7 +5,7 @@ import { createPreflightChecks, createPreflights, createRestoreService } from "#
 import { createPartialRestoreService } from "#core/restore/partial/index.ts";
 import type { InspectionServices } from "./inspection.ts";
 import type { SnapshotServices } from "./snapshots.ts";
-import { filesIn } from "./stores.ts";
+import { filesIn, plansFolderIn } from "./stores.ts";
 
 /** Restores, partial restores and drills. */
 export function wireRestores(deps: SnapshotServices & InspectionServices) {
@@ -38,7 +38,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices) {
     ...deps,
     store: stores.partialRestores,
     restores: stores.restores,
-    folder: path.join(dataFolder, "recoveries"),
+    folder: plansFolderIn(dataFolder),
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
   });
   const drills = createDrillService({

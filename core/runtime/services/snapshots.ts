@@ -7,10 +7,11 @@ import {
 } from "#core/inspect/changes/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
 import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
+import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
 import { createOwnWrites } from "./own-writes.ts";
 import { findRestoringDatacenters } from "./restoring-datacenters.ts";
-import { createStores } from "./stores.ts";
+import { createStores, plansFolderIn } from "./stores.ts";
 
 export type SnapshotServices = ReturnType<typeof wireSnapshots>;
 
@@ -18,7 +19,8 @@ export type SnapshotServices = ReturnType<typeof wireSnapshots>;
 export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
   const { db, deletion, env, events } = deps;
   const stores = createStores(db);
-  const ownWrites = createOwnWrites(stores);
+  const plans = createPartialRestoreFiles(plansFolderIn(deps.dataFolder), deps.box);
+  const ownWrites = createOwnWrites(stores, plans);
   const bytesPerDay = env.SNAPKEEP_CHECK_GB_PER_DAY * 1e9;
   const isRestoring = async () => (await stores.restores.busyAnywhere()) > 0;
   const health = createHealthMonitor({

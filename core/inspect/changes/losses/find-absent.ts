@@ -5,6 +5,7 @@ import {
   hasKey,
   type KeyNames,
   type KeyPath,
+  type NameSet,
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
@@ -31,17 +32,26 @@ export type Absent = Pick<Missing, "records" | "shortfalls"> & {
   keysIn: (keyPaths: readonly KeyPath[]) => Promise<Buffer>;
 };
 
+/** What users have deleted through Snapkeep, and therefore on purpose. */
+export type OwnDeletions = { keys: NameSet; configEntries: ReadonlySet<string> };
+
 /** Each new leader of Vault writes such a key, and deletes those of the earlier ones. */
 const vaultLeader = /(?:^|\/)core\/leader\/[^/]+$/;
 
 /** @param known what other losses of this snapshot have */
-export async function findAbsent(index: ContentsIndex, sight: Sight, known = together([])): Promise<Absent> {
+export async function findAbsent(
+  index: ContentsIndex,
+  sight: Sight,
+  known = together([]),
+  deleted: OwnDeletions | null = null,
+): Promise<Absent> {
   const present = await sight.names("kv");
   const knownKeys = toNameSet(known.keys);
   const isAbsent: KeyNames["isAbsent"] = (keys, start, end) =>
     present !== null &&
     !hasKey(present, keys, start, end) &&
     !hasKey(knownKeys, keys, start, end) &&
+    !deleted?.keys.has(keys, start, end) &&
     !vaultLeader.test(keys.toString("latin1", start, end));
   const keyPaths = await findAbsentPaths(index, rootFolder, { isAbsent, counted: createNameSet() });
   const nameOf = ({ kind, names }: MissingRecord) => `${kind} ${names}`;
@@ -53,7 +63,9 @@ export async function findAbsent(index: ContentsIndex, sight: Sight, known = tog
       records.push(await absentRecords(kind, index, before, sight));
   return {
     keyPaths,
-    records: records.flat().filter((record) => !knownRecords.has(nameOf(record))),
+    records: records
+      .flat()
+      .filter((record) => !knownRecords.has(nameOf(record)) && !deleted?.configEntries.has(record.identity)),
     shortfalls: await shortfallsOf(index, before, sight, known.shortfalls),
     async keysIn(wanted) {
       const counted = createNameSet();

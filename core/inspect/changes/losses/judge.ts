@@ -54,7 +54,7 @@ export function createJudge({ store, usualCounts }: JudgeDeps) {
     const theirs = known.flatMap(({ missing, snapshotId }) =>
       missing === null ? [] : { ...missing, shortfalls: snapshotId === base?.id ? missing.shortfalls : [] },
     );
-    const absent = base && (await findAbsent(base.index, look.sight, together(theirs)));
+    const absent = base && (await findAbsent(base.index, look.sight, together(theirs), look.deleted));
     let losses = [...known];
     const isQuiet = !absent?.keyPaths.length && !absent?.records.length && !absent?.shortfalls.length;
     if (look.snapshotId === null && isQuiet) return { losses, restoreId: null };

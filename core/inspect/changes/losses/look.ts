@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { LossKind, LossLevel } from "../names.ts";
 import type { Lost } from "../rule.ts";
-import type { Absent } from "./find-absent.ts";
+import type { Absent, OwnDeletions } from "./find-absent.ts";
 import { countedAs, countedFolder, levelOf, type StoredLoss } from "./loss.ts";
 import type { Missing } from "./missing.ts";
 import { overlap, toFolder } from "./missing-parts.ts";
@@ -23,6 +23,8 @@ export type Look = Datacenter & {
   counts: RecordCounts;
   /** null: there is no such snapshot, or its index can't be read. Then only the counts show a loss. */
   base: { id: string; takenAt: Date; index: ContentsIndex; counts: RecordCounts } | null;
+  /** The deletions since the snapshot before. null: they are unknown. */
+  deleted: OwnDeletions | null;
   /** @param mayMake whether a missing index is created from the archive */
   open: (snapshotId: string | null, mayMake?: boolean) => Promise<ContentsIndex | null>;
 };

@@ -4,6 +4,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { OwnDeletions } from "./find-absent.ts";
 import { follow } from "./follow.ts";
 import { createJudge, type JudgeDeps } from "./judge.ts";
 import type { Followed, Look } from "./look.ts";
@@ -25,6 +26,7 @@ export type SearchDeps = IndexDeps &
     clusters: Pick<ClusterService, "exists" | "get">;
     /** The latest restore between two times that may have replaced all data. */
     restoredIn: (dc: Datacenter, since: Date, until: Date) => Promise<{ snapshotId: string } | null>;
+    deletedIn: (dc: Datacenter, since: Date, until: Date) => Promise<OwnDeletions>;
     /** Writes the summaries of new snapshots, which say what is usual and routine. */
     summarize: () => Promise<void>;
     clock: SeenClock;
@@ -59,6 +61,9 @@ export function createSearch(deps: SearchDeps) {
     const index = snapshot && (await open(snapshot.id));
     const base = snapshot &&
       index && { ...snapshot, index, counts: (await usualCounts.countsOf(snapshot.id)) ?? {} };
+    // An unreadable plan explains nothing, and must not stop the search.
+    const deleted =
+      last && (await deps.deletedIn({ clusterId, datacenter }, last.takenAt, at).catch(() => null));
     return {
       clusterId,
       datacenter,
@@ -67,6 +72,7 @@ export function createSearch(deps: SearchDeps) {
       watchedFolders,
       at,
       base,
+      deleted,
       open,
     };
   }
