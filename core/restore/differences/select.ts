@@ -37,7 +37,7 @@ export function selectFrom(list: DifferenceList, input: DifferenceSelection, isO
 }
 
 function toPlannedSelection({ action, kind, title }: DifferenceGroup): PlannedSelection {
-  const differences = `${title}: ${action === "delete" ? "additions" : "differences"}`;
+  const differences = `${title} (${action === "delete" ? "additions" : "differences"})`;
   return kind === "kv" ? { differences } : { differences, kind };
 }
 

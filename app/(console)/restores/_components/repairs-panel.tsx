@@ -102,7 +102,7 @@ function Nodes({ row }: { row: RestoreDetail }) {
         </Note>
       )}
       {unsyncedNodes > 0 && (
-        <Note tone="warn" title={`Waiting for the agents of ${countOf(unsyncedNodes, "node")}.`}>
+        <Note tone="warn" title={`Waiting for ${countOf(unsyncedNodes, "agent")}.`}>
           {unsyncedText}
         </Note>
       )}

@@ -86,7 +86,7 @@ export function createConclusion(deps: RunDeps) {
       const outcome = await keepFinding(restoring, found, workloads);
       say(outcome.text);
       if (!("problem" in found) && found.tokenAt > 0)
-        await steps.log("the first token was denied; used another one");
+        await steps.log("Consul rejected the first token, so Snapkeep used another one.");
       return { found, outcome };
     });
     const told = { store, steps, client: () => clusters.client(row.clusterId ?? "") };
