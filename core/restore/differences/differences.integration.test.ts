@@ -103,6 +103,7 @@ it("deletes additions on request, and neither that nor its undo overwrites a lat
   expect(await fixture.apply(id)).toMatchObject({
     state: "partial",
     counts: { delete: 4, applied: 3 },
+    outcomeText: expect.stringContaining("3 of 4 restored or deleted."),
     missing: { names: ["new/b"] },
   });
   expect([...(await readTree(fixture.target, "new/")).keys()]).toEqual(["new/b"]);

@@ -18,7 +18,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: 
   const { stoppedBy, stopped } = how;
   const total = countWrites(counts) + leftOut;
   const words = [
-    `${formatCount(counts.applied)} of ${formatCount(total)} restored.`,
+    `${formatCount(counts.applied)} of ${formatCount(total)} ${counts.delete > 0 ? "restored or deleted" : "restored"}.`,
     leftOut > 0 ? `${formatCount(leftOut)} left out of the plan.` : "",
     counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of changes in the meantime.` : "",
     counts.refused > 0 ? refusedWords(counts.refused, how) : "",

@@ -122,7 +122,7 @@ function stateVerdict(row: Row): string {
         ? `Nothing to restore${counts.unchanged > 0 ? ": everything already matched" : ""}`
         : `${countOfSelected(row, counts.applied)} restored in ${datacenter}`;
     case "partial":
-      return `Only ${countOfSelected(row, counts.applied)} restored`;
+      return `Only ${countOfSelected(row, counts.applied)} ${counts.delete > 0 ? "restored or deleted" : "restored"}`;
     case "failed":
       return "Nothing was written";
     case "interrupted":
