@@ -2,13 +2,12 @@
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
+import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { testConnection, updateCluster } from "#app/(console)/clusters/index.ts";
 import type { ClusterInput } from "#core/platform/clusters/contract.ts";
+import { findMoveObstacle, type MoveObstacle } from "../_lib/move-obstacle.ts";
 
-/** Why the cluster still has its old addresses. */
-type Obstacle = { title: string; detail: string };
-
-const approval: Obstacle = {
+const approval: MoveObstacle = {
   title: "Someone else must approve the new addresses",
   detail: "Check the servers again once they are approved.",
 };
@@ -19,15 +18,13 @@ export function useMoveCluster(datacenter: string, onMoved: () => void) {
   return useMutation({
     // The input contains a token.
     gcTime: 0,
-    async mutationFn(input: ClusterInput & { id: string }): Promise<Obstacle | null> {
+    async mutationFn(input: ClusterInput & { id: string }): Promise<MoveObstacle | null> {
       const { checks, datacenters } = await unwrapped(testConnection(input));
       const blocker = checks.find(({ result }) => result === "block");
       if (blocker !== undefined) return blocker;
-      if (!datacenters.includes(datacenter))
-        return {
-          title: `These servers don't know ${datacenter}`,
-          detail: `They list ${datacenters.join(", ")}.`,
-        };
+      const known = await client.fetchQuery(datacentersQuery);
+      const obstacle = findMoveObstacle({ clusterId: input.id, datacenter }, datacenters, known.datacenters);
+      if (obstacle !== null) return obstacle;
       return (await unwrapped(updateCluster(input))).waiting ? approval : null;
     },
     onSuccess(obstacle) {

@@ -1,0 +1,31 @@
+import { someOf } from "#core/kernel/words.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+
+/** Why the cluster still has its old addresses. */
+export type MoveObstacle = { title: string; detail: string };
+
+/**
+ * All datacenters of a cluster share its addresses, so new ones must also lead to those that still work.
+ * @param listed the datacenters that the new servers know
+ */
+export function findMoveObstacle(
+  target: Pick<DatacenterHealth, "clusterId" | "datacenter">,
+  listed: readonly string[],
+  known: readonly Pick<DatacenterHealth, "clusterId" | "datacenter" | "state">[],
+): MoveObstacle | null {
+  if (!listed.includes(target.datacenter))
+    return {
+      title: `These servers don't know ${target.datacenter}`,
+      detail: `They list ${listed.join(", ")}.`,
+    };
+  const cutOff = known
+    .filter(({ clusterId, state }) => clusterId === target.clusterId && state === "ok")
+    .map(({ datacenter }) => datacenter)
+    .filter((name) => !listed.includes(name));
+  if (cutOff.length === 0) return null;
+  return {
+    title: `These addresses would stop the snapshots of ${someOf(cutOff)}`,
+    detail:
+      "The new servers aren't federated yet. To use them anyway, change the addresses on the Clusters page.",
+  };
+}
