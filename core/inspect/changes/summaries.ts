@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { isRemoteOnly, isTakenByRestore } from "#core/backup/snapshots/names.ts";
 import {
   type ChangeSummary,
   countRecords,
@@ -30,7 +30,7 @@ const unknown: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
 export type SummariesDeps = {
   db: Database;
   store: ChangeStore;
-  contents: Pick<ContentsService, "openWhole" | "isIndexPostponed">;
+  contents: Pick<ContentsService, "openWhole" | "postponeIndex" | "isIndexPostponed">;
   snapshots: Pick<SnapshotService, "get" | "setRecordChanges">;
   clusters: Pick<ClusterService, "get" | "list">;
   /** Searches the new snapshots of a datacenter for losses. */
@@ -59,10 +59,16 @@ export function createSummaries(deps: SummariesDeps) {
   async function open(id: string) {
     if (contents.isIndexPostponed(id)) return contents.openWhole(id, stopping.signal);
     const found = await contents.openWhole(id, null);
-    if (found !== null || bytesPerDay <= 0 || clock.monotonicMs() < nextMakingMs) return found;
+    if (found !== null) return found;
     const snapshot = await snapshots.get(id);
     // To fetch a whole archive for this would be too much.
     if (isRemoteOnly(snapshot)) return null;
+    if (isTakenByRestore(snapshot)) {
+      // Its index was postponed before a restart. The live check needs it, so the daily limit doesn't apply.
+      contents.postponeIndex(id);
+      return contents.openWhole(id, stopping.signal);
+    }
+    if (bytesPerDay <= 0 || clock.monotonicMs() < nextMakingMs) return null;
     // The unused allowance of the last hour can still be used.
     const fromMs = Math.max(nextMakingMs, clock.monotonicMs() - againMs);
     nextMakingMs = fromMs + ((snapshot.archiveBytes ?? 0) / bytesPerDay) * dayMs;

@@ -101,10 +101,14 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, isRevealed);
   }
 
-  /** After a failure, the index counts as missing like any other. */
+  /** On a full disk, the next reader tries again. After other failures, the index counts as missing like any other. */
   async function createPostponed(archive: StoredArchive, signal: AbortSignal | null): Promise<void> {
     if (!postponed.has(archive.id)) return;
-    await openContents(archive, fingerprintKey, signal === null ? {} : { signal }).catch(() => null);
+    try {
+      await openContents(archive, fingerprintKey, signal === null ? {} : { signal });
+    } catch (error) {
+      if (isAppError(error) && error.code === "storage_full") return;
+    }
     postponed.delete(archive.id);
   }
 

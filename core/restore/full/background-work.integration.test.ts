@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { AppError } from "#core/kernel/errors.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { createHold } from "#testing/faults/hold.ts";
@@ -56,4 +57,26 @@ it("indexes and archive checks wait for the end of a restore", async () => {
   await snapkeep.execute("contents.history", { clusterId, datacenter: "dc1", name: "any" });
   expect(await indexedIds()).toHaveLength(3);
   await waitFor("the archive to be read again", checkedAt);
+});
+
+it("creates postponed indexes after a restart with a full disk, even if archive checks are off", async () => {
+  beforeKeeping = async () => undefined;
+  await restoreWords(() => snapkeep, (await snapkeep.take()).id).restore();
+  await snapkeep.stop();
+  const full = new AppError({ code: "storage_full", userMessage: "No disk space left." });
+  let isFull = true;
+  snapkeep = await startRuntime({
+    consulAddress: consul.server.httpAddress,
+    dataFolder: snapkeep.dataFolder,
+    env: { SNAPKEEP_CHECK_GB_PER_DAY: "0" },
+    aroundStore: (store) => ({
+      ...store,
+      create: (id, part) => (isFull ? Promise.reject(full) : store.create(id, part)),
+    }),
+  });
+  await snapkeep.runtime.summarize();
+  isFull = false;
+
+  const history = await snapkeep.execute("contents.history", { clusterId, datacenter: "dc1", name: "any" });
+  expect(history.unread).toBe(0);
 });

@@ -1,5 +1,6 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
+import { afterRestoreNote } from "#core/backup/snapshots/names.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import { keyOf } from "#core/kernel/permission.ts";
@@ -57,7 +58,7 @@ async function take(
   from: { temporary?: TemporaryToKeep },
   token?: string,
 ): Promise<SnapshotDetail> {
-  const note = `after restore ${row.id}`;
+  const note = `${afterRestoreNote}${row.id}`;
   const correlationId = newCorrelationId();
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
   const input = { ...dc, mode: "consistent", maxStaleMs: 0, note, pin: false, token } as const;
