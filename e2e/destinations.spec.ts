@@ -30,7 +30,15 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill("relative");
     await dialog.getByRole("button", { name: "Save" }).click();
-    await expect(dialog.getByText("Enter an absolute path, e.g. /mnt/backup")).toBeVisible();
+    const refusal = dialog.getByText("Enter an absolute path, e.g. /mnt/backup");
+    await expect(refusal).toBeVisible();
+    const isUncovered = (note: Element) => {
+      const { left, right, bottom } = note.getBoundingClientRect();
+      return note
+        .closest("[role=alert]")
+        ?.contains(document.elementFromPoint((left + right) / 2, bottom - 2));
+    };
+    await expect.poll(() => refusal.evaluate(isUncovered)).toBe(true);
     await dialog.getByLabel("Folder").last().fill(path.join(folder, "not-mounted"));
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(
