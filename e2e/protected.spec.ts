@@ -51,8 +51,7 @@ test("a new user reaches a protected datacenter in 4 screens and 12 clicks", asy
     await fill("Secret key", s3.secretAccessKey);
     await press("Save");
     const [kit] = await Promise.all([page.waitForEvent("download"), press("Download recovery kit")]);
-    const key = /AGE-SECRET-KEY-1\w+/.exec(readFileSync(await kit.path(), "utf8"))?.[0];
-    await fill("Key from the recovery kit", key ?? "");
+    await fill("Key from the recovery kit", readFileSync(await kit.path(), "utf8"));
     await press("Encrypt");
 
     await press("Add channel…");

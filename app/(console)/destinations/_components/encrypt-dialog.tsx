@@ -86,13 +86,16 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
             value={typed}
             autoComplete="off"
             spellCheck={false}
-            onChange={(event) => setTyped(event.currentTarget.value)}
+            onChange={(event) => setTyped(keyIn(event.currentTarget.value))}
           />
         </>
       )}
     </ActionDialog>
   );
 }
+
+/** Users also paste the whole kit. */
+const keyIn = (text: string): string => /AGE-SECRET-KEY-1[A-Z\d]{58}/.exec(text)?.[0] ?? text;
 
 /** Everything needed to restore a datacenter from a copy, for an engineer who doesn't know Snapkeep. */
 const kitText = (
