@@ -41,7 +41,7 @@ test("a manual drill proves the archive, and the snapshot shows the proof", asyn
   snapshotId = await take(page, { datacenter: "dc1", note: "drill me" });
   await page.goto(`/snapshots/${snapshotId}#drill`);
   const panel = page.getByRole("region", { name: "Restore drill" });
-  await expect(panel).toContainText("This snapshot has never been restored or tested in a drill");
+  await expect(panel).toContainText("This snapshot has never been fully restored or tested in a drill");
   await panel.getByRole("button", { name: "Run drill…" }).click();
   const dialog = page.getByRole("dialog", { name: /^Run restore drill: dc1/ });
   await expect(dialog.getByText(/^Found Consul \d+\.\d+\.\d+/)).toBeVisible();

@@ -67,8 +67,8 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     reverted.push(...changedEntryGroups(changed?.configEntries ?? []));
     const isLive = back.comparedWith === "live";
     const note = sentences(
-      isLive ? "" : "It is compared with the latest snapshot, because no complete live check is newer.",
-      isLive && back.count === 0 ? "The live check found nothing of it missing." : "",
+      isLive ? "" : "What was removed after the latest snapshot isn't listed yet.",
+      isLive && back.count === 0 ? "The live check found nothing missing." : "",
       unlisted > 0 ? `Keys have changed in more than ${revertedMax} folders.` : "",
       "Compare with now to see everything that was overwritten.",
     );

@@ -83,7 +83,7 @@ describe("a manual drill", () => {
     // The result names the accepted differences with their count.
     const moved = row.report?.moved ?? 0;
     const named = [
-      ...(row.outcomeText ?? "").matchAll(/; ([\d,]+) (?:catalog|other) records changed automatically/g),
+      ...(row.outcomeText ?? "").matchAll(/; ([\d,]+) (?:catalog|other) records? changed automatically/g),
     ];
     expect(named.reduce((sum, [, count = ""]) => sum + Number(count.replaceAll(",", "")), 0)).toBe(moved);
     const { drill } = await snapkeep.execute("snapshots.get", { id: snapshotId });

@@ -9,7 +9,7 @@ import {
   readRestoreFacts,
 } from "#core/engine/archive/identity/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { formatCount } from "#core/kernel/words.ts";
+import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { ConsulBinary } from "./binary.ts";
 import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
 import { assertDiskSpace } from "./disk-space.ts";
@@ -189,9 +189,9 @@ function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
   const others = moved - ofCatalog;
   return [
     ...(migrated > 0 ? [`${formatCount(migrated)} were migrated by it`] : []),
-    ...(ofCatalog > 0 ? [`${formatCount(ofCatalog)} catalog records changed automatically`] : []),
+    ...(ofCatalog > 0 ? [`${countOf(ofCatalog, "catalog record")} changed automatically`] : []),
     ...(others > 0
-      ? [`${formatCount(others)} other records changed automatically (sessions, locks, expired records)`]
+      ? [`${countOf(others, "other record")} changed automatically (sessions, locks, expired records)`]
       : []),
   ];
 }

@@ -29,7 +29,7 @@ const DrillProof = lazy(() => import("./drill-proof.tsx").then((module) => ({ de
 const untested = ({ restored }: SnapshotDetail) => (
   <p className="t2">
     {restored === null
-      ? "This snapshot has never been restored or tested in a drill, so it isn't proven that it can be restored."
+      ? "This snapshot has never been fully restored or tested in a drill, so it isn't proven that it can be restored."
       : "This snapshot has been restored, but never tested in a drill."}
   </p>
 );
