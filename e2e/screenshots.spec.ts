@@ -1,6 +1,6 @@
 // Follows the guides "Getting started" and "Snapshots". With `npm run screenshots`, it replaces their pictures.
 import path from "node:path";
-import type { Locator, Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { startConsulCluster } from "#testing/consul-cluster.ts";
@@ -12,8 +12,13 @@ import { admin, startSnapkeep } from "./support/snapkeep.ts";
 
 const key = "tutorial/greeting";
 
-async function shoot(part: Page | Locator, name: string): Promise<void> {
-  await part.screenshot({ path: path.join(process.env.SCREENSHOTS ?? test.info().outputDir, `${name}.png`) });
+const screen = { width: 1280, height: 736 };
+
+const fileOf = (name: string) => path.join(process.env.SCREENSHOTS ?? test.info().outputDir, `${name}.png`);
+
+async function shoot(page: Page, name: string, clip = { x: 0, y: 0, ...screen }): Promise<void> {
+  await page.mouse.move(0, 0);
+  await page.screenshot({ path: fileOf(name), clip });
 }
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
@@ -27,10 +32,11 @@ async function setUp(page: Page, consulAddress: string): Promise<void> {
   await page.getByLabel(/^Consul addresses/).fill(consulAddress);
   await press(page, "Save and continue");
   await expect(page.getByRole("switch", { checked: true })).toHaveCount(3);
-  await shoot(page, "setup");
+  await shoot(page, "setup", { x: 280, y: 28, width: 720, height: 576 });
   await press(page, "Finish setup");
   await expect(partsOf(page).headline).toContainText("can be restored to");
   await expect(partsOf(page).now).toContainText("3 of 3 servers");
+  await expect(partsOf(page).picked).toContainText("Verified");
   await shoot(page, "gaps");
 }
 
@@ -41,6 +47,15 @@ async function take(page: Page, mode: "consistent" | "stale", note: string): Pro
   return (await ended(page, `/snapshots/${id}`)).state;
 }
 
+async function expectPicturesInManual(page: Page): Promise<void> {
+  for (const guide of ["getting-started", "snapshots"]) {
+    await page.goto(`/manual/${guide}`);
+    const widths = await page.evaluate(() => [...document.images].map((image) => image.naturalWidth));
+    expect(widths).not.toEqual([]);
+    expect(widths).not.toContain(0);
+  }
+}
+
 test("the guides lead from the setup to a restored key, and to a history with a stale snapshot", async ({
   browser,
 }) => {
@@ -49,7 +64,7 @@ test("the guides lead from the setup to a restored key, and to a history with a 
   const follower = cluster.servers.find((server) => server !== leader) ?? leader;
   const consul = cluster.target();
   const snapkeep = await startSnapkeep({ CONSUL_BIN: process.env.CONSUL_BIN ?? "consul" });
-  const page = await browser.newPage({ baseURL: snapkeep.baseUrl, viewport: { width: 1280, height: 760 } });
+  const page = await browser.newPage({ baseURL: snapkeep.baseUrl, viewport: screen });
   try {
     await seedKeys({ client: consul, count: 1_200 });
     await page.goto(snapkeep.setupLink);
@@ -58,6 +73,8 @@ test("the guides lead from the setup to a restored key, and to a history with a 
     await writeKey(consul, key, "hello");
     await take(page, "consistent", "before the deploy");
     await callConsul(consul, "DELETE", `/v1/kv/${key}`);
+    // This removes the message about the snapshot from the picture.
+    await page.reload();
     await expect(
       partsOf(page)
         .picked.getByRole("checkbox", { name: /tutorial/ })
@@ -68,25 +85,28 @@ test("the guides lead from the setup to a restored key, and to a history with a 
     await applyPlan(page, "1 key");
     expect(await readKey(consul, key)).toBe("hello");
 
-    await shoot(await openTake(page), "take");
+    await page.setViewportSize({ ...screen, height: 900 });
+    await (await openTake(page)).screenshot({ path: fileOf("take") });
+    await page.setViewportSize(screen);
     expect(await take(page, "stale", "from a follower")).toBe("verified");
-    await take(page, "consistent", "before the upgrade");
+    await take(page, "consistent", "after the deploy");
     const others = cluster.servers.filter((server) => server !== follower);
     for (const server of others) await server.kill("SIGKILL");
     await expect
       .poll(async () => (await fetch(`${follower.httpAddress}/v1/status/leader`)).text())
       .toBe('""');
     expect(await take(page, "stale", "during the outage")).toBe("stale");
-    await Promise.all(others.map((server) => server.restart()));
-    await page.goto("/");
-    await expect(partsOf(page).now).toContainText("3 of 3 servers");
-    await cluster.leader();
-    await take(page, "consistent", "after the outage");
     await page.goto("/snapshots");
     await expect(page.getByRole("row").filter({ hasText: "during the outage" })).toContainText(
       /no.* leader/i,
     );
+    await expect(page.getByText("Raft index growth")).toBeVisible();
     await shoot(page, "history");
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(
+      page.getByRole("main").getByText("No leader", { exact: true }).filter({ visible: true }),
+    ).toHaveCount(1);
+    await expectPicturesInManual(page);
   } finally {
     await page.close();
     await snapkeep.stop();
