@@ -23,36 +23,50 @@ const replicationSchema = z.object({
   LastError: z.string(),
 });
 
-/**
- * Finds the datacenter that owns the ACLs of this one, or null if it owns them itself. Needs no token, so it also works
- * for a restored datacenter without tokens.
- */
-export async function readPrimary(client: ConsulClient, datacenter: string): Promise<Primary | null> {
-  try {
-    const json = await client.getJson(`/v1/acl/replication?dc=${encodeURIComponent(datacenter)}`);
-    const found = replicationSchema.parse(json);
-    const { Enabled, SourceDatacenter: source, ReplicationType, LastSuccess, LastError } = found;
-    if (!Enabled || source === "" || source === datacenter) return null;
-    return {
-      datacenter: source,
-      acls: ReplicationType === "tokens" ? "tokens" : "policies",
-      isReplicating: Date.parse(LastSuccess) >= Date.parse(LastError),
-    };
-  } catch (error) {
-    if (consulSays("aclsDisabled", error)) return readPrimaryWithoutAcls(client, datacenter);
-    throw error;
-  }
-}
-
 const selfSchema = z.object({
   Config: z.object({ Datacenter: z.string() }),
   DebugConfig: z.object({ PrimaryDatacenter: z.string().nullish() }).nullish(),
 });
 
-/** Config entries are replicated even if ACLs are disabled. Only an agent of the datacenter itself knows that. */
-async function readPrimaryWithoutAcls(client: ConsulClient, datacenter: string): Promise<Primary | null> {
+/** Where Consul writes the config entries, intentions and global ACL records that Snapkeep sends to a datacenter. */
+export type WriteTarget = Primary & {
+  /** Whether it is known to own them. Without ACLs, only an agent of the datacenter itself knows that. */
+  readonly isOwner: boolean;
+};
+
+/**
+ * Finds the datacenter that owns the ACLs of this one, or null if it owns them itself. Needs no token, so it also works
+ * for a restored datacenter without tokens.
+ */
+export async function readPrimary(client: ConsulClient, datacenter: string): Promise<Primary | null> {
+  const { isOwner, ...target } = await readWriteTarget(client, datacenter);
+  return isOwner && target.datacenter !== datacenter ? target : null;
+}
+
+export async function readWriteTarget(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
+  try {
+    const json = await client.getJson(`/v1/acl/replication?dc=${encodeURIComponent(datacenter)}`);
+    const found = replicationSchema.parse(json);
+    const { Enabled, SourceDatacenter: source, ReplicationType, LastSuccess, LastError } = found;
+    return {
+      datacenter: Enabled && source !== "" ? source : datacenter,
+      acls: ReplicationType === "tokens" ? "tokens" : "policies",
+      isReplicating: Date.parse(LastSuccess) >= Date.parse(LastError),
+      isOwner: true,
+    };
+  } catch (error) {
+    if (consulSays("aclsDisabled", error)) return readTargetWithoutAcls(client, datacenter);
+    throw error;
+  }
+}
+
+/** Consul ignores `?dc=` when it writes a config entry, and uses the primary datacenter of the agent's own servers. */
+async function readTargetWithoutAcls(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
   const { Config, DebugConfig } = selfSchema.parse(await client.getJson("/v1/agent/self"));
-  const primary = DebugConfig?.PrimaryDatacenter ?? "";
-  if (Config.Datacenter !== datacenter || primary === "" || primary === datacenter) return null;
-  return { datacenter: primary, acls: "none", isReplicating: true };
+  return {
+    datacenter: DebugConfig?.PrimaryDatacenter || Config.Datacenter,
+    acls: "none",
+    isReplicating: true,
+    isOwner: Config.Datacenter === datacenter,
+  };
 }

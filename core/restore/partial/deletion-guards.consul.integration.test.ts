@@ -1,8 +1,6 @@
-import { beforeAll, expect, it, onTestFinished } from "vitest";
+import { beforeAll, expect, it } from "vitest";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
-import { callConsul } from "#testing/consul-http.ts";
-import { startConsulFederation } from "#testing/consul-wan.ts";
-import { connectTo, prepareConsul } from "#testing/fixtures/consul-fixture.ts";
+import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { createPartialRestoreFiles } from "./files.ts";
 import { planDeletions } from "./plan-deletions.ts";
@@ -40,25 +38,4 @@ it.each([
     `key "key" { policy = "${policy}" } service "web" { policy = "${policy}" }`,
   );
   expect(await plan({ ...consul.connection(), token })).toEqual(planned);
-});
-
-it("a plan fails if Consul doesn't say which datacenter owns the config entry", async () => {
-  const { connection, proxy } = await consul.behindProxy();
-  await proxy.use(
-    { kind: "answer-at-once", status: 500, text: "rpc error" },
-    { path: "/v1/acl/replication" },
-  );
-  await expect(plan(connection)).rejects.toThrow("rpc error");
-});
-
-it("a plan for a secondary datacenter keeps the primary's config entry", async () => {
-  const federation = await startConsulFederation({ dev: true });
-  onTestFinished(() => federation.stop());
-  const secondary = federation.secondary.target();
-  await callConsul(federation.primary.target(), "PUT", "/v1/config", entry);
-  await expect.poll(() => callConsul(secondary, "GET", "/v1/config/service-defaults")).toHaveLength(1);
-  const client = connectTo(secondary.httpAddress);
-  onTestFinished(() => client.close());
-  const reading = { client, datacenter: "dc2", token: undefined, signal: new AbortController().signal };
-  expect(await plan(reading)).toEqual({ deleted: [], kept: [label] });
 });

@@ -1,10 +1,10 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
-import { readPrimary } from "#core/engine/consul/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { someOf } from "#core/kernel/words.ts";
 import { plannedBytesMax, transactionOpsMax } from "./contract.ts";
 import type { Appender } from "./files.ts";
+import { findForwarding } from "./forwarding.ts";
 import { isPathKey, transactionValueBytesMax } from "./keys.ts";
 import { isLock } from "./locks.ts";
 import { tooMuch } from "./plan-archive.ts";
@@ -93,8 +93,7 @@ async function* entryItems(
   plan: Appender,
 ): AsyncGenerator<NewItem | KeptItem> {
   const endpoint = endpointOf("config-entry");
-  // Consul would delete the entry in all datacenters, so an unanswered question must fail the plan.
-  const primary = identities.length === 0 ? null : await readPrimary(reading.client, reading.datacenter);
+  const forwarding = identities.length === 0 ? null : await findForwarding(reading);
   for (const id of identities) {
     const slash = id.indexOf("/");
     const name = { Kind: id.slice(0, slash), Name: id.slice(slash + 1) };
@@ -104,7 +103,7 @@ async function* entryItems(
       throw error;
     });
     if (live === null) continue;
-    if (primary !== null) yield { label, why: `it belongs to ${primary.datacenter}` };
+    if (forwarding !== null) yield { label, why: `Consul would delete it in ${forwarding.datacenter}` };
     else if (live === "hidden") yield { label, why: unreadable };
     else {
       const record = { body: live.body, ref: live.ref };

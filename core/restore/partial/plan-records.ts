@@ -1,10 +1,11 @@
-import { readPrimary } from "#core/engine/consul/index.ts";
+import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { lostPoliciesOf, needsOf } from "./acl/needs.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "./acl/plan-acls.ts";
 import { isAclKind, isConsulsOwn } from "./contract.ts";
 import type { Appender } from "./files.ts";
+import { findForwarding, whyForwarded } from "./forwarding.ts";
 import type { Wanted, WantedRecord } from "./plan-archive.ts";
 import type { NewItem } from "./plan-item.ts";
 import {
@@ -22,7 +23,7 @@ import { type Choice, recordKey } from "./selection.ts";
 
 export type RecordSources = AclSources;
 export type PlannedRecords = Awaited<ReturnType<typeof planRecords>>;
-type Planning = { reading: Reading; choice: Choice; acls: AclPlanner; primary: string | null };
+type Planning = { reading: Reading; choice: Choice; acls: AclPlanner; forwarding: WriteTarget | null };
 /** `why`: the rest of a sentence that starts with the label. */
 type Remark = { label: string; why: string };
 
@@ -30,12 +31,12 @@ type Remark = { label: string; why: string };
 export async function planRecords(sources: RecordSources, choice: Choice, wanted: Wanted, plan: Appender) {
   const { reading } = sources;
   const acls = await createAclPlanner(sources, choice, wanted);
-  const primary = wanted.records.length === 0 ? null : await primaryOf(reading);
+  const forwarding = wanted.records.length === 0 ? null : await findForwarding(reading);
   const { records, compared, remarks, leftOut, existing } = await compareAll(
-    { reading, choice, acls, primary },
+    { reading, choice, acls, forwarding },
     wanted,
   );
-  const { links, losing, unlinked, notes } = await acls.links(records, compared, primary !== null);
+  const { links, losing, unlinked, notes } = await acls.links(records, compared, forwarding !== null);
   const linked = new Set(links.map(({ kind, identity }) => recordKey(kind, identity)));
   const own = compared.filter(({ kind, live }) => !linked.has(recordKey(kind, live?.ref ?? "")));
   const items: NewItem[] = [];
@@ -103,7 +104,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
 }
 
 async function compare(
-  { reading, choice, acls, primary }: Planning,
+  { reading, choice, acls, forwarding }: Planning,
   record: WantedRecord,
   body: PlainFields,
 ): Promise<Compared | LeftOut | null> {
@@ -111,8 +112,8 @@ async function compare(
   const mayChange = choice.mayChangeRecord(kind, identity);
   const exists = acls.exists(record);
   if (!mayChange && (exists === true || isConsulsOwn(kind, identity))) return null;
-  if (primary !== null && !isLocal(record))
-    return because(`it belongs to ${primary}. Restore it there`, await isInPlace(reading, record, body));
+  if (forwarding !== null && !isLocal(record))
+    return because(whyForwarded(forwarding), await isInPlace(reading, record, body));
   if (isConsulsOwn(kind, identity)) return because("Consul creates it automatically", true);
   const leftOut = isAclKind(kind) ? acls.leftOut(record, body) : null;
   return leftOut ?? compareRecord(reading, record, body, { mayChange, isMissing: exists === false });
@@ -136,14 +137,6 @@ const inOrder = <One extends Pick<WantedRecord, "kind" | "identity">>(all: reado
 /** The records that a secondary datacenter owns itself. */
 const isLocal = ({ kind, fields }: WantedRecord): boolean =>
   ["prepared-query", "acl-auth-method", "acl-binding-rule"].includes(kind) || fields.Local === true;
-
-/**
- * The datacenter that Consul forwards the other writes to, for all datacenters at once. Only users with access to it can
- * make them. null: there is none.
- */
-async function primaryOf({ client, datacenter }: Reading): Promise<string | null> {
-  return (await readPrimary(client, datacenter).catch(() => null))?.datacenter ?? null;
-}
 
 /** A sentence for each record, or one for many with the same reason. */
 function toSentences(remarks: readonly Remark[]): string[] {
