@@ -45,7 +45,10 @@ const needBuild = [
   "server/{actions,api,entry-points,permissions,service-unit,start,take-over}",
 ].map((name) => `${name}.integration.test.ts`);
 /** These test what only PostgreSQL has, on the server of its project. */
-const onlyOnPostgresql = "core/engine/db/postgresql/*guards.integration.test.ts";
+const onlyOnPostgresql = [
+  "core/engine/db/postgresql/*guards.integration.test.ts",
+  "core/runtime/database/move-guards.integration.test.ts",
+];
 const excluded = [...configDefaults.exclude, "**/.cache/**"];
 const withoutBuild = { TEST_WITHOUT_BUILD: "1" };
 const tags = [{ name: "linux", skip: process.platform !== "linux" }];
@@ -107,7 +110,7 @@ export default defineConfig({
           include: quick,
           globalSetup: ["testing/bundled-programs.ts"],
           ...integrationTests,
-          exclude: [...excluded, onlyOnPostgresql],
+          exclude: [...excluded, ...onlyOnPostgresql],
           env: { ...withoutBuild },
           // A newcomer gets no second try, so CI must not hide a failure of these.
           retry: 0,

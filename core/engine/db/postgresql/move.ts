@@ -5,10 +5,13 @@ import type { Connection } from "./connection.ts";
 import { fillFrom, hasRecords } from "./fill.ts";
 
 const movingKey = "records.moving";
+/** A server can be started on the copy of an interrupted move, and then adds data. Its lease leaves the row `beat`. */
+const findUnusedCopy = `
+SELECT 1 FROM "Setting" WHERE "key" = $1 AND NOT EXISTS (SELECT 1 FROM "Lease" WHERE "name" = 'beat')`;
 
 /**
  * Copies a SQLite database to an empty, migrated PostgreSQL database: all rows or none. Until `confirm` is called, the
- * next attempt starts again.
+ * next attempt starts again, unless a server has used the database.
  * @throws AppError `conflict` if the target contains data of Snapkeep.
  */
 export async function copyToPostgresql(
@@ -25,7 +28,7 @@ export async function copyToPostgresql(
       return result;
     });
   const counts = await together(async (client) => {
-    const { rowCount } = await client.query(`SELECT 1 FROM "Setting" WHERE "key" = $1`, [movingKey]);
+    const { rowCount } = await client.query(findUnusedCopy, [movingKey]);
     if (rowCount === 1) await empty(client);
     else if (await hasRecords(client))
       throw new AppError({
