@@ -1,0 +1,25 @@
+import { expect, it } from "vitest";
+import { writeSetting } from "#core/engine/db/index.ts";
+import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures, type RetentionFixture } from "#testing/fixtures/retention-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { isOwnSeries, readOwner } from "./owner.ts";
+
+const newFixture = prepareRetentionFixtures();
+const ownerOf = (r: RetentionFixture) => readOwner({ ...r, store: r.copies, hasBackups: async () => true });
+const restore: Step<RetentionFixture> = (r) => r.oldDatabase.note("restored").then(() => ownerOf(r));
+const release: Step<RetentionFixture> = (r) => refusal(r.oldDatabase.release(r.db.prisma));
+
+it.each<[string, boolean, Step<RetentionFixture>[]]>([
+  ["nothing has happened", true, []],
+  ["the database was restored", false, [restore]],
+  ["an administrator has released the earlier snapshots since", true, [restore, release]],
+  ["the stored owner is unreadable", false, [(r) => writeSetting(r.db.prisma, "backup.owner", "{")]],
+])("if %s, an instance can delete its earlier series: %s", async (_, isOwn, steps) => {
+  const fixture = await newFixture();
+  await fixture.db.prisma.setting.deleteMany({ where: { key: "backup.owner" } });
+  await fixture.addDestinations({ a: {} });
+  const series = { owner: await ownerOf(fixture), begunAt: new Date(fixture.clock.nowMs()) };
+  await inTurn(...steps)(fixture);
+  expect(isOwnSeries(series, await ownerOf(fixture), await fixture.destination("a"))).toBe(isOwn);
+});

@@ -1,0 +1,18 @@
+import { expect, it } from "vitest";
+import type { ConditionName } from "./find-conditions.ts";
+import { isSeenBy } from "./seen-by.ts";
+
+const dc1 = { clusterId: "c-1", datacenter: "dc1" };
+const nowhere = { clusterId: null, datacenter: null };
+const viewer = { role: "viewer", ...dc1 };
+
+it.each<[ConditionName, string, boolean, (typeof viewer)[]]>([
+  ["loss", "a viewer of its datacenter", true, [viewer]],
+  ["loss", "a viewer of another datacenter", false, [{ ...viewer, datacenter: "dc2" }]],
+  ["loss", "a viewer of another cluster", false, [{ ...viewer, clusterId: "c-2" }]],
+  ["store", "a viewer of any datacenter", true, [viewer]],
+  ["store", "a user without a role", false, []],
+])("the alert %s is shown to %s: %s", (condition, _, isSeen, grants) => {
+  const scope = condition === "store" ? nowhere : dc1;
+  expect(isSeenBy({ grants })({ condition, ...scope })).toBe(isSeen);
+});
