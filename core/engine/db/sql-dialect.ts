@@ -21,8 +21,6 @@ export type SqlDialect = {
   jsonTime: (time: string) => string;
   /** Selects the texts of a JSON array: `IN (${texts("?")})`. */
   texts: (array: string) => string;
-  /** Selects the names in a JSON object. */
-  names: (object: string) => string;
   /** Selects the whole numbers of a JSON array. */
   integers: (array: string) => string;
   /** The elements of a JSON array as a table `name` with the column `value`, for `"name"."value" ->> 'field'`. */

@@ -11,7 +11,6 @@ export const sqliteDialect: SqlDialect = {
   jsonFlag: (condition) => `json(CASE WHEN ${condition} THEN 'true' ELSE 'false' END)`,
   jsonTime: (time) => time,
   texts: (array) => `SELECT "value" FROM json_each(${array})`,
-  names: (object) => `SELECT "key" FROM json_each(${object})`,
   integers: (array) => `SELECT "value" FROM json_each(${array})`,
   elements: (array, name) => `json_each(${array}) AS "${name}"`,
   toTime: (text) => text,

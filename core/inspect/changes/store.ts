@@ -35,11 +35,15 @@ const damagedSql = `
   WHERE earlier."state" = 'corrupt' AND later."recordChangesJson" IS NOT NULL
   LIMIT 500`;
 
-/** Snapshots of a cluster that were counted before all of these were. */
+/**
+ * Snapshots of a cluster whose counts lack one of these texts. The database doesn't parse the counts, because a single
+ * damaged value would fail the query.
+ */
 const uncountedSql = (dialect: SqlDialect): string => `
   SELECT change."id" FROM "SnapshotChange" change JOIN "Snapshot" ON "Snapshot"."id" = change."id"
   WHERE change."clusterId" = ? AND change."takenAt" >= ? AND change."isTaken" AND "Snapshot"."recordChangesJson" IS NOT NULL
-    AND EXISTS (SELECT 1 FROM (${dialect.texts("?")}) AS "wanted" WHERE "value" NOT IN (${dialect.names('change."countsJson"')}))
+    AND EXISTS (SELECT 1 FROM (${dialect.texts("?")}) AS "wanted"
+      WHERE change."countsJson" IS NULL OR replace(change."countsJson", "value", '') = change."countsJson")
   LIMIT 500`;
 
 export function createChangeStore({ prisma, dialect }: Database) {
@@ -120,8 +124,9 @@ export function createChangeStore({ prisma, dialect }: Database) {
 
     /** Counts recent snapshots again if they lack one of these counts. */
     async countAlso(clusterId: string, names: readonly string[], since: Date): Promise<void> {
+      const labels = names.map((name) => `${JSON.stringify(name)}:`);
       for (;;) {
-        const params = [clusterId, since, JSON.stringify(names)];
+        const params = [clusterId, since, JSON.stringify(labels)];
         const found = await prisma.$queryRawUnsafe<{ id: string }[]>(uncountedSql(dialect), ...params);
         if (found.length === 0) return;
         await compareAgain(found.map(({ id }) => id));

@@ -11,7 +11,6 @@ export const postgresqlDialect: SqlDialect = {
   jsonFlag: (condition) => `coalesce(${condition}, false)`,
   jsonTime: (time) => `(${time}) AT TIME ZONE 'UTC'`,
   texts: (array) => `SELECT jsonb_array_elements_text(${array}::jsonb) AS "value"`,
-  names: (object) => `SELECT json_object_keys(${object}::json)`,
   integers: (array) => `SELECT jsonb_array_elements_text(${array}::jsonb)::bigint`,
   elements: (array, name) => `jsonb_array_elements(${array}::jsonb) AS "${name}"("value")`,
   toTime: (text) => `(${text})::timestamp`,
