@@ -18,7 +18,8 @@ export async function follow(loss: Followed, look: Look): Promise<Followed> {
   if (before === null || (sizeOf(before) === 0 && loss.parts.length === 0))
     return followCounts(loss, falls, look);
   const { left, seen, hasChanged } = await missingNow(before, loss, look);
-  const isSame = loss.missing !== null && !hasChanged;
+  // Parts that were unreadable are empty, and are described again.
+  const isSame = loss.missing !== null && loss.parts.length > 0 && !hasChanged;
   if (loss.endedAt !== null) return isSame ? loss : { ...loss, missing: left };
   if (sizeOf(left) === 0) return { ...loss, ...endedAt(loss, look), missing: null };
   const next = { ...loss, falls };

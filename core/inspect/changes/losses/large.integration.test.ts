@@ -8,6 +8,7 @@ import { partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restor
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 
 const begin = Date.parse("2027-03-01T12:00:00Z");
 const dc = { clusterId, datacenter: "dc1" };
@@ -285,4 +286,15 @@ it("keeps the snapshot for as long as the loss is open, and for 30 days after it
   expect(await isKeptAfter(40)).toBe(true);
   await snapkeep.execute("losses.markIntended", { id: (await removal())?.id ?? "", reason: "moved" });
   expect([await isKeptAfter(29), await isKeptAfter(2), await states()]).toEqual([true, false, ["confirmed"]]);
+});
+
+it("a loss with unreadable details keeps its alert, and the next snapshot describes it again", async () => {
+  await empty("app/");
+  await take(minuteMs);
+  await checkRemovals();
+  await askRecords(snapkeep.dataFolder, `UPDATE "Loss" SET "partsJson" = '{', "fallsJson" = '{'`);
+  const titles = async () => (await alerts()).alarms.map(({ title }) => title);
+  expect(await titles()).toContain("dc1 in default is missing records.");
+  await take(minuteMs);
+  expect(await titles()).toContain("dc1 in default is missing 90 keys.");
 });

@@ -30,7 +30,7 @@ export function missingWords({ falls, parts }: StoredLoss): string {
     .filter(({ name }) => parts.length === 0 || partsUnder(name, parts).length > 0)
     .map((one) => (one.name === "keys" && keys > 0 ? { ...one, left: Math.max(0, one.usual - keys) } : one))
     .filter(({ usual, left }) => left < usual);
-  return lost.length > 0 ? lostWords(lost) : lossWords(parts);
+  return lost.length > 0 ? lostWords(lost) : lossWords(parts) || "records";
 }
 
 /** Describes a mark to the user who must approve it. A loss that has changed needs a new request. */
