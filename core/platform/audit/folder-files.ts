@@ -61,7 +61,10 @@ export function createFolderFiles({
     return id;
   }
   const idOf = () => {
-    identified ??= identify();
+    identified ??= identify().catch((error: unknown) => {
+      identified = null;
+      throw error;
+    });
     return identified;
   };
 

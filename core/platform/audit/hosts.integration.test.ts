@@ -71,6 +71,17 @@ onPostgresql("hosts with their own folders", () => {
     expect(await verdict(await startOn("two", "b"))).toBe("intact, 1 elsewhere");
   });
 
+  it("read an unreadable list of folders again, and continue once it is repaired", async () => {
+    await write(await startOn("one", "a"), 1);
+    const setList = (value: string) =>
+      fixture.raw((ask) => ask(`UPDATE "Setting" SET "value" = ${value} WHERE "key" = 'audit.folders'`));
+    await setList(`'x' || "value"`);
+    const second = await startOn("two", "b");
+    expect(await second.anchors.anchorNow()).toBe(false);
+    await setList(`substr("value", 2)`);
+    expect(await second.anchors.anchorNow()).toBe(true);
+  });
+
   it("keep rows whose archive file is on another host, and find an inserted one", async () => {
     const first = await startOn("one", "a");
     await write(first, 7);
