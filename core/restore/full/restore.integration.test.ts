@@ -8,6 +8,7 @@ import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/resto
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId, userWith } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let fixture: RestoreFixture;
@@ -69,6 +70,19 @@ describe("a restore that works", () => {
       reason: "somebody deleted it",
       target: `dc1 in default from ${fixture.snapshotId}`,
     });
+  });
+
+  it("keeps its page if its open repairs or its preflight are unreadable", async () => {
+    const input = await fixture.input();
+    const { id } = await fixture.restore(input);
+    await fixture.startAgain(async (dataFolder) => {
+      await askRecords(dataFolder, `UPDATE "Restore" SET "openRepairsJson" = '{' WHERE "id" = ?`, id);
+    });
+    await expect.poll(() => fixture.read(id)).toMatchObject({ openRepairs: null });
+
+    const damage = `UPDATE "RestorePreflight" SET "linesJson" = '{' WHERE "id" = ?`;
+    await askRecords(fixture.snapkeep().dataFolder, damage, input.preflightId);
+    expect(await fixture.read(id)).toMatchObject({ state: "succeeded" });
   });
 
   it("goes through the second address when the first is down", async () => {

@@ -94,8 +94,8 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         isOtherConsul: await isOtherConsul(clusters, found),
         withoutSafety: await mayGoWithout(deps, found, []),
         authMethods: await authMethods.of(found),
-        lines: await store.linesOf(found),
-        undoneLines: found.returnOf === null ? null : await store.linesOf(await row(found.returnOf)),
+        lines: await store.linesToShow(found),
+        undoneLines: found.returnOf === null ? null : await store.linesToShow(await row(found.returnOf)),
         openRepairs: await repairs.openOf(found),
         nowMs: clock.nowMs(),
       };

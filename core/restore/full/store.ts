@@ -10,7 +10,7 @@ import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { RestoreState } from "./names.ts";
-import { type CheckResult, storedLines } from "./preflight/line.ts";
+import { type CheckResult, readableLines, storedLines } from "./preflight/line.ts";
 
 export type RestoreRecord = Omit<Restore, keyof typeof omit>;
 export type EventRecord = RestoreEvent;
@@ -82,6 +82,11 @@ export function createRestoreStore(db: Database) {
     async linesOf({ preflightId }: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> {
       if (preflightId === null) return [];
       return storedLines(await prisma.restorePreflight.findUnique({ where: { id: preflightId } }));
+    },
+    /** The same for texts. Unreadable checks must neither keep a restore from ending nor hide its rollback. */
+    async linesToShow({ preflightId }: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> {
+      if (preflightId === null) return [];
+      return readableLines(await prisma.restorePreflight.findUnique({ where: { id: preflightId } }));
     },
     busyIn: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.restore.count({ where: { clusterId, datacenter, state: busy } }),

@@ -25,6 +25,8 @@ export type CheckResult = z.output<typeof checkResult>;
 const storedChecks = storedJson("the checks of a preflight", checkResult.array());
 export const storedLines = (preflight: { linesJson: string } | null): CheckResult[] =>
   storedChecks.read(preflight?.linesJson ?? "[]");
+export const readableLines = (preflight: { linesJson: string } | null): CheckResult[] =>
+  storedChecks.readOr(preflight?.linesJson ?? null, []);
 
 const unasked = { todo: "", accept: "", reason: null, extent: 0 };
 

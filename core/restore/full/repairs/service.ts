@@ -78,25 +78,29 @@ export function createRepairs(deps: RepairsDeps) {
     );
   }
 
-  /** Asks Consul what is open now. What it doesn't tell stays as it was last known. */
+  /**
+   * Asks Consul what is open now. What it doesn't tell stays as it was last known. Only then is the stored value read,
+   * so that a full answer replaces an unreadable one.
+   */
   async function findOpen(row: RestoreRecord, token: string | undefined): Promise<OpenRepairs> {
     const replaced = await replacedOf(row);
     // Until a check has seen otherwise, the nodes that the preflight found count as stale.
-    const last = openRepairsOf(row) ?? {
-      staleNodes: row.state === "succeeded" ? 0 : replaced.length,
-      unsyncedNodes: 0,
-      isTokenRejected: false,
-    };
+    const last = () =>
+      openRepairsOf(row) ?? {
+        staleNodes: row.state === "succeeded" ? 0 : replaced.length,
+        unsyncedNodes: 0,
+        isTokenRejected: false,
+      };
     const saved = await whereOf(row);
     const { hasToken } = await clusters.get(row.clusterId ?? "");
-    const isTokenRejected = hasToken && ((await isRejected(saved)) ?? last.isTokenRejected);
+    const isTokenRejected = hasToken && ((await isRejected(saved)) ?? last().isTokenRejected);
     const working = isTokenRejected
       ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
       : undefined;
     const read = (used: string | undefined) =>
       findStaleNodes({ ...saved, token: used }, replaced).catch(() => null);
     const nodes = (await read(working)) ?? (token === working ? null : await read(token));
-    if (nodes === null) return { ...last, isTokenRejected };
+    if (nodes === null) return { ...last(), isTokenRejected };
     const stranded = areStillStranded(nodes.members, clock.nowMs() - row.startedAt.getTime())
       ? (await store.linesOf(row)).flatMap((line) => line.stranded ?? [])
       : [];

@@ -57,7 +57,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
 
 /** The warnings that the caller didn't have to accept, for the audit log. Empty if there are none. */
 async function unacceptedText({ store }: Deps, row: Restoring["row"]): Promise<string> {
-  const warnings = warningsBut(await store.linesOf(row), acceptedOf(row));
+  const warnings = warningsBut(await store.linesToShow(row), acceptedOf(row));
   return warnings.length === 0
     ? ""
     : ` Warnings that weren't accepted: ${warnings.map(warningText).join("; ")}.`;
