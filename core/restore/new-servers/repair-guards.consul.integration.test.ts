@@ -6,6 +6,7 @@ import { waitFor } from "#testing/wait-for.ts";
 import { createArchived } from "./archived.ts";
 import { readCatalog, readSessions } from "./consul-nodes.ts";
 import { repairNodes } from "./repair.ts";
+import type { ReplacedNode } from "./replaced.ts";
 
 /** By default, the snapshot has a session without a TTL on the server's node, which had another ID then. */
 type Situation = {
@@ -88,4 +89,39 @@ it.each<[string, string, { rules?: string; failingPath?: RegExp }]>([
     words,
   );
   expect(await readSessions(consul.connection())).toContainEqual(expect.objectContaining({ ID }));
+});
+
+it("a repair that tries again leaves a node that wasn't in its plan", async () => {
+  const address = "192.0.2.1";
+  const replacedNode = () => ({
+    name: `node-${randomUUID()}`,
+    oldId: randomUUID(),
+    oldAddress: address,
+    id: randomUUID(),
+    address,
+    hasServiceAddress: false,
+  });
+  const register = ({ name, oldId }: ReplacedNode, NodeMeta = {}) =>
+    consul.call("PUT", "/v1/catalog/register", { Node: name, ID: oldId, Address: address, NodeMeta });
+  const [planned, later] = [replacedNode(), replacedNode()];
+  await register(planned);
+  const { connection, proxy } = await consul.behindProxy();
+  await proxy.use({ kind: "answer-at-once", status: 200, text: "[]" }, { path: "/v1/agent/members" });
+  const catalog = await proxy.hold("answer", { path: /catalog\/nodes/ });
+  const basis = { archived: createArchived().result(), replaced: [planned, later] };
+
+  const repair = repairNodes(connection, basis, { endSessions: false });
+  await catalog.reached;
+  // Consul refuses the first transaction because of this change.
+  await register(planned, { rack: "2" });
+  await register(later);
+  catalog.release();
+
+  expect((await repair).repaired).toEqual([planned.name]);
+  const nodes = await readCatalog(consul.connection());
+  expect(nodes.find(({ Node }) => Node === planned.name)).toMatchObject({
+    ID: planned.id,
+    Meta: { rack: "2" },
+  });
+  expect(nodes.find(({ Node }) => Node === later.name)).toMatchObject({ ID: later.oldId });
 });

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
@@ -8,6 +8,7 @@ import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { rehearsalName } from "#core/kernel/rehearsal.ts";
 import { workerNames } from "#core/kernel/rounds.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { createHold } from "#testing/faults/hold.ts";
 import {
   clusterId,
   newDataFolder,
@@ -15,6 +16,7 @@ import {
   type TestRuntime,
   type TestRuntimeOptions,
 } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;
@@ -86,4 +88,35 @@ it("retention deletes old snapshots without being called", async () => {
     return (await snapkeep.snapshotRow(old.id)) === null ? true : null;
   });
   expect((await snapkeep.listRows()).map(({ id }) => id)).toEqual([latest.id]);
+});
+
+it("the stop doesn't wait while the search for losses reads a whole archive", async () => {
+  const hold = createHold();
+  const snapkeep = await start({ aroundStore: hold.around, liveChecksEveryMs: dayMs, backupsEveryMs: dayMs });
+  onTestFinished(hold.release);
+  const old = await snapkeep.take();
+  await snapkeep.take();
+  await snapkeep.runtime.summarize();
+  // To find the records of this loss, the search has to create the index of its snapshot again.
+  rmSync(snapkeep.archivePath(old.id).replace(/snap$/, "contents"));
+  let isReading = false;
+  void hold.next("open:before").reached.then(() => {
+    isReading = true;
+  });
+  await askRecords(
+    snapkeep.dataFolder,
+    `INSERT INTO "Loss" ("id", "clusterId", "clusterName", "datacenter", "level", "snapshotId", "startedAt", "grewAt", "seenAt")
+     SELECT 'm-1', "clusterId", "clusterName", "datacenter", 'warning', "id", "takenAt", "takenAt", "seenAt"
+     FROM "Snapshot" WHERE "id" = ?`,
+    old.id,
+  );
+  await snapkeep.take();
+  await waitFor("the search to read the archive", async () => {
+    if (isReading) return true;
+    vi.advanceTimersByTime(minuteMs);
+    return null;
+  });
+
+  await snapkeep.stop();
+  expect(snapkeep.archiveFiles().filter((name) => !name.endsWith(".snap"))).toEqual([]);
 });

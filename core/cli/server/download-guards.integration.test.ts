@@ -1,0 +1,159 @@
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { writeArchive } from "#testing/data/archive-writer.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import type { Fault } from "#testing/faults/fault-types.ts";
+import { runHere } from "#testing/fixtures/command-fixture.ts";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { openTestServer, type TestServer } from "#testing/test-server.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
+
+const archive = writeArchive();
+const ofArchive = { path: /\/archive$/ };
+const flippedBit: Fault = { kind: "flip-response-bit", atByte: 100 };
+
+let snapkeep: TestRuntime;
+let server: TestServer;
+let proxy: FaultProxy;
+let id: string;
+let tokenNumber = 0;
+
+beforeAll(async () => {
+  snapkeep = await startRuntime({ consulAddress: "" });
+  server = await openTestServer(snapkeep.runtime);
+  proxy = await startFaultProxy({ target: server.origin });
+  id = await uploadArchive(snapkeep, archive, { clusterId: null, datacenter: null });
+});
+// Each row has its own token, so that none reaches the limit for downloads.
+beforeEach(async () => {
+  tokenNumber += 1;
+  const { text } = await snapkeep.execute(
+    "tokens.create",
+    { name: `laptop-${tokenNumber}`, grants: [{ role: "administrator" }] },
+    server.user,
+  );
+  vi.stubEnv("SNAPKEEP_TOKEN", text);
+  await serveDetails();
+});
+afterEach(() => void vi.unstubAllEnvs());
+afterAll(async () => {
+  await proxy?.stop();
+  await server?.close();
+  await snapkeep?.remove();
+});
+
+/** The archive comes from the server. Its details are a route of Next, which needs a build, so the proxy sends them. */
+async function serveDetails(change: { id?: string } = {}): Promise<void> {
+  const text = JSON.stringify({ ...(await snapkeep.snapshotRow(id)), ...change });
+  await proxy.clear();
+  await proxy.use({ kind: "answer-at-once", status: 200, text }, { path: new RegExp(`/${id}$`) });
+}
+
+/** Also runs what the command leaves to the end of its process. */
+async function run(folder: string, ...args: string[]) {
+  const before = process.listeners("exit");
+  const result = await runHere(folder, [...args, "--address", proxy.address]);
+  for (const listener of process.listeners("exit").filter((one) => !before.includes(one))) {
+    process.off("exit", listener);
+    listener(0);
+  }
+  return result;
+}
+
+const download = (folder: string) => run(folder, "download", id, path.join(folder, "a.snap"));
+
+it("download saves an intact archive for its owner alone", async () => {
+  const folder = folderWith({});
+  expect(await download(folder)).toMatchObject({ code: 0, errors: "" });
+  expect(readFileSync(path.join(folder, "a.snap"))).toEqual(archive);
+  expect(statSync(path.join(folder, "a.snap")).mode & 0o777).toBe(0o600);
+});
+
+it.each<[string, Fault, number, string]>([
+  ["a bit changes on the way", flippedBit, 1, "doesn't match its checksum"],
+  [
+    "the connection breaks",
+    { kind: "cut-response", at: { afterBytes: 100 }, ending: "close" },
+    2,
+    "interrupted",
+  ],
+  ["a proxy responds with an error", { kind: "answer-at-once", status: 502, text: "down" }, 2, "with 502"],
+  [
+    "a proxy redirects it",
+    { kind: "answer-at-once", status: 307, text: "", headers: { location: "/sign-in" } },
+    2,
+    "with 307",
+  ],
+])("download leaves no file if %s", async (_, fault, code, words) => {
+  const folder = folderWith({});
+  await proxy.use(fault, ofArchive);
+  expect(await download(folder)).toMatchObject({ code, out: "", errors: expect.stringContaining(words) });
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+it.each([
+  ["its name", "a.snap"],
+  ["its temporary name", `a.snap.${process.pid}.partial`],
+])("download doesn't ask for the archive if another file has %s", async (_, name) => {
+  const folder = folderWith({ [name]: "another snapshot" });
+  expect(await download(folder)).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining("already exists"),
+  });
+  expect(readFileSync(path.join(folder, name), "utf8")).toBe("another snapshot");
+  expect(proxy.requests.filter(({ url }) => ofArchive.path.test(url))).toEqual([]);
+});
+
+it("download keeps a file that gets its name in the meantime", async () => {
+  const folder = folderWith({});
+  const file = path.join(folder, "a.snap");
+  const createFile = () => writeFileSync(file, "another snapshot");
+  await proxy.use({ kind: "at-response-byte", atByte: 100, run: createFile }, ofArchive);
+  expect((await download(folder)).code).toBe(2);
+  expect(readFileSync(file, "utf8")).toBe("another snapshot");
+});
+
+it("download doesn't take a refusal for the details of a snapshot", async () => {
+  await proxy.clear();
+  await proxy.use({ kind: "answer-at-once", status: 503, text: '{"title":"Not ready."}' }, { times: 1 });
+  expect(await download(folderWith({}))).toMatchObject({ code: 2, errors: "snapkeep: Not ready.\n" });
+});
+
+it("download stays in its folder if the response has a path as its ID", async () => {
+  const folder = folderWith({ "inner/notes": "" });
+  await serveDetails({ id: "../a" });
+  expect((await run(folder, "download", id, "inner")).code).toBe(0);
+  expect(readdirSync(folder)).toEqual(["inner"]);
+});
+
+it.each<[string, () => string[], string]>([
+  ["an empty ID", () => [" "], "The ID is empty"],
+  ["a pipe", () => [id, "-"], "can't use a pipe"],
+  ["a datacenter that it would ignore", () => [id, "--datacenter", "dc2"], "only works with latest"],
+])("download refuses %s", async (_, args, words) => {
+  const folder = folderWith({});
+  expect(await run(folder, "download", ...args())).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining(words),
+  });
+  expect(readdirSync(folder)).toEqual([]);
+  expect(proxy.requests.filter(({ url }) => ofArchive.path.test(url))).toEqual([]);
+});
+
+it.each<[number, string, { fault?: Fault; localCopy?: Buffer }]>([
+  [0, "arrives intact", {}],
+  [2, "arrives damaged", { fault: flippedBit }],
+  [2, "arrives damaged, although this host has a good copy", { fault: flippedBit, localCopy: archive }],
+])(
+  "verify ends with %i and leaves no file if the server's archive %s",
+  async (code, _, { fault, localCopy }) => {
+    vi.stubEnv("SNAPKEEP_ARCHIVES", folderWith(localCopy ? { [`${id}.snap`]: localCopy } : {}));
+    const folder = folderWith({});
+    vi.stubEnv("TMPDIR", folder);
+    if (fault) await proxy.use(fault, ofArchive);
+    expect(await run(folder, "verify", id)).toMatchObject({ code });
+    expect(readdirSync(folder)).toEqual([]);
+  },
+);
