@@ -33,3 +33,13 @@ it.each([
     errors: expect.stringContaining("only works with latest"),
   });
 });
+
+it.each<[string, number]>([
+  ["verify good.snap good.snap", 0],
+  ["verify cut.snap good.snap", 1],
+  ["verify gone.snap good.snap", 2],
+  ["verify gone.snap cut.snap", 2],
+])("%s ends with its worst result, %i", async (line, code) => {
+  const folder = folderWith({ "good.snap": archive, "cut.snap": archive.subarray(0, -4) });
+  expect(await runHere(folder, line.split(" "))).toMatchObject({ code });
+});

@@ -1,11 +1,13 @@
+import { randomUUID } from "node:crypto";
 import { existsSync, symlinkSync } from "node:fs";
 import path from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type { Database } from "#core/engine/db/index.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { writeArchive, writeTar } from "#testing/data/archive-writer.ts";
 import { writeZip } from "#testing/data/zip-writer.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { databaseUrlOf, isOnPostgresql, openTestDatabase } from "#testing/test-records.ts";
 
@@ -77,5 +79,39 @@ it.each([["--dry-run"], ["--reduce-backups"], ["--cluster", " "]])(
     const folder = folderWith({ "a.snap": writeArchive({ records: [] }) });
     expect(await runImport(folder, ...flags)).toMatchObject({ code: 2 });
     expect(await db.prisma.snapshot.count()).toBe(before);
+  },
+);
+
+it.each<[string, { retain: number; flags?: string[]; more?: object }, { code: number; last: number }]>([
+  ["keeps more", { retain: 20 }, { code: 0, last: 20 }],
+  ["keeps more in a dry run", { retain: 20, flags: ["--dry-run"] }, { code: 0, last: 10 }],
+  ["keeps fewer", { retain: 5 }, { code: 1, last: 10 }],
+  ["keeps fewer on request", { retain: 5, flags: ["--reduce-backups"] }, { code: 0, last: 5 }],
+  [
+    "has an unsupported destination",
+    { retain: 20, more: { google_storage: { bucket: "b" } } },
+    { code: 1, last: 20 },
+  ],
+])(
+  "a cluster that keeps 10 snapshots imports an agent that %s",
+  async (_, { retain, flags = [], more }, expected) => {
+    const { ports, release } = await reservePorts(1);
+    onTestFinished(release);
+    const name = randomUUID().slice(0, 8);
+    const fileWith = (agent: object) => {
+      const text = JSON.stringify({ snapshot_agent: { http_addr: `127.0.0.1:${ports[0]}`, ...agent } });
+      return path.join(folderWith({ "agent.json": text }), "agent.json");
+    };
+    await runImport(fileWith({ snapshot: { retain: 10 } }), "--cluster", name);
+
+    const { code } = await runImport(
+      fileWith({ snapshot: { retain }, ...more }),
+      "--cluster",
+      name,
+      ...flags,
+    );
+    const { id: clusterId } = await db.prisma.cluster.findFirstOrThrow({ where: { name } });
+    const { last } = await db.prisma.retention.findFirstOrThrow({ where: { clusterId } });
+    expect({ code, last }).toEqual(expected);
   },
 );

@@ -157,3 +157,12 @@ it.each<[number, string, { fault?: Fault; localCopy?: Buffer }]>([
     expect(readdirSync(folder)).toEqual([]);
   },
 );
+
+// 127.1 is the proxy, too, but the command doesn't know it as a name of this host.
+it.each([
+  ["127.0.0.1", true],
+  ["127.1", false],
+])("the address %s without a scheme gets the token unencrypted: %s", async (host, isSent) => {
+  await runHere(folderWith({}), ["list", "--address", `${host}:${new URL(proxy.address).port}`]);
+  expect(proxy.requests.length > 0).toBe(isSent);
+});

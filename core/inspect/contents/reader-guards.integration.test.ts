@@ -87,6 +87,11 @@ describe.each<[...OperationCall, string]>([
   });
 });
 
+it("changes.list tells an administrator of another datacenter no counts either", async () => {
+  const page = await snapkeep.execute("changes.list", dc1, userWith("administrator", dc2));
+  expect(page).toMatchObject({ rows: [], removal: null, missing: null, bars: [] });
+});
+
 const readingValues: OperationCall[] = [
   ["contents.value", () => ({ id: ids.ofDc2, ...plain })],
   ["contents.revealValue", () => ({ id: ids.ofDc2, ...secret, reason })],

@@ -1,0 +1,113 @@
+import { existsSync, statSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { afterEach, beforeAll, expect, it, vi } from "vitest";
+import { fetchArchive } from "#testing/consul-http.ts";
+import type { Fault, FaultScope } from "#testing/faults/fault-types.ts";
+import { runHere } from "#testing/fixtures/command-fixture.ts";
+import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { waitFor } from "#testing/wait-for.ts";
+
+type Situation = {
+  files?: Record<string, string>;
+  confirm?: string;
+  flags?: string[];
+  rules?: string;
+  fault?: [Fault, FaultScope];
+  /** Another program writes this file while the command takes the safety snapshot. */
+  writtenMeanwhile?: string;
+};
+
+const consul = prepareConsul();
+const ofSnapshots = { method: "GET", path: /\/v1\/snapshot/ };
+let archive: Buffer;
+
+beforeAll(async () => {
+  await waitFor(
+    "the server's node",
+    async () => (await consul.call<object[]>("GET", "/v1/catalog/nodes"))[0] ?? null,
+  );
+  archive = await fetchArchive(consul.target());
+});
+afterEach(() => void vi.unstubAllEnvs());
+
+async function restore({ files, confirm = "dc1", flags = [], rules, fault, writtenMeanwhile }: Situation) {
+  const folder = folderWith({ "a.snap": archive, ...files });
+  const safetyFile = path.join(folder, "safety.snap");
+  const { proxy, connection } = await consul.behindProxy();
+  vi.stubEnv("CONSUL_HTTP_ADDR", proxy.address);
+  vi.stubEnv("CONSUL_HTTP_TOKEN", rules === undefined ? connection.token : await consul.tokenWith(rules));
+  if (fault) await proxy.use(...fault);
+  if (writtenMeanwhile) {
+    const run = () => {
+      if (existsSync(`${safetyFile}.partial`))
+        writeFileSync(path.join(folder, writtenMeanwhile), "other data");
+    };
+    await proxy.use({ kind: "at-response-byte", atByte: 100, run }, ofSnapshots);
+  }
+  const result = await runHere(folder, [
+    "restore",
+    "a.snap",
+    "--confirm",
+    confirm,
+    "--safety-out",
+    safetyFile,
+    ...flags,
+  ]);
+  return { ...result, safetyFile, isSent: proxy.requests.some(({ method }) => method === "PUT") };
+}
+
+it("restore sends the archive after a safety snapshot that only its owner can read", async () => {
+  const result = await restore({});
+  expect(result).toMatchObject({ code: 0, isSent: true });
+  expect(statSync(result.safetyFile).mode & 0o777).toBe(0o600);
+});
+
+it.each<[string, Situation, string]>([
+  ["the file is no archive", { files: { "a.snap": "text" } }, "a.snap is invalid"],
+  ["the user confirms another datacenter", { confirm: "dc2" }, "doesn't match dc1"],
+  [
+    "there is no leader",
+    { fault: [{ kind: "answer-at-once", status: 200, text: '""' }, { path: /status\/leader/ }] },
+    "No cluster leader",
+  ],
+  [
+    "the token can only read",
+    { rules: 'agent_prefix "" { policy = "read" }' },
+    "snapkeep: Permission denied.",
+  ],
+  [
+    "--strict meets a warning",
+    {
+      flags: ["--strict"],
+      fault: [
+        { kind: "flip-response-bit", atByte: 100 },
+        { ...ofSnapshots, times: 1 },
+      ],
+    },
+    "must name all warnings",
+  ],
+  [
+    "the safety snapshot is damaged",
+    { fault: [{ kind: "flip-response-bit", atByte: 100 }, ofSnapshots] },
+    "damaged archive",
+  ],
+  [
+    "another file has the name of the safety snapshot",
+    { files: { "safety.snap": "other data" } },
+    "won't be overwritten",
+  ],
+  ["another file gets that name in the meantime", { writtenMeanwhile: "safety.snap" }, "already exists"],
+  ["the archive changes in the meantime", { writtenMeanwhile: "a.snap" }, "no longer matches its checksum"],
+])("restore sends nothing if %s", async (_, situation, words) => {
+  const result = await restore(situation);
+  expect(result).toMatchObject({ isSent: false, out: "", errors: expect.stringContaining(words) });
+  expect(result.code).not.toBe(0);
+});
+
+it.each<[number, string, Situation]>([
+  [0, "no node needs a repair", {}],
+  [1, "the token can't read the nodes", { rules: 'agent_prefix "" { policy = "read" }' }],
+])("--repair-only sends no archive, and ends with %i if %s", async (code, _, situation) => {
+  expect(await restore({ ...situation, flags: ["--repair-only"] })).toMatchObject({ code, isSent: false });
+});
