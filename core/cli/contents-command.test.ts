@@ -300,6 +300,10 @@ describe("snapkeep browse", slow, () => {
     await fixture.write("other.snap", writeArchive({ records: recordsB }));
     await fixture.write("other.contents", index);
     expect((await fixture.runHere(["browse", "other.snap", "app/"])).out).toContain("new \\e]0;owned");
+    // A later snapshot can have the same length.
+    const renamed = [...recordsA.slice(0, -1), kv("app/tent", "one\ntwo\n")];
+    await fixture.write("other.snap", writeArchive({ records: renamed, lastIndex: 14 }));
+    expect((await fixture.runHere(["browse", "other.snap", "app/"])).out).toContain("tent");
     await fixture.write("damaged.snap", archive);
     await fixture.write("damaged.contents", index.subarray(0, -5));
     expect(await fixture.runHere(["browse", "damaged.snap", "app/"])).toMatchObject({

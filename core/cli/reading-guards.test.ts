@@ -43,3 +43,11 @@ it.each<[string, number]>([
   const folder = folderWith({ "good.snap": archive, "cut.snap": archive.subarray(0, -4) });
   expect(await runHere(folder, line.split(" "))).toMatchObject({ code });
 });
+
+it.each(["app//name", "app/\nname"])("an export that leaves out the key %j ends with 1", async (key) => {
+  const records = [{ type: 2, value: kvsEntry(key, Buffer.from("shop"), 9) }];
+  expect(await run("browse a.snap --export", writeArchive({ records }))).toMatchObject({
+    code: 1,
+    out: "[]\n",
+  });
+});

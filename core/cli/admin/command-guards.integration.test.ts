@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type { Database } from "#core/engine/db/index.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
@@ -69,4 +69,50 @@ it("the verification of a damaged audit file fails", async () => {
     code: 1,
     out: expect.stringContaining("broken"),
   });
+});
+
+it.each<[number, string, { counts?: object; isWaiting?: true }]>([
+  [0, "nothing has changed", {}],
+  [1, "a key was added", { counts: { added: 1 } }],
+  [1, "a key was changed", { counts: { changed: 1 } }],
+  [1, "a key was removed", { counts: { removed: 1 } }],
+  [1, "a snapshot hasn't been compared yet", { isWaiting: true }],
+])("changes --exit-code ends with %i if %s", async (code, _, { counts, isWaiting }) => {
+  const { snapshot, snapshotChange } = db.prisma;
+  onTestFinished(async () => {
+    await snapshotChange.deleteMany();
+    await snapshot.deleteMany();
+  });
+  const now = new Date();
+  const taken = { clusterId: "c-prod", datacenter: "dc1", takenAt: now };
+  const keys = { kind: "kv", before: 9, after: 9, added: 0, changed: 0, removed: 0, churn: 0, ...counts };
+  await snapshotChange.create({
+    data: {
+      ...taken,
+      id: "s-2",
+      beforeId: "s-1",
+      beforeAt: now,
+      kindsJson: JSON.stringify([keys]),
+      mostlyInJson: "[]",
+      removedFromJson: "[]",
+    },
+  });
+  if (isWaiting)
+    await snapshot.create({
+      data: {
+        ...taken,
+        id: "s-3",
+        clusterName: "prod",
+        state: "verified",
+        source: "manual",
+        mode: "consistent",
+        startedAt: now,
+        seenAt: now,
+        byName: "ada",
+        requestId: "req-1",
+        correlationId: "x-1",
+        requestLine: "",
+      },
+    });
+  expect(await run("changes", "--exit-code")).toMatchObject({ code });
 });

@@ -45,15 +45,8 @@ async function restore({ files, confirm = "dc1", flags = [], rules, fault, writt
     };
     await proxy.use({ kind: "at-response-byte", atByte: 100, run }, ofSnapshots);
   }
-  const result = await runHere(folder, [
-    "restore",
-    "a.snap",
-    "--confirm",
-    confirm,
-    "--safety-out",
-    safetyFile,
-    ...flags,
-  ]);
+  const safetyFlags = flags.includes("--without-safety") ? [] : ["--safety-out", safetyFile];
+  const result = await runHere(folder, ["restore", "a.snap", "--confirm", confirm, ...safetyFlags, ...flags]);
   return { ...result, safetyFile, isSent: proxy.requests.some(({ method }) => method === "PUT") };
 }
 
@@ -73,7 +66,7 @@ it.each<[string, Situation, string]>([
   ],
   [
     "the token can only read",
-    { rules: 'agent_prefix "" { policy = "read" }' },
+    { rules: 'agent_prefix "" { policy = "read" }', flags: ["--without-safety", "empty servers"] },
     "snapkeep: Permission denied.",
   ],
   [

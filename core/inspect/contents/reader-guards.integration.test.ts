@@ -13,6 +13,7 @@ import {
   type UserCaller,
   userWith,
 } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -88,8 +89,14 @@ describe.each<[...OperationCall, string]>([
 });
 
 it("changes.list tells an administrator of another datacenter no counts either", async () => {
+  // This snapshot now counts as waiting for its summary.
+  await askRecords(
+    snapkeep.dataFolder,
+    'UPDATE "Snapshot" SET "recordChangesJson" = NULL WHERE "id" = ?',
+    ids.before,
+  );
   const page = await snapkeep.execute("changes.list", dc1, userWith("administrator", dc2));
-  expect(page).toMatchObject({ rows: [], removal: null, missing: null, bars: [] });
+  expect(page).toMatchObject({ rows: [], waiting: 0, removal: null, missing: null, bars: [] });
 });
 
 const readingValues: OperationCall[] = [
