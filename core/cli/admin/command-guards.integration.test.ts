@@ -1,9 +1,13 @@
 import { randomUUID } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { readdirSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import type { Database } from "#core/engine/db/index.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { databaseUrlOf, isOnPostgresql, openTestDatabase } from "#testing/test-records.ts";
 
@@ -71,6 +75,26 @@ it("the verification of a damaged audit file fails", async () => {
   });
 });
 
+const createSnapshot = (now: Date) =>
+  db.prisma.snapshot.create({
+    data: {
+      clusterId: "c-prod",
+      datacenter: "dc1",
+      takenAt: now,
+      id: "s-3",
+      clusterName: "prod",
+      state: "verified",
+      source: "manual",
+      mode: "consistent",
+      startedAt: now,
+      seenAt: now,
+      byName: "ada",
+      requestId: "req-1",
+      correlationId: "x-1",
+      requestLine: "",
+    },
+  });
+
 it.each<[number, string, { counts?: object; isWaiting?: true }]>([
   [0, "nothing has changed", {}],
   [1, "a key was added", { counts: { added: 1 } }],
@@ -97,22 +121,74 @@ it.each<[number, string, { counts?: object; isWaiting?: true }]>([
       removedFromJson: "[]",
     },
   });
-  if (isWaiting)
-    await snapshot.create({
-      data: {
-        ...taken,
-        id: "s-3",
-        clusterName: "prod",
-        state: "verified",
-        source: "manual",
-        mode: "consistent",
-        startedAt: now,
-        seenAt: now,
-        byName: "ada",
-        requestId: "req-1",
-        correlationId: "x-1",
-        requestLine: "",
-      },
-    });
+  if (isWaiting) await createSnapshot(now);
   expect(await run("changes", "--exit-code")).toMatchObject({ code });
+});
+
+// The data folder is empty, so a command that continues fails with other words.
+it.each([
+  ["key show", "Use key rotate."],
+  ["key rotate my-new-key", "takes no arguments"],
+  ["destination remove disk", "Use destination list or confirm."],
+  ["destination confirm old disk", "Too many arguments"],
+  ["records --to other.db", "Enter the database"],
+  ["records back", "Too many arguments"],
+  ["release s-1 --yes", "Too many arguments"],
+  ["evidence prod", "Too many arguments"],
+  ["backup DATA/a.tar DATA/b.tar", "Too many arguments"],
+  ["backup DATA/a.tar --rehearsal", "only works with --restore"],
+  ["backup DATA --at 2026-01-01", "only work with --restore and a destination"],
+  ["backup --restore DATA/a.tar --at 2026-01-01", "only work with --restore and a destination"],
+  ["backup --restore DATA/a.tar --installation 1f2e3d4c", "only work with --restore and a destination"],
+])("%s does nothing, because the user means something else", async (line, words) => {
+  const empty = folderWith({});
+  const args = line.split(" ").map((word) => word.replace("DATA", empty));
+  expect(await runInProcess(empty, args)).toMatchObject({ code: 2, errors: expect.stringContaining(words) });
+  expect(readdirSync(empty)).toEqual([]);
+});
+
+it.each([
+  ["--cluster unknown", "No cluster is called unknown."],
+  ["--from yesterday", "--from: "],
+])("evidence %s writes no report", async (flags, words) => {
+  expect(await run("evidence", ...flags.split(" "))).toMatchObject({
+    code: 2,
+    out: "",
+    errors: expect.stringContaining(words),
+  });
+});
+
+it.each([
+  ["prod", true],
+  ["stage", false],
+])("evidence for %s counts a snapshot of prod: %s", async (cluster, isCounted) => {
+  const { id } = await createSnapshot(new Date("2026-01-01T12:00:00Z"));
+  onTestFinished(async () => void (await db.prisma.snapshot.delete({ where: { id } })));
+  const { code, out } = await run(
+    "evidence",
+    `--cluster=${cluster}`,
+    "--from=2026-01-01",
+    "--to=2026-01-01",
+    "--json",
+  );
+  expect([code, out.includes('"dc1"')]).toEqual([0, isCounted]);
+});
+
+it("release reports no release if nothing is kept", async () => {
+  expect(JSON.parse((await run("release", "--yes", "--json")).out)).toMatchObject({ isReleased: false });
+});
+
+it.each([
+  [0, "only a warning", []],
+  [1, "a fault before that warning", ["The disk is full."]],
+])("doctor ends with %i if it finds %s", async (code, _, faults) => {
+  // The server's readiness needs a build, so this listener sends it.
+  const server = createServer((_request, response) => response.end(JSON.stringify({ version: "1", faults })));
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const env = { SNAPKEEP_HOST: "127.0.0.1", SNAPKEEP_PORT: String((server.address() as AddressInfo).port) };
+  expect(await runInProcess(folderWith({}), ["doctor"], env)).toMatchObject({
+    code,
+    out: expect.stringContaining("! records"),
+  });
 });

@@ -19,3 +19,7 @@ it.each([
 ])("the flags %j restore nothing: %s", (flags, words) => {
   expect(() => read(flags)).toThrow(words);
 });
+
+it("an archive from stdin restores nothing", () => {
+  expect(() => readRestoreOptions(["-", "--confirm", "dc1"])).toThrow("from a pipe");
+});

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
-import { fromCheck, nextSteps } from "./outcome.ts";
+import { exitOf, fromCheck, fromRefusal, nextSteps } from "./outcome.ts";
 
 it("counts the additional records if their origin is unknown", () => {
   const sent = { state: "unknown", text: "No response.", consulStatus: null } as const;
@@ -26,4 +26,8 @@ it("names the next steps, starting with the most important one", () => {
   expect(steps.at(-1)).toMatch(/^To roll back, .* Run: snapkeep restore safety\.snap$/);
   expect(steps.join()).not.toContain("token from");
   expect(nextSteps({ outcome: "unchanged", safetyFile: null }, replaced)).toEqual([]);
+});
+
+it.each(["refused", "failed"] as const)("a restore ends with 1 if sending ends as %s", (state) => {
+  expect(exitOf[fromRefusal({ state, text: "", consulStatus: null }).outcome]).toBe(1);
 });

@@ -2,6 +2,7 @@ import { existsSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeAll, expect, it, vi } from "vitest";
 import { fetchArchive } from "#testing/consul-http.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import type { Fault, FaultScope } from "#testing/faults/fault-types.ts";
 import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
@@ -9,11 +10,13 @@ import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 type Situation = {
-  files?: Record<string, string>;
+  name?: string;
+  files?: Record<string, string | Buffer>;
   confirm?: string;
   flags?: string[];
   rules?: string;
   fault?: [Fault, FaultScope];
+  responses?: [route: RegExp, body: object][];
   /** Another program writes this file while the command takes the safety snapshot. */
   writtenMeanwhile?: string;
 };
@@ -31,13 +34,21 @@ beforeAll(async () => {
 });
 afterEach(() => void vi.unstubAllEnvs());
 
-async function restore({ files, confirm = "dc1", flags = [], rules, fault, writtenMeanwhile }: Situation) {
+const respond = (scope: FaultScope, status: number, text: string): [Fault, FaultScope] => [
+  { kind: "answer-at-once", status, text },
+  scope,
+];
+
+async function restore(situation: Situation) {
+  const { name = "a.snap", files, confirm = "dc1", flags = [], rules, fault, writtenMeanwhile } = situation;
   const folder = folderWith({ "a.snap": archive, ...files });
   const safetyFile = path.join(folder, "safety.snap");
   const { proxy, connection } = await consul.behindProxy();
   vi.stubEnv("CONSUL_HTTP_ADDR", proxy.address);
   vi.stubEnv("CONSUL_HTTP_TOKEN", rules === undefined ? connection.token : await consul.tokenWith(rules));
   if (fault) await proxy.use(...fault);
+  for (const [route, body] of situation.responses ?? [])
+    await proxy.use(...respond({ path: route }, 200, JSON.stringify(body)));
   if (writtenMeanwhile) {
     const run = () => {
       if (existsSync(`${safetyFile}.partial`))
@@ -46,7 +57,7 @@ async function restore({ files, confirm = "dc1", flags = [], rules, fault, writt
     await proxy.use({ kind: "at-response-byte", atByte: 100, run }, ofSnapshots);
   }
   const safetyFlags = flags.includes("--without-safety") ? [] : ["--safety-out", safetyFile];
-  const result = await runHere(folder, ["restore", "a.snap", "--confirm", confirm, ...safetyFlags, ...flags]);
+  const result = await runHere(folder, ["restore", name, "--confirm", confirm, ...safetyFlags, ...flags]);
   return { ...result, safetyFile, isSent: proxy.requests.some(({ method }) => method === "PUT") };
 }
 
@@ -58,6 +69,7 @@ it("restore sends the archive after a safety snapshot that only its owner can re
 
 it.each<[string, Situation, string]>([
   ["the file is no archive", { files: { "a.snap": "text" } }, "a.snap is invalid"],
+  ["the file is a pipe or a device", { name: "/dev/null" }, "from a pipe"],
   ["the user confirms another datacenter", { confirm: "dc2" }, "doesn't match dc1"],
   [
     "there is no leader",
@@ -103,4 +115,60 @@ it.each<[number, string, Situation]>([
   [1, "the token can't read the nodes", { rules: 'agent_prefix "" { policy = "read" }' }],
 ])("--repair-only sends no archive, and ends with %i if %s", async (code, _, situation) => {
   expect(await restore({ ...situation, flags: ["--repair-only"] })).toMatchObject({ code, isSent: false });
+});
+
+const hiddenNodes = respond({ path: /catalog\/nodes/ }, 403, "Permission denied");
+
+it.each<[number, string, Situation, object]>([
+  [0, "it can't read the nodes afterwards", { fault: hiddenNodes }, { outcome: "restored" }],
+  [
+    3,
+    "it can't repair the nodes as requested",
+    { fault: hiddenNodes, flags: ["--repair-nodes"] },
+    { outcome: "restored" },
+  ],
+  [
+    3,
+    "nothing proves the restore, and then it repairs no node",
+    {
+      files: { "a.snap": writeArchive() },
+      fault: respond({ method: "PUT" }, 500, "down"),
+      flags: ["--repair-nodes", "--without-safety", "a test"],
+    },
+    { outcome: "unproven", nodes: null },
+  ],
+])("restore ends with %i if %s", async (code, _, situation, found) => {
+  vi.stubEnv("SNAPKEEP_RESTORE_SETTLE_MS", "1");
+  const result = await restore({ ...situation, flags: ["--json", ...(situation.flags ?? [])] });
+  expect(JSON.parse(result.out)).toMatchObject(found);
+  expect(result.code).toBe(code);
+});
+
+it.each([
+  ["the agent", true],
+  ["Autopilot", false],
+])("restore refuses a crashing file if only %s tells the servers' version", async (_, Server) => {
+  const self = await consul.call<{ Config: { Version: string } }>("GET", "/v1/agent/self");
+  const agent = { ...self, Config: { ...self.Config, Server } };
+  // The real Autopilot only knows the servers after some seconds.
+  const leader = {
+    ID: "1",
+    Name: "a",
+    Address: "",
+    Version: self.Config.Version,
+    Healthy: true,
+    Leader: true,
+    Voter: true,
+  };
+  const health = { Healthy: true, FailureTolerance: 0, Servers: Server ? [] : [leader] };
+  const result = await restore({
+    files: { "a.snap": writeArchive({ records: [{ type: 2, value: { Key: "a", Session: "no UUID" } }] }) },
+    // Without the guard, the wrong name ends the command with 2, and the shared server stays alive.
+    confirm: "dc2",
+    responses: [
+      [/agent\/self/, agent],
+      [/autopilot\/health/, health],
+    ],
+  });
+  expect(result).toMatchObject({ code: 1, isSent: false, errors: expect.stringContaining("crash") });
 });

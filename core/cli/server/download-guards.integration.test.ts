@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { writeArchive } from "#testing/data/archive-writer.ts";
@@ -165,4 +165,58 @@ it.each([
 ])("the address %s without a scheme gets the token unencrypted: %s", async (host, isSent) => {
   await runHere(folderWith({}), ["list", "--address", `${host}:${new URL(proxy.address).port}`]);
   expect(proxy.requests.length > 0).toBe(isSent);
+});
+
+it("only its owner can open the temporary file of a download", { tags: "linux" }, async () => {
+  const folder = folderWith({});
+  vi.stubEnv("TMPDIR", folder);
+  const modes: number[] = [];
+  // The file has no name, so only its descriptor leads to it.
+  function readModes(): void {
+    for (const link of readdirSync("/proc/self/fd").map((name) => `/proc/self/fd/${name}`))
+      if (existsSync(link) && readlinkSync(link).startsWith(folder)) modes.push(statSync(link).mode & 0o777);
+  }
+  await proxy.use({ kind: "at-response-byte", atByte: 100, run: readModes }, ofArchive);
+  await run(folder, "verify", id);
+  expect(modes).toEqual([0o600]);
+});
+
+/** These are routes of Next, too. */
+const serve = (route: RegExp, body: object, status = 200) =>
+  proxy.use({ kind: "answer-at-once", status, text: JSON.stringify(body) }, { path: route });
+
+function serveDatacenters(isReached: boolean) {
+  const cluster = { clusterId: "c-1", clusterName: "prod" };
+  return serve(/\/datacenters$/, {
+    datacenters: isReached ? [{ ...cluster, datacenter: "dc1" }] : [],
+    unreached: isReached ? [] : [{ ...cluster, problem: "No response." }],
+  });
+}
+
+it.each<[number, string, { isReached?: boolean; page?: object }, string]>([
+  [0, "there is a good snapshot", {}, "The latest good snapshot of dc1 in prod"],
+  [0, "an earlier one is better for a restore", { page: { pickedId: "s-0" } }, "suggests s-0 instead"],
+  [2, "no snapshot is good", { page: { lastGood: null } }, "has taken no good snapshot"],
+  [2, "the cluster has never responded", { isReached: false }, "knows no datacenter"],
+])("download latest ends with %i if %s", async (code, _, { isReached = true, page }, words) => {
+  await serveDatacenters(isReached);
+  await serve(/\/dc1$/, { lastGood: { id, takenAt: "2026-01-01T00:00:00Z" }, pickedId: id, ...page });
+  const folder = folderWith({});
+  expect(await run(folder, "download", "latest", folder)).toMatchObject({
+    code,
+    errors: expect.stringContaining(words),
+  });
+  expect(readdirSync(folder)).toEqual(code === 0 ? [`${id}.snap`] : []);
+});
+
+it.each<[number, string, { isReached?: boolean; state?: string; status?: number }]>([
+  [0, "the snapshot is verified", {}],
+  [1, "the snapshot has failed", { state: "failed" }],
+  [1, "the server refuses to tell the result", { status: 403 }],
+  [1, "the cluster has never responded", { isReached: false }],
+])("take ends with %i if %s", async (code, _, { isReached = true, state = "verified", status }) => {
+  await serveDatacenters(isReached);
+  await serve(/\/snapshots$/, { id: "s-new" });
+  await serve(/\/s-new$/, { id: "s-new", state, loadProblem: null }, status);
+  expect(await run(folderWith({}), "take")).toMatchObject({ code, out: code === 0 ? "s-new\n" : "" });
 });

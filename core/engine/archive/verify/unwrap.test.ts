@@ -66,6 +66,20 @@ it.each<[string, Buffer, string[]]>([
 it.each([
   ["tar", late.subarray(0, 10_000)],
   ["tar.gz", gzipSync(late).subarray(0, -4)],
+  ["padded tar.gz", gzipSync(Buffer.concat([late, Buffer.alloc(1_000_000)])).subarray(0, -4)],
 ])("an incomplete %s file is an error, because more snapshots may have followed", async (_, file) => {
   await expect(snapshotsIn(file)).rejects.toThrow();
+});
+
+const inTars = (count: number): Buffer => (count === 0 ? archive : tar({ a: inTars(count - 1) }));
+
+it.each<[string, Buffer, string[]]>([
+  ["a snapshot in four tar files", inTars(4), ["archive"]],
+  ["a snapshot in five", inTars(5), ["wrapped"]],
+  ["a list of names that begins like a snapshot", Buffer.from("meta.json\0state.bin\0"), ["other"]],
+  ["a folder", writeTar({ members: () => [{ name: "day/", content: Buffer.alloc(0), typeflag: "5" }] }), []],
+])("unwrapping tells what is inside of %s", async (_, file, kinds) => {
+  const seen: string[] = [];
+  for await (const { found } of unwrap(Readable.from([file]))) seen.push(found.kind);
+  expect(seen).toEqual(kinds);
 });

@@ -139,3 +139,34 @@ it("a listing has only the names that begin as requested", async () => {
     await s3.put(bucket, name, Buffer.from("x"));
   expect(await Readable.from(driver.list("on")).toArray()).toMatchObject([{ name: "one" }]);
 });
+
+const hiddenIn = (driver: Awaited<ReturnType<typeof openDriver>>, start: string) =>
+  Readable.from(driver.versions?.listHidden(start) ?? []).toArray();
+
+it("a listing of hidden versions has only the names that begin as requested", async () => {
+  const { bucket, driver } = await openBucket();
+  for (const name of ["snapkeep/one", "snapkeep/two", "stranger/one"])
+    await s3.put(bucket, name, Buffer.from("x"));
+  await s3.hide(bucket);
+  expect(await hiddenIn(driver, "on")).toMatchObject([{ name: "one" }]);
+});
+
+it("a listing of hidden versions continues on the next page, and leaves out what has no version", async () => {
+  const { driver } = await openBucket();
+  const entry = (name: string, version = "<VersionId>1</VersionId>") =>
+    `<Version><Key>snapkeep/${name}</Key><IsLatest>false</IsLatest>${version}</Version>`;
+  const page = (...parts: string[]) => `<ListVersionsResult>${parts.join("")}</ListVersionsResult>`;
+  const markers = "<NextKeyMarker>snapkeep/a</NextKeyMarker><NextVersionIdMarker>1</NextVersionIdMarker>";
+  // A real second page needs a thousand versions.
+  await respond(
+    { path: /^(?!.*marker).*versions/, times: 1 },
+    200,
+    page(entry("a"), "<IsTruncated>true</IsTruncated>", markers),
+  );
+  await respond(
+    { path: /key-marker=.*version-id-marker=1/ },
+    200,
+    page(entry("a"), entry("b", ""), entry("c")),
+  );
+  expect(await hiddenIn(driver, "")).toMatchObject([{ name: "a" }, { name: "c" }]);
+});
