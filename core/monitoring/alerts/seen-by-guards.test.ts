@@ -16,3 +16,13 @@ it.each<[ConditionName, string, boolean, (typeof viewer)[]]>([
   const scope = condition === "store" ? nowhere : dc1;
   expect(isSeenBy({ grants })({ condition, ...scope })).toBe(isSeen);
 });
+
+it.each<ConditionName>(["audit-feed", "exposure", "settings", "proxy"])(
+  "the alert %s is shown to an administrator, but not to a viewer of everything",
+  (condition) => {
+    const isSeenAs = (role: string) =>
+      isSeenBy({ grants: [{ role, ...nowhere }] })({ condition, ...nowhere });
+    expect(isSeenAs("administrator")).toBe(true);
+    expect(isSeenAs("viewer")).toBe(false);
+  },
+);

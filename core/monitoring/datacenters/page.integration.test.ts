@@ -187,8 +187,8 @@ describe("the page of a datacenter", () => {
         counts: { bad: 1 },
       });
     const caller = userWith("administrator", { clusterId: other.id, datacenter: null });
-    const list = await snapkeep().execute("datacenters.list", {}, caller);
-    expect(JSON.stringify(list)).not.toContain(clusterId);
+    for (const name of ["datacenters.list", "clusters.datacenters"] as const)
+      expect(JSON.stringify(await snapkeep().execute(name, {}, caller)), name).not.toContain(clusterId);
     const notFound = { code: "not_found" };
     for (const name of ["datacenters.get", "datacenters.check", "datacenters.timeline"] as const)
       await expect(snapkeep().execute(name, dc, caller)).rejects.toMatchObject(notFound);

@@ -94,9 +94,29 @@ describe("a job", () => {
     await job.done;
     expect({ tries, written }).toEqual({ tries: 2, written: ["ok: taken up"] });
   });
+
+  it("stays known when an earlier job with its ID ends", async () => {
+    const { jobs } = openFixture();
+    const earlier = jobs.start("d-1", { progress: { phase: "" }, run: async () => undefined });
+    const later = jobs.start("d-1", { progress: { phase: "" }, run: untilAborted });
+    await earlier.done;
+    expect(jobs.get("d-1")).toBe(later);
+    await jobs.stop();
+  });
 });
 
 describe("a stop", () => {
+  it("doesn't resume the job that it interrupts", async () => {
+    const { jobs, written } = openFixture();
+    jobs.start("d-1", {
+      progress: { phase: "" },
+      run: untilAborted,
+      resume: (job) => job.end(end("resumed")),
+    });
+    await jobs.stop();
+    expect(written).toEqual([]);
+  });
+
   it("ends every job with its reason, waits for it, and lets none begin", async () => {
     const { jobs, written } = openFixture({ stoppedText: "Nothing was stored." });
     const run = (job: Job<Progress>) =>

@@ -84,6 +84,11 @@ it.each<[string, (r: Fixture) => Caller, { creates: boolean; sees: boolean }]>([
   ],
   ["a viewer", (r) => user(r.bob, "viewer"), { creates: false, sees: false }],
   ["an administrator's token", (r) => tokenOf(r.bob), { creates: false, sees: true }],
+  [
+    "a viewer token of its creator",
+    (r) => ({ ...tokenOf(r.ada), grants: [everywhere("viewer")] }),
+    { creates: false, sees: false },
+  ],
 ])("whether %s can see an operator's token, and create one", async (_, callerIn, { creates, sees }) => {
   const r = await openFixture();
   const caller = callerIn(r);

@@ -1,0 +1,126 @@
+import { beforeEach, expect, it } from "vitest";
+import type { Prisma } from "#core/engine/db/generated/client.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import { createAuditService } from "#core/platform/audit/index.ts";
+import { testChainKey } from "#testing/data/audit-log.ts";
+import { actOf } from "#testing/fixtures/audit-fixture.ts";
+import { type CopyChange, daysAgo, dc1, type SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
+import { type HistoryFixture, prepareHistoryFixtures } from "#testing/fixtures/history-fixture.ts";
+import { gatherAlerts } from "./alerts.ts";
+import { countPeriod } from "./count-period.ts";
+import { createEvidenceStore, type EvidenceStore } from "./store.ts";
+
+const newFixture = prepareHistoryFixtures();
+const span = { from: daysAgo(40), until: daysAgo(20) };
+let fixture: HistoryFixture;
+let store: EvidenceStore;
+beforeEach(async () => {
+  fixture = await newFixture();
+  store = createEvidenceStore(fixture.db);
+});
+
+/** Its entries are 25 days old. */
+function openAudit() {
+  const { db, folder } = fixture;
+  const clock = { ...fixture.clock, nowMs: () => daysAgo(25).getTime() };
+  return createAuditService({
+    db,
+    folder,
+    clock,
+    log: createLogger("silent"),
+    chainKey: testChainKey,
+  });
+}
+
+async function countDc1() {
+  const { tallies } = await countPeriod(store, span, dc1);
+  return tallies.of(dc1.clusterId, dc1.datacenter);
+}
+
+it.each<[string, SnapshotChange, { good: number; checked: number; corrupt: number }]>([
+  ["is verified", {}, { good: 1, checked: 1, corrupt: 0 }],
+  ["is corrupt", { state: "corrupt" }, { good: 0, checked: 1, corrupt: 1 }],
+  ["has failed", { state: "failed" }, { good: 0, checked: 0, corrupt: 0 }],
+  ["was checked after the period", { checkedAt: daysAgo(1) }, { good: 1, checked: 0, corrupt: 0 }],
+])("how a report counts a snapshot that %s", async (_, change, counts) => {
+  await fixture.addSnapshots({ s: { checkedAt: daysAgo(30), ...change } });
+  expect(await countDc1()).toMatchObject({ ...counts, good: { count: counts.good } });
+});
+
+it.each<[string, CopyChange, object | undefined]>([
+  ["is good", {}, { good: 1, bad: 0, checked: 1 }],
+  ["is damaged", { state: "damaged" }, { good: 0, bad: 1, checked: 1 }],
+  ["was checked after the period", { checkedAt: daysAgo(1) }, { good: 1, bad: 0, checked: 0 }],
+  ["isn't written yet", { state: "waiting" }, undefined],
+])("how a report counts a copy that %s", async (_, change, counts) => {
+  await fixture.addDestinations({ a: {} });
+  await fixture.addCopies({ "s@a": change });
+  expect((await countDc1())?.copies.get("a")).toEqual(counts);
+});
+
+it.each([
+  ["was taken from the leader", true, {}],
+  ["was stale or uploaded", false, { isTaken: false }],
+  ["is of another cluster", false, { clusterId: "other" }],
+])("a deleted snapshot that %s ends a gap: %s", async (_, isGood, change) => {
+  await fixture.addSummary(change);
+  expect((await countDc1())?.good.count).toBe(Number(isGood));
+  expect(await store.lastCompared(dc1.clusterId, dc1.datacenter, span.until)).toEqual(
+    isGood ? daysAgo(30) : null,
+  );
+});
+
+it.each([
+  ["in the period", 1, daysAgo(30)],
+  ["before the period", 0, daysAgo(41)],
+  ["after the period", 0, span.until],
+])("of a drill and a restore %s, a report lists %i each", async (_, count, startedAt) => {
+  await fixture.addDrill({ startedAt });
+  await fixture.addRestore({ startedAt });
+  expect(await countDc1()).toMatchObject({ drills: { length: count }, restores: { length: count } });
+});
+
+it.each([
+  ["the datacenter", true, {}],
+  ["its whole cluster", true, { datacenter: null }],
+  ["Snapkeep", true, { clusterId: null, datacenter: null }],
+  ["another cluster", false, { clusterId: "other" }],
+])("the report of a datacenter has a critical alert about %s: %s", async (_, isListed, change) => {
+  await fixture.addAlert(change);
+  expect((await gatherAlerts(store, span, dc1)).criticalAlerts).toHaveLength(Number(isListed));
+});
+
+it.each<[string, boolean, Partial<Prisma.AlarmCreateManyInput>, "ok" | "denied"]>([
+  ["is for this loss", true, {}, "ok"],
+  ["was denied", false, {}, "denied"],
+  ["is for another loss", false, { key: "c/dc1/loss/other" }, "ok"],
+  ["is for another cluster", false, { clusterId: "other" }, "ok"],
+  ["is for another datacenter", false, { datacenter: "dc2" }, "ok"],
+  ["is older than the loss", false, { since: daysAgo(24) }, "ok"],
+  ["came after its end", false, { endedAt: daysAgo(26) }, "ok"],
+])("a mark that %s makes a loss intended: %s", async (id, isIntended, change, outcome) => {
+  // The audit log can't be emptied, so the loss of each row has its own ID.
+  await openAudit().write(
+    actOf({ action: "loss.intended", target: { id, label: id, scopes: [dc1] } }),
+    outcome,
+  );
+  await fixture.addAlert({ condition: "loss", key: `c/dc1/loss/${id}`, ...change });
+  const { losses } = await gatherAlerts(store, span, {});
+  expect(losses[0]?.intended).toHaveLength(Number(isIntended));
+});
+
+it("a good snapshot counts by its own row if its summary isn't used as a reference", async () => {
+  await fixture.addSnapshots({ s: {} });
+  await fixture.addSummary({ isTaken: false });
+  expect((await countDc1())?.good.count).toBe(1);
+});
+
+it.each([
+  ["dc1", 1],
+  ["dc2", 0],
+])("of a partial restore in %s, the report of dc1 reads %i entries", async (datacenter, count) => {
+  const target = { id: datacenter, label: datacenter, scopes: [{ ...dc1, datacenter }] };
+  await openAudit().write(actOf({ action: "recovery.apply", target }), "ok");
+  const { entries } = await store.partialRestores(span, dc1);
+  expect(entries.filter(({ targetId }) => targetId === target.id)).toHaveLength(count);
+});
