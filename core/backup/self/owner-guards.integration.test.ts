@@ -23,3 +23,17 @@ it.each<[string, boolean, Step<RetentionFixture>[]]>([
   await inTurn(...steps)(fixture);
   expect(isOwnSeries(series, await ownerOf(fixture), await fixture.destination("a"))).toBe(isOwn);
 });
+
+it.each([
+  ["its database had backups before series had owners", true, true, null],
+  ["its database never had a backup", false, false, null],
+  ["the stored owner is unreadable", false, true, "{"],
+])("if %s, an instance can delete a series without an owner: %s", async (_, isOwn, hasBackups, stored) => {
+  const fixture = await newFixture();
+  await fixture.db.prisma.setting.deleteMany({ where: { key: "backup.owner" } });
+  if (stored !== null) await writeSetting(fixture.db.prisma, "backup.owner", stored);
+  await fixture.addDestinations({ a: {} });
+  const owner = await readOwner({ ...fixture, store: fixture.copies, hasBackups: async () => hasBackups });
+  const series = { owner: null, begunAt: new Date(fixture.clock.nowMs()) };
+  expect(isOwnSeries(series, owner, await fixture.destination("a"))).toBe(isOwn);
+});

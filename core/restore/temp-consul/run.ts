@@ -161,7 +161,10 @@ function createLaps(): () => number {
   };
 }
 
-function verdictOn(report: TempConsulReport, version: string): Pick<TempConsulResult, "outcome" | "text"> {
+export function verdictOn(
+  report: TempConsulReport,
+  version: string,
+): Pick<TempConsulResult, "outcome" | "text"> {
   const { matches, unexplained, sampledKeys: sampled, sampledEqual, equal } = report;
   if (matches && sampledEqual === sampled) {
     const held = report.lost === 0 ? "all data" : "all data except what it drops in every restore";

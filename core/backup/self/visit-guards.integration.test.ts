@@ -1,0 +1,109 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { Readable } from "node:stream";
+import { expect, it } from "vitest";
+import type { RemovableDriver } from "#core/engine/storage/index.ts";
+import { readEnv } from "#core/kernel/env.ts";
+import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { testChainKey } from "#testing/data/audit-log.ts";
+import { content, type DestinationChange, daysAgo } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
+import { readOwner } from "./owner.ts";
+import { filesPrefix, newSeries, partName } from "./series.ts";
+import { createBackupStates } from "./state.ts";
+import { createDestinationBackups } from "./to-destinations.ts";
+
+type BackupDeps = Parameters<typeof createDestinationBackups>[0];
+type VisitChange = {
+  destination?: DestinationChange;
+  ownership?: Partial<BackupDeps["ownership"]>;
+  around?: (driver: RemovableDriver) => RemovableDriver;
+};
+
+const newFixture = prepareRetentionFixtures();
+const image = {
+  bytes: content.length,
+  keyMark: null,
+  lastEntry: 0,
+  read: async () => content,
+  damage: async () => null,
+};
+const unwantedFile = `${filesPrefix}restores/checks/r-1~0123456789abcdef`;
+const yesterday = daysAgo(1);
+
+/** Runs a round for a folder that has a backup of yesterday and a file that no backup needs. */
+async function afterRound({ destination = {}, ownership, around }: VisitChange) {
+  const fixture = await newFixture();
+  const { db, folder, copies: store } = fixture;
+  await fixture.addDestinations({ a: destination });
+  const driver = await fixture.open("a");
+  const owner = await readOwner({ ...fixture, store, hasBackups: async () => false });
+  const earlierPart = partName(newSeries(yesterday, owner), 0, false);
+  for (const name of [earlierPart, unwantedFile])
+    await driver.put(name, Readable.from([content]), { bytes: content.length, lock: "none" });
+
+  const env = readEnv({ SNAPKEEP_DATA: folder }, false);
+  const drivers = { open: () => fixture.open("a", around), isEncrypted: () => false, kitOf: () => null };
+  const backupStates = createBackupStates({ db, env, drivers });
+  await backupStates.noteDone("a", yesterday);
+  await createDestinationBackups({
+    ...fixture,
+    store,
+    env,
+    backupStates,
+    drivers: drivers as Partial<BackupDeps["drivers"]> as BackupDeps["drivers"],
+    ownership: {
+      whyHeld: async () => null,
+      mayDelete: () => true,
+      mayHaveOriginal: () => false,
+      ...ownership,
+    },
+    images: { read: (use) => use(image) } as BackupDeps["images"],
+    box: createSecretBox(testChainKey),
+    dataFolder: folder,
+    version: "1.0.0",
+  }).runRound();
+
+  const isGone = (name: string) => !existsSync(path.join(folder, "copies", "a", name));
+  return {
+    isDone: (await backupStates.lastAt("a")) !== yesterday.toISOString(),
+    isFileDeleted: isGone(unwantedFile),
+    isBackupDeleted: isGone(earlierPart),
+  };
+}
+
+const misreading = (driver: RemovableDriver): RemovableDriver => ({
+  ...driver,
+  open: async () => Readable.from([content]),
+});
+
+it.each<[string, boolean, boolean, VisitChange]>([
+  ["is in order", true, true, {}],
+  ["is switched off", false, false, { destination: { enabled: false } }],
+  ["is held", false, false, { destination: { heldFor: "shared" } }],
+  [
+    "may be used by the original of this database",
+    false,
+    false,
+    { ownership: { mayHaveOriginal: () => true } },
+  ],
+  ["was only just claimed", true, false, { ownership: { mayDelete: () => false } }],
+  ["returns other bytes than it got", false, true, { around: misreading }],
+])(
+  "a destination that %s counts as backed up: %s, and loses unwanted files: %s",
+  async (_, isDone, isFileDeleted, change) => {
+    expect(await afterRound(change)).toEqual({ isDone, isFileDeleted, isBackupDeleted: false });
+  },
+);
+
+it.each<[string, boolean, VisitChange]>([
+  ["an administrator has decided so", true, {}],
+  [
+    "its location belongs to another installation now",
+    false,
+    { ownership: { whyHeld: async () => "foreign" } },
+  ],
+])("if %s, a destination for one cluster loses its backups: %s", async (_, isDeleted, change) => {
+  const destination: DestinationChange = { clusterId: "c", databaseChoice: "refused" };
+  expect(await afterRound({ ...change, destination })).toMatchObject({ isBackupDeleted: isDeleted });
+});

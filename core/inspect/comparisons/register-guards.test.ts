@@ -1,0 +1,41 @@
+import { expect, it } from "vitest";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import type { ComparisonSide } from "./contract.ts";
+import { createRegister, type Entry } from "./register.ts";
+
+const side = { snapshotId: "s" } as ComparisonSide;
+const log = createLogger("silent");
+
+function registerWith(state: Entry["state"]) {
+  const time = { ms: 0 };
+  const clock = { nowMs: () => time.ms, monotonicMs: () => time.ms };
+  const removed: string[] = [];
+  const register = createRegister({ clock, log }, async ({ id }) => void removed.push(id));
+  const add = (id: string) => register.add({ id, input: id, a: side, b: side });
+  add("first").state = state;
+  return { register, add, time, removed };
+}
+
+it.each([
+  ["ready", 61, true],
+  ["ready", 60, false],
+  ["running", 61, false],
+] as const)(
+  "a %s comparison that was used %i minutes ago loses its files: %s",
+  (state, minutes, isRemoved) => {
+    const { register, add, time, removed } = registerWith(state);
+    time.ms += minuteMs;
+    register.get("first");
+    time.ms += minutes * minuteMs;
+    add("second");
+    expect(removed).toEqual(isRemoved ? ["first"] : []);
+  },
+);
+
+it.each([
+  ["ready", true],
+  ["failed", false],
+] as const)("a %s comparison is reused: %s", (state, isReused) => {
+  expect(registerWith(state).register.find("first") !== null).toBe(isReused);
+});
