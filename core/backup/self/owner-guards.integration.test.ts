@@ -3,7 +3,9 @@ import { writeSetting } from "#core/engine/db/index.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures, type RetentionFixture } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
+import { knowsLastPart, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, readOwner } from "./owner.ts";
+import { partName } from "./series.ts";
 
 const newFixture = prepareRetentionFixtures();
 const ownerOf = (r: RetentionFixture) => readOwner({ ...r, store: r.copies, hasBackups: async () => true });
@@ -36,4 +38,17 @@ it.each([
   const owner = await readOwner({ ...fixture, store: fixture.copies, hasBackups: async () => hasBackups });
   const series = { owner: null, begunAt: new Date(fixture.clock.nowMs()) };
   expect(isOwnSeries(series, owner, await fixture.destination("a"))).toBe(isOwn);
+});
+
+it.each([
+  ["ends with the part that it wrote", true, "a", []],
+  ["has a later part", false, "a", [partName("own", 2, false)]],
+  ["has a later series", false, "a", [partName("other", 0, false)]],
+  ["it never wrote to", false, "b", []],
+])("in a destination that %s, a database knows the last backup: %s", async (_, knows, id, later) => {
+  const { db } = await newFixture();
+  await noteLastPart(db, "a", { series: "own", parts: [1, 1], isEncrypted: false, sums: null });
+  const names = [partName("own", 0, false), partName("own", 1, false), ...later];
+  const listed = names.map((name, at) => ({ name, bytes: 1, changedAt: new Date(at) }));
+  expect(await knowsLastPart(db, id, listed)).toBe(knows);
 });

@@ -1,15 +1,22 @@
 import { createHash } from "node:crypto";
+import { readdirSync } from "node:fs";
+import path from "node:path";
+import { gunzipSync } from "node:zlib";
 import Sqlite from "better-sqlite3";
 import { expect, it } from "vitest";
+import { markerName } from "#core/backup/destinations/ownership/marker.ts";
 import { createFolderDriver } from "#core/engine/storage/folder-driver.ts";
 import { readEnv } from "#core/kernel/env.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { repack } from "#testing/data/backup-parts.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createDataFolder } from "./create-data-folder.ts";
-import { databaseName, keyName } from "./held.ts";
+import { chooseSeries, type SeriesChoice } from "./choose-series.ts";
+import { createDataFolder, type NewFiles } from "./create-data-folder.ts";
+import { databaseName, keyName, sumsName } from "./held.ts";
 import { readDatabase, readFiles } from "./read-series.ts";
+import { restoreBackup } from "./restore.ts";
 import {
   aboutName,
   changesName,
@@ -21,6 +28,7 @@ import {
   signatureName,
   signatureOf,
 } from "./series.ts";
+import { listWithHidden } from "./with-hidden.ts";
 import { isComplete } from "./write-series.ts";
 
 /** How a part differs from one that Snapkeep writes. `replaced` files change after it was signed. */
@@ -33,7 +41,8 @@ type PartChange = {
   signedBy?: typeof key | null;
 };
 
-const key = createSecretBox("a key for tests, and for nothing else");
+const secret = "a key for tests, and for nothing else";
+const key = createSecretBox(secret);
 const now = new Date("2030-01-01T00:00:00Z");
 const id = newSeries(now, { installation: "11111111", instance: "22222222" });
 const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
@@ -109,6 +118,7 @@ it.each<[number, string, PartChange]>([
   [1, "is as it was written", {}],
   [0, "has no signature", { signedBy: null }],
   [0, "follows a missing one", { number: 2 }],
+  [0, "has another checksum", { about: { sum: sumOf(other) } }],
   [0, "is later than the chosen time", { about: { at: "2030-01-01T00:00:01Z" } }],
 ])("a restore ends with part %i if the second part %s", async (lastPart, _, change) => {
   expect(await restore([{}, change])).toMatchObject({ lastPart });
@@ -132,4 +142,128 @@ it.each([
 ])("a series whose part is listed with %j is continued: %s", (change, isContinued) => {
   const listed = { name: partName(id, 0, false), bytes: 10, changedAt: now, ...change };
   expect(isComplete({ series: id, isEncrypted: false, parts: [10], sums: null }, [listed])).toBe(isContinued);
+});
+
+type BackupChange = {
+  parts?: PartChange[];
+  objects?: Record<string, Buffer | string>;
+  choice?: Partial<SeriesChoice>;
+  settings?: Record<string, string>;
+  /** Writing this file fails with this code. */
+  writeFault?: [name: string, code: "storage_full" | "storage_failed"];
+};
+
+const wrongSum = { about: { sum: sumOf(other) } };
+const auditFile = { name: "audit/audit-1-2.jsonl.gz", sha256: sha256(database) };
+const withAudit = (bytes: Buffer): BackupChange => ({
+  parts: [{ about: { files: [auditFile] } }],
+  objects: { [heldObject(auditFile, false)]: bytes },
+});
+const foreign = new Sqlite(database)
+  .exec(`INSERT INTO "Setting" VALUES ('installation', '33333333')`)
+  .serialize();
+const foreignMarker = JSON.stringify({ installation: "33333333", destination: "a", number: "1" });
+const laterId = newSeries(new Date("2030-01-02T00:00:00Z"), {
+  installation: "11111111",
+  instance: "22222222",
+});
+
+/** @returns what the user is told. */
+async function restoreChosen({ parts = [{}], objects, choice, settings, writeFault }: BackupChange) {
+  const packed: Record<string, Buffer> = {};
+  for (const [at, change] of parts.entries()) packed[partName(id, at, false)] = await pack(at, change);
+  const driver = createFolderDriver(folderWith({ ...packed, ...objects }), new AbortController().signal);
+  const env = readEnv({ SNAPKEEP_DATA: folderWith({}), SNAPKEEP_SECRET: secret, ...settings });
+  const contents = { ...(await listWithHidden(driver)), where: "The disk" };
+  const chosen = await chooseSeries(contents, { env, identities: [], onBytes: () => {}, ...choice });
+  const { backup } = await createDataFolder({ env, withArchives: false }, (newFiles) => {
+    const write: NewFiles["write"] = async (name, content) => {
+      const sum = await newFiles.write(name, content);
+      if (name === writeFault?.[0]) throw new AppError({ code: writeFault[1], userMessage: "It failed." });
+      return sum;
+    };
+    return chosen.restore({ ...newFiles, write });
+  });
+  return backup.lines.join("\n");
+}
+
+it.each<[string, string | RegExp, BackupChange]>([
+  ["everything is intact", /^Backups found: .*$/, withAudit(database)],
+  ["a file is damaged", "jsonl.gz is damaged", withAudit(other)],
+  ["a later part is unreadable", "couldn't be read", { parts: [{}, { signedBy: null }] }],
+  ["a later part is damaged", "was damaged after", { parts: [{}, wrongSum, wrongSum] }],
+  ["a later series is damaged", "can't be used", { objects: { [partName(laterId, 0, false)]: other } }],
+  ["the key is lost", "Warning: the signature", { settings: { SNAPKEEP_KEY_LOST: "true" } }],
+])("if %s, a restore from a destination says %s", async (_, words, change) => {
+  expect(await restoreChosen(change)).toMatch(words);
+});
+
+it.each<[string, string, BackupChange]>([
+  ["there is no backup", "not_found", { parts: [] }],
+  ["the backup has no signature", "isn't signed", { parts: [{ signedBy: null }] }],
+  [
+    "the marker names another installation",
+    "no backup of installation",
+    { objects: { [markerName]: foreignMarker } },
+  ],
+  [
+    "the user names another installation",
+    "no backup of installation",
+    { choice: { installation: "33333333" } },
+  ],
+  [
+    "the database is of another installation",
+    "from another installation",
+    {
+      parts: [{ files: { [databaseName]: foreign }, about: { sum: sumOf(foreign) } }],
+      choice: { installation: "11111111" },
+    },
+  ],
+  [
+    "the backup is later than the chosen time",
+    "no backup up to",
+    { parts: [{ about: { at: "2030-01-01T00:00:01Z" } }], choice: { until: now } },
+  ],
+  [
+    "a later series needs the recovery kit",
+    "--recovery-key",
+    { objects: { [partName(laterId, 0, true)]: other } },
+  ],
+  ["the storage fails", "storage_failed", { writeFault: [databaseName, "storage_failed"] }],
+  [
+    "a later part doesn't fit",
+    "storage_full",
+    { parts: [{}, {}], writeFault: [changesName, "storage_full"] },
+  ],
+  [
+    "a file doesn't fit",
+    "storage_full",
+    { ...withAudit(database), writeFault: [auditFile.name, "storage_full"] },
+  ],
+])("if %s, a restore from a destination is refused with %s", async (_, reason, change) => {
+  expect(await refusal(restoreChosen(change))).toContain(reason);
+});
+
+const archiveName = "archives/s.snap";
+const onlyDatabase = { [databaseName]: database };
+const whole = { ...onlyDatabase, [archiveName]: other };
+type FileChange = { files?: Record<string, Buffer>; listed?: Record<string, Buffer>; withArchives?: boolean };
+
+it.each<[string, string | RegExp, string[], FileChange]>([
+  ["is intact", /^ok$/, [archiveName, databaseName], {}],
+  ["is restored without archives", /^ok$/, [databaseName], { withArchives: false }],
+  ["has an unlisted archive", /^ok$/, [databaseName], { listed: onlyDatabase }],
+  ["lists no database", "is incomplete", [], { listed: { [archiveName]: other } }],
+  ["lacks an archive", "match its checksum", [], { files: onlyDatabase }],
+  ["has a damaged archive", "match its checksum", [], { files: { ...whole, [archiveName]: database } }],
+])("a backup file that %s gets %s, and leaves %j", async (_, outcome, names, change) => {
+  const { files = whole, listed = whole, withArchives = true } = change;
+  const sums = Object.entries(listed).map(([name, bytes]) => `${sha256(bytes)}  ${name}\n`);
+  const tar = gunzipSync(await repack([...Object.entries(files), [sumsName, Buffer.from(sums.join(""))]]));
+  const file = path.join(folderWith({ tar }), "tar");
+  const env = readEnv({ SNAPKEEP_DATA: folderWith({}) });
+  expect(await refusal(restoreBackup({ env, file, withArchives, onBytes: () => {} }))).toMatch(outcome);
+  const left = readdirSync(env.SNAPKEEP_DATA, { recursive: true, encoding: "utf8" });
+  expect(left.filter((name) => /\.(snap|db)/.test(name) && !name.includes("lock")).sort()).toEqual(names);
+  if (!withArchives) expect(left).not.toContain("archives");
 });

@@ -1,0 +1,49 @@
+import path from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { expect, it, onTestFinished } from "vitest";
+import { conflict } from "#core/kernel/errors.ts";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { createDelivery } from "./delivery.ts";
+
+const archive = Buffer.from("an archive");
+
+it.each<[string, string, ("release" | "fail" | "close")[]]>([
+  ["the archive is verified", "ok", ["release"]],
+  ["it can't be stored after its verification", "ok", ["release", "fail"]],
+  ["it isn't verified yet", "cancelled", []],
+  ["the snapshot has failed", "conflict", ["fail"]],
+  ["the snapshot failed before its verification", "conflict", ["fail", "release"]],
+  ["the client has left", "cancelled", ["release", "close"]],
+])("if %s, the delivery of the last bytes ends with %s", async (_, outcome, steps) => {
+  const delivery = createDelivery();
+  await delivery.give(archive);
+  for (const step of steps) await delivery[step](conflict("The snapshot has failed."));
+  const received: Buffer[] = [];
+  const receive = async () => {
+    for await (const piece of delivery.pieces()) received.push(piece);
+  };
+  const receiving = refusal(receive());
+  await setImmediate();
+  await delivery.close();
+  expect(await receiving).toMatch(outcome);
+  expect(received).toEqual(outcome === "ok" ? [archive] : []);
+  expect(await refusal(delivery.taken())).toMatch(outcome === "ok" ? "ok" : "cancelled");
+});
+
+it("a client that has left gets no more data", async () => {
+  const delivery = createDelivery();
+  await delivery.close();
+  expect(await refusal(delivery.give(archive))).toMatch("cancelled");
+});
+
+it("a file that has lost bytes isn't filled up, and its delivery fails", async () => {
+  const delivery = createDelivery();
+  onTestFinished(delivery.close);
+  await delivery.follow(path.join(folderWith({ archive }), "archive"));
+  delivery.grown(archive.length + 1);
+  delivery.release();
+  const pieces = delivery.pieces();
+  expect((await pieces.next()).value).toEqual(archive);
+  expect(await refusal(pieces.next())).toContain("fewer bytes");
+});
