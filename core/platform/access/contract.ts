@@ -128,12 +128,12 @@ function meet(one: readonly Grant[], other: readonly Grant[]): Grant[] {
 /** A Prisma condition for rows within reach. */
 export function withinReach(reach: Reach) {
   if (reach === null) return {};
-  return {
-    // A role for all clusters has no such condition.
-    OR: reach.flatMap(({ clusterId, datacenter }) =>
-      clusterId === null ? [] : [{ clusterId, ...(datacenter === null ? {} : { datacenter }) }],
-    ),
-  };
+  // A role for all clusters has no such condition.
+  const scopes = reach.flatMap(({ clusterId, datacenter }) =>
+    clusterId === null ? [] : [{ clusterId, ...(datacenter === null ? {} : { datacenter }) }],
+  );
+  // Prisma ignores an empty OR inside an AND, so every row would match.
+  return scopes.length === 0 ? { clusterId: { in: [] } } : { OR: scopes };
 }
 
 /** Whether a scope or a part of it is within reach: users with access to one datacenter can see its cluster's name. */

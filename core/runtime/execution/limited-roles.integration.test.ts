@@ -53,6 +53,13 @@ describe("lists", () => {
     const all = await snapkeep.execute("snapshots.list", {}, administrator);
     expect(all.total).toBe(4);
   });
+
+  it("are empty for a token whose creator has moved to another cluster", async () => {
+    const within = [{ ...inOwn("viewer"), clusterId: world.foreign.clusterId }];
+    const token = { ...userWith("viewer"), grants: [inOwn("viewer")], within };
+    const { rows } = await snapkeep.execute("restores.list", {}, token);
+    expect(rows.map(({ clusterId }) => clusterId)).toEqual([]);
+  });
 });
 
 it("a snapshot's history hides other clusters from users without a role there", async () => {
