@@ -59,8 +59,9 @@ export async function runDrill(
 ): Promise<void> {
   const startedMs = deps.clock.monotonicMs();
   const outcome = await attempt(deps, row, job);
-  // The archive itself may be damaged.
-  if (outcome.isProof && outcome.state !== "passed") await deps.snapshots.recheckArchive(row.snapshotId);
+  // The archive itself may be damaged. Consul never gets such an archive, so that result is no proof.
+  if (outcome.result !== null && outcome.state !== "passed")
+    await deps.snapshots.recheckArchive(row.snapshotId);
   const durationMs = Math.round(deps.clock.monotonicMs() - startedMs);
   deps.log.info({ drillId: row.id, state: outcome.state, durationMs }, "drill ended");
   await job.end(endOf(deps, { row, outcome, durationMs, subject }));
