@@ -19,6 +19,7 @@ import { listeningOn, noTraces, processesOn, tracesIn } from "#testing/drill-tra
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { catalogVersion } from "./binary.ts";
+import { DrillFailed } from "./failure.ts";
 import {
   type ConsulBinary,
   findConsulBinary,
@@ -284,9 +285,22 @@ describe("an end before the end", () => {
     expect(tracesIn(parent)).toEqual(noTraces);
   });
 
+  it.each([
+    ["a full disk", new DrillFailed("no space left on device"), { outcome: "failed", isProof: false }],
+    ["a bug in Snapkeep", new Error("a bug"), { message: "a bug" }],
+  ])("%s after the restore isn't blamed on the archive", async (_, failure, end) => {
+    const onPhase = (phase: TempConsulPhase) => {
+      if (phase === "comparing") throw failure;
+    };
+    expect(
+      await run(withoutAcl, { onPhase, inThread: false }).catch((error: unknown) => error),
+    ).toMatchObject(end);
+  });
+
   it("a Consul process killed from outside is reported", async () => {
     const onPhase = (phase: TempConsulPhase) => {
-      if (phase === "restoring") for (const pid of processesOn(parent)) process.kill(pid, "SIGKILL");
+      // Before the archive is sent, no failure counts against it anyway.
+      if (phase === "comparing") for (const pid of processesOn(parent)) process.kill(pid, "SIGKILL");
     };
     const { outcome, text, isProof } = await run(withAcl, { onPhase });
     expect({ outcome, text, isProof }).toEqual({

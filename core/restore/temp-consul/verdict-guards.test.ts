@@ -1,8 +1,10 @@
 import { expect, it } from "vitest";
+import { AppError } from "#core/kernel/errors.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import type { TempConsulReport } from "./contract.ts";
 import { isEndedByMachine } from "./failure.ts";
 import type { TempConsulProcess } from "./process.ts";
-import { verdictOn } from "./run.ts";
+import { runTempConsul, verdictOn } from "./run.ts";
 
 it.each([
   [2, "passed"],
@@ -31,3 +33,23 @@ it.each([
     expect(isEndedByMachine(consul)).toBe(isOfHost);
   },
 );
+
+it.each([
+  ["storage_failed", { outcome: "failed", isProof: false }],
+  ["storage_full", { code: "storage_full" }],
+] as const)("if opening the archive fails with %s, the drill ends with %j", async (code, end) => {
+  const parent = makeTempFolder("snapkeep-verdict-");
+  const ended = await runTempConsul({
+    binary: { file: `${parent}/never-started`, version: "1.21.0" },
+    open: () => Promise.reject(new AppError({ code, userMessage: "The disk failed." })),
+    parent,
+    name: "drill",
+    datacenter: null,
+    timeLimitMs: 60_000,
+    signal: new AbortController().signal,
+    inThread: false,
+    onPhase: () => undefined,
+  }).catch((error: unknown) => error);
+  removeTempFolder(parent);
+  expect(ended).toMatchObject(end);
+});
