@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
-import { peersOf, type RaftServer } from "./quorum.ts";
+import { peersOf, type RaftServer, serversOf, votersOf } from "./quorum.ts";
 import { stepsOf } from "./steps.ts";
 
 const health = { clusterId: "c-1", consulVersion: "1.21.3", isListed: true, state: "no_leader" } as const;
@@ -62,4 +62,42 @@ it("says how the cluster of CONSUL_HTTP_ADDR gets a new address, and offers no r
     text: expect.stringContaining("restart Snapkeep with it in CONSUL_HTTP_ADDR"),
     action: null,
   });
+});
+
+const withoutAddress = { ...asked(1, false), httpAddress: null, serverAddress: "10.0.0.1:8300" };
+
+it.each<[string, string, ServerAnswer[], boolean[]]>([
+  ["answers", "responds", [asked(1, true)], []],
+  ["is only known as a peer", "unknown", [withoutAddress], []],
+  ["is alive in gossip, but refuses HTTP", "unknown", [asked(1, false)], [true]],
+  ["is alive in gossip, while another host refuses HTTP", "responds", [asked(2, false)], [true]],
+  [
+    "is alive in gossip, beside a client agent",
+    "responds",
+    [{ ...asked(1, true), serverAddress: null }],
+    [true],
+  ],
+])("a server that %s has the state %s", (_, state, answers, alive) => {
+  expect(peersOf(raft(1), answers, gossip(...alive))).toMatchObject([{ state }]);
+});
+
+it("a server gets neither of two failed addresses on its host", () => {
+  const answers = [asked(1, false), { ...asked(1, false), httpAddress: "https://10.0.0.1:9501" }];
+  expect(peersOf(raft(1), answers, gossip(false))).toMatchObject([{ httpAddress: null }]);
+});
+
+it.each([
+  ["answers", "responds", asked(1, true)],
+  ["refuses", "silent", asked(1, false)],
+  ["wasn't asked", "unknown", withoutAddress],
+])("without a raft configuration, a server that %s has the state %s", (_, state, answer) => {
+  expect(serversOf({ peers: [], answers: [answer], askedAt: "" })).toMatchObject([{ state }]);
+});
+
+it.each([
+  [4, 3],
+  [3, 2],
+])("if %i of four servers vote, a leader needs %i", (voters, needed) => {
+  const servers = raft(4).map((one, at) => ({ ...one, Voter: at < voters }));
+  expect(votersOf({ peers: peersOf(servers, [], []) }).needed).toBe(needed);
 });

@@ -86,6 +86,7 @@ const live = (change: Partial<Situation["live"]>, all = fine): Situation => ({
   ...all,
   live: { ...all.live, ...change },
 });
+const denied = { ...fine, denial: "ACL not found" };
 const checked = (state: Situation["live"]["check"]["state"]) =>
   live({ check: { ...fine.live.check, state } });
 
@@ -168,7 +169,6 @@ it("offers no restore from a snapshot that is gone", () => {
 });
 
 it("names a rejected ACL token, and is never green with one", () => {
-  const denied = { ...fine, denial: "ACL not found" };
   const all = [denied, { ...denied, lastGood: null }, { ...denied, nowMs: Date.parse(at("05:00")) }];
   expect(all.map(verdictOf).map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
     "warning: dc1 can be restored to 02:32 UTC, but Consul rejected the ACL token of cluster prod",
@@ -241,4 +241,36 @@ it.each<[string, Situation, boolean]>([
 it("offers new servers a copy that is later than the latest good snapshot", () => {
   const { actions } = verdictOf({ ...rejected, laterCopy: { id: "s-2", takenAt: at("03:00") } });
   expect(actions[0]).toMatchObject({ href: "/restores/new?snapshot=s-2&servers=new" });
+});
+
+const failedDrill = alert("drill", "warning", "A drill failed.");
+const failing = alert("failing", "critical", "Snapshots fail.");
+const withAlerts = (all: Situation, ...alerts: AlertView[]): Situation => ({ ...all, alerts });
+
+it.each<[string, string, string, Situation]>([
+  ["a warning", "warning", "A drill failed", withAlerts(fine, failedDrill)],
+  ["a critical alert after a warning", "bad", "Snapshots fail", withAlerts(fine, failedDrill, failing)],
+  ["a critical alert and a denied snapshot", "bad", "Snapshots fail", withAlerts(denied, failing)],
+  [
+    "an unknown token and its alert",
+    "bad",
+    "Snapkeep can't read dc1",
+    withAlerts(withHealth({ state: "unknown" }, rejected), alert("token", "critical", "")),
+  ],
+  ["a critical loss", "bad", "dc1 lost", live({ losses: [{ ...lossOf(keys), isCritical: true }] })],
+])("with %s, the tone is %s and the headline says: %s", (_, tone, words, all) => {
+  const headline = expect.stringContaining(words);
+  expect(verdictOf(all)).toMatchObject({ tone, headline, isInTrouble: tone === "bad" });
+});
+
+it.each<[string, Situation, string]>([
+  ["no snapshot has the removed records", live({ removal: { ...removal, lastFull: null } }), "intended"],
+  ["an alert is open and the servers know the token", withAlerts(fine, failing), "take"],
+])("offers no restore if %s", (_, all, only) => {
+  expect(verdictOf(all).actions.map(({ kind }) => kind)).toEqual([only]);
+});
+
+it("doesn't call a later copy good", () => {
+  const all = { ...withHealth({ state: "unreachable" }), laterCopy: { id: "s-2", takenAt: at("03:00") } };
+  expect(verdictOf(all).sentence).toContain("doesn't know whether it is consistent");
 });

@@ -85,3 +85,11 @@ it("a datacenter without an earlier snapshot may have joined its cluster later",
   expect(inMarch({ times: daily(20, 31) }).mayBeNew).toBe(true);
   expect(inMarch({ times: daily(1, 20) }).mayBeNew).toBe(false);
 });
+
+it.each<[string, Partial<CoverageInput>]>([
+  ["the cluster was removed after it", removed(march(40))],
+  ["a snapshot is older than the cluster", { createdAt: march(5) }],
+  ["a snapshot followed the removal of the datacenter", { isListed: false, ownRemovals: [march(5)] }],
+])("the whole period counts if %s", (_, change) => {
+  expect(inMarch({ times: daily(3, 10), ...change })).toMatchObject({ addedAt: null, removedAt: null });
+});

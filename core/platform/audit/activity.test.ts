@@ -39,3 +39,14 @@ it("a rollback logged with the wrong snapshot is listed for the right one", asyn
     "s-safety",
   ]);
 });
+
+it.each([
+  ["is already logged with the right snapshot", [rollback], [rollback]],
+  ["has also taken a snapshot", [], [rollback, entry(3, { action: "snapshot.take", correlationId: "x-2" })]],
+])("a rollback that %s is one event", async (_, events, entries) => {
+  const log = {
+    activity: async () => ({ events, more: false }),
+    correlated: async (ids: readonly string[]) => (ids.includes("x-2") ? entries : []),
+  };
+  expect((await activityOf(log, rollbacks, "s-safety")).events).toMatchObject([{ entry: 2 }]);
+});

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -80,4 +80,27 @@ it.each([
     archives: { here: [], elsewhere: 0 },
   });
   expect(broken?.kind ?? "intact").toBe(result);
+});
+
+async function openAnchored() {
+  const anchors = {
+    file: anchorFile(),
+    url: null,
+    everyMs: 60_000,
+    post: () => Promise.resolve(),
+    own: false,
+  };
+  return (await fixture.another({ anchors })).audit;
+}
+
+it.each<[string, (audit: AuditFixture["audit"]) => Promise<unknown>]>([
+  ["the record of an archive file", (audit) => audit.archive(1)],
+  ["the record of an anchor file", (audit) => audit.anchors.anchorNow().then(() => rmSync(anchorFile()))],
+])("a log of which only %s is left is broken, not empty", async (_, prepare) => {
+  const audit = await openAnchored();
+  await prepare(audit);
+  await fixture.tamper(async (ask) => {
+    for (const table of ["AuditEntry", "AuditHead"]) await ask(`DELETE FROM "${table}"`);
+  });
+  expect((await audit.verify()).state).toBe("broken");
 });

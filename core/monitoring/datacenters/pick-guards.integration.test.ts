@@ -1,0 +1,119 @@
+import { readFileSync, rmSync } from "node:fs";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { datedArchive } from "#testing/data/dated-archive.ts";
+import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
+import { deleteTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
+
+const consul = prepareConsul();
+const dc = { clusterId, datacenter: "dc1" };
+const ids = { unreadable: "", full: "", latest: "" };
+const manyFolders = Array.from({ length: 21 }, (_, at) => `team-${at}/key`);
+let snapkeep: TestRuntime;
+
+const write = (keys: string[], value: string) =>
+  writeKeys(
+    consul.target(),
+    keys.map((key) => ({ key, value })),
+  );
+const pick = (name: keyof typeof ids, key = "") =>
+  snapkeep.execute("datacenters.pick", { ...dc, snapshotId: ids[name], key });
+const timeline = (key: string) => snapkeep.execute("datacenters.timeline", { ...dc, key });
+const setLiveCheck = (liveCheck: boolean) =>
+  snapkeep.execute("clusters.update", {
+    id: clusterId,
+    name: "default",
+    addresses: [consul.address()],
+    liveCheck,
+  });
+
+async function take(name: keyof typeof ids): Promise<void> {
+  ids[name] = (await snapkeep.take()).id;
+  await snapkeep.runtime.summarize();
+}
+
+/** The latest snapshot lacks `app/gone`, and has new values in many folders. */
+beforeAll(async () => {
+  snapkeep = await startRuntime({ consulAddress: consul.address(), token: consul.target().token });
+  await setLiveCheck(false);
+  await take("unreadable");
+  await write(["app/kept", "app/gone", ...manyFolders], "old");
+  await take("full");
+  await deleteTree(consul.target(), "app/gone");
+  await write(manyFolders, "new");
+  await take("latest");
+  const archive = snapkeep.archivePath(ids.unreadable);
+  for (const file of [archive, archive.replace(/snap$/, "contents")]) rmSync(file);
+});
+afterAll(() => snapkeep?.remove());
+
+describe("without a live check", () => {
+  it.each(["app/kept", "app/"])("%s is neither called present nor missing", async (name) => {
+    const text = expect.stringContaining("It isn't known whether");
+    expect((await timeline(name)).key).toMatchObject({ existsNow: null, text });
+  });
+
+  it("a picked snapshot claims no result of one", async () => {
+    const { note, everythingText } = await pick("latest");
+    expect(`${note} ${everythingText}`).not.toContain("The live check found");
+  });
+});
+
+describe("with a live check", () => {
+  beforeAll(async () => {
+    await setLiveCheck(true);
+    await snapkeep.runtime.checkLive();
+  });
+
+  it.each([
+    ["latest", "", /found nothing missing/],
+    ["full", "", /^Keys have changed in more than 20 folders/],
+    ["latest", "app/gone", /doesn't have it/],
+    ["unreadable", "", /can't be read/],
+    ["unreadable", "app/kept", /can't be read/],
+  ] as const)("the note of the %s snapshot for the key %j says %s", async (name, key, note) => {
+    expect((await pick(name, key)).note).toMatch(note);
+  });
+
+  it("only the missing keys of a folder are preselected", async () => {
+    expect(await pick("full", "app/")).toMatchObject({
+      comesBack: [{ isPreselected: true, selections: [{ prefix: "app/", onlyMissing: true }] }],
+      reverted: [{ isPreselected: false }],
+    });
+  });
+
+  it.each([
+    ["app/kept", "latest", "It is in the latest snapshot"],
+    ["app/gone", "full", "It was last in the snapshot of"],
+    ["app/", "full", "1 of 2 keys in app/ is missing"],
+  ] as const)("the timeline of %s offers the %s snapshot, and says: %s", async (key, name, words) => {
+    expect((await timeline(key)).key).toMatchObject({
+      snapshotId: ids[name],
+      text: expect.stringContaining(words),
+    });
+  });
+
+  it("the row of a removal opens the last snapshot with the key", async () => {
+    expect((await timeline("app/gone")).rows[0]).toMatchObject({ kind: "removed", snapshotId: ids.full });
+  });
+
+  it("a folder that no readable snapshot has isn't called missing", async () => {
+    const text = expect.stringContaining("1 snapshot could not be searched");
+    expect((await timeline("other/")).key).toMatchObject({ existsNow: null, text });
+  });
+
+  it.each([
+    ["dc1", true],
+    ["dc2", false],
+  ])("the timeline of %s suggests names from dc1: %s", async (datacenter, isSuggested) => {
+    const { key } = await snapkeep.execute("datacenters.timeline", { clusterId, datacenter, key: "kep" });
+    expect(key?.similar).toEqual(isSuggested ? ["app/kept"] : []);
+  });
+});
+
+it("an upload that is later than the latest good snapshot isn't said to revert its values", async () => {
+  const archive = datedArchive(readFileSync(snapkeep.archivePath(ids.full)), Date.now());
+  const snapshotId = await uploadArchive(snapkeep, archive, dc);
+  expect((await snapkeep.execute("datacenters.pick", { ...dc, snapshotId })).reverted).toEqual([]);
+});
