@@ -46,7 +46,7 @@ export function createDrillStore(db: Database) {
 
     schedules: (reach: Reach) =>
       prisma.drillSchedule.findMany({
-        where: schedulesWithin(reach),
+        where: withinReach(reach),
         orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
       }),
     isScheduled: async ({ clusterId, datacenter }: Datacenter): Promise<boolean> =>
@@ -72,15 +72,5 @@ export function createDrillStore(db: Database) {
         });
         await tx.drillSchedule.updateMany({ where: { id }, data: { lastSlotAt } });
       }),
-  };
-}
-
-/** A schedule always has a cluster, unlike in the shared condition. */
-function schedulesWithin(reach: Reach): Prisma.DrillScheduleWhereInput {
-  if (reach === null) return {};
-  return {
-    OR: reach.flatMap(({ clusterId, datacenter }) =>
-      clusterId === null ? [] : [{ clusterId, ...(datacenter === null ? {} : { datacenter }) }],
-    ),
   };
 }
