@@ -261,7 +261,10 @@ describe("a silence", () => {
     expect((await snapkeep.runtime.metrics(null, {})).text).toMatch(
       /^snapkeep_condition_silenced\{.*overdue.* 1$/m,
     );
-    await look(26);
+    // A check that spans the last step dates its message before it, so that step is too short for a reminder.
+    await look(23.5);
+    expect(received).toEqual([]);
+    await look(1);
     expect(received).toEqual(["alarm.raised overdue"]);
     await look(-2);
     expect(await silences()).toEqual([]);
