@@ -30,6 +30,8 @@ export function createRestoreStore(db: Database) {
     sendNumber: number,
     { tx = prisma }: { tx?: Tx } = {},
   ) => tx.restore.count({ where: { clusterId, datacenter, sendNumber: { gt: sendNumber } } });
+  const preflightOf = async ({ preflightId }: Pick<RestoreRecord, "preflightId">) =>
+    preflightId === null ? null : prisma.restorePreflight.findUnique({ where: { id: preflightId } });
   return {
     create: (row: Prisma.RestoreUncheckedCreateInput, tx: Tx = prisma) =>
       tx.restore.create({ data: row, omit }),
@@ -79,15 +81,11 @@ export function createRestoreStore(db: Database) {
       return (await prisma.restore.count({ where: { ...later, state: "succeeded" } })) > 0;
     },
     /** The checks of a restore's preflight. A rollback has none. */
-    async linesOf({ preflightId }: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> {
-      if (preflightId === null) return [];
-      return storedLines(await prisma.restorePreflight.findUnique({ where: { id: preflightId } }));
-    },
+    linesOf: (row: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> =>
+      preflightOf(row).then(storedLines),
     /** The same for texts. Unreadable checks must neither keep a restore from ending nor hide its rollback. */
-    async linesToShow({ preflightId }: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> {
-      if (preflightId === null) return [];
-      return readableLines(await prisma.restorePreflight.findUnique({ where: { id: preflightId } }));
-    },
+    linesToShow: (row: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> =>
+      preflightOf(row).then(readableLines),
     busyIn: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.restore.count({ where: { clusterId, datacenter, state: busy } }),
     /** Every datacenter with a restore in progress, by `keyOf`. */
