@@ -13,7 +13,7 @@ import { planDeletions } from "./plan-deletions.ts";
 import { planRecords } from "./plan-records.ts";
 import { toChoice } from "./selection.ts";
 
-type Name = "primary" | "secondary" | "independent" | "alone";
+type Name = "primary" | "secondary" | "independent" | "unfederated";
 
 const entry = { Kind: "service-defaults", Name: "web", Protocol: "http" };
 const selection = { kind: "config-entry", identity: "service-defaults/web" } as const;
@@ -29,14 +29,14 @@ const wanted: Wanted = {
 let servers: Record<Name, SingleServer>;
 
 beforeAll(async () => {
-  const [primary, secondary, independent, alone] = await Promise.all([
+  const [primary, secondary, independent, unfederated] = await Promise.all([
     startConsulServer({ dev: true, datacenter: "primary" }),
     startConsulServer({ dev: true, datacenter: "secondary", primaryDatacenter: "primary" }),
     startConsulServer({ dev: true, datacenter: "independent" }),
-    startConsulServer({ dev: true, datacenter: "alone" }),
+    startConsulServer({ dev: true, datacenter: "unfederated" }),
   ]);
-  servers = { primary, secondary, independent, alone };
-  for (const owner of [primary, independent, alone])
+  servers = { primary, secondary, independent, unfederated };
+  for (const owner of [primary, independent, unfederated])
     await callConsul(owner.target(), "PUT", "/v1/config", entry);
   await Promise.all([joinWan(primary, secondary), joinWan(primary, independent)]);
   await waitFor("the replicated entry", () =>
@@ -60,9 +60,15 @@ async function openPlans(datacenter: Name, address: string) {
     },
     async delete(): Promise<number> {
       let writes = 0;
-      await planDeletions(reading, { keys: [], configEntries: [selection.identity] }, values, async () => {
-        writes += 1;
-      });
+      const { labels } = await planDeletions(
+        reading,
+        { keys: [], configEntries: [selection.identity] },
+        values,
+        async () => {
+          writes += 1;
+        },
+      );
+      expect(labels).toEqual(writes === 0 ? ["Config entry service-defaults/web"] : []);
       return writes;
     },
   };
@@ -100,7 +106,7 @@ describe.each(["overwrite", "delete"] as const)("a plan to %s a config entry", (
   });
 
   it("doesn't need that answer without a federation", async () => {
-    const plans = await openUnansweredPlans("alone");
+    const plans = await openUnansweredPlans("unfederated");
     expect(await plans[action]()).toBe(1);
   });
 });

@@ -297,10 +297,9 @@ describe("an end before the end", () => {
     ).toMatchObject(end);
   });
 
-  it("a Consul process killed from outside is reported", async () => {
+  it.each(["restoring", "comparing"])("a Consul process killed while %s is reported", async (when) => {
     const onPhase = (phase: TempConsulPhase) => {
-      // Before the archive is sent, no failure counts against it anyway.
-      if (phase === "comparing") for (const pid of processesOn(parent)) process.kill(pid, "SIGKILL");
+      if (phase === when) for (const pid of processesOn(parent)) process.kill(pid, "SIGKILL");
     };
     const { outcome, text, isProof } = await run(withAcl, { onPhase });
     expect({ outcome, text, isProof }).toEqual({
