@@ -1,18 +1,10 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { findConsul } from "#testing/consul-binary.mjs";
-import { writeArchive } from "#testing/data/archive-writer.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 
-const key = {
-  Key: "app/team",
-  Value: Buffer.from("v"),
-  Flags: 0,
-  LockIndex: 0,
-  Session: "",
-  CreateIndex: 9,
-  ModifyIndex: 9,
-};
+const key = kvsEntry("app/team", Buffer.from("v"), 9);
 const withKey = (fields: object) => writeArchive({ records: [{ type: 2, value: { ...key, ...fields } }] });
 
 afterEach(() => void vi.unstubAllEnvs());

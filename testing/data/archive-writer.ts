@@ -85,7 +85,7 @@ const sampleRecords: readonly TestRecord[] = [
   { type: 29, value: { ChunkMap: {} } },
 ];
 
-export function kvsEntry(key: string, value: Buffer, index: number): MsgpackValue {
+export function kvsEntry(key: string, value: Buffer, index: number): Record<string, MsgpackValue> {
   return {
     CreateIndex: index,
     Flags: 0,

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { expect, it, onTestFinished } from "vitest";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { expect, it } from "vitest";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { wholeFilesOf } from "./held.ts";
 
 it.each([
@@ -9,8 +9,7 @@ it.each([
   ["file", "s.snap.partial", false],
   ["folder", "s.snap", false],
 ])("a backup takes the %s %s for a complete file: %s", async (kind, name, isWhole) => {
-  const folder = makeTempFolder("snapkeep-held-");
-  onTestFinished(() => removeTempFolder(folder));
+  const folder = folderWith({});
   if (kind === "folder") mkdirSync(path.join(folder, name));
   else writeFileSync(path.join(folder, name), "an archive");
   expect(await wholeFilesOf(folder)).toEqual(isWhole ? [name] : []);

@@ -110,7 +110,7 @@ it.each<[string, string, boolean, Record<string, SnapshotChange>]>([
 it.each([
   ["its size", true, good],
   ["another size", false, content],
-])("a found archive leaves a local file of %s alone, and counts it: %s", async (_, isLocal, bytes) => {
+])("a found archive keeps a local file of %s, and counts it: %s", async (_, isLocal, bytes) => {
   const fixture = await newFixture();
   writeFileSync(fixture.archiveFile(id), bytes);
   await adopt(fixture);

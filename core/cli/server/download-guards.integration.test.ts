@@ -64,7 +64,7 @@ async function run(folder: string, ...args: string[]) {
 
 const download = (folder: string) => run(folder, "download", id, path.join(folder, "a.snap"));
 
-it("download saves an intact archive for its owner alone", async () => {
+it("download saves an intact archive that only its owner can read", async () => {
   const folder = folderWith({});
   expect(await download(folder)).toMatchObject({ code: 0, errors: "" });
   expect(readFileSync(path.join(folder, "a.snap"))).toEqual(archive);

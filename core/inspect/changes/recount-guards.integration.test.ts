@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
-import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
+import { daysAgo, dc1 } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareHistoryFixtures } from "#testing/fixtures/history-fixture.ts";
 import { createChangeStore } from "./store.ts";
 
-const newFixture = prepareDeletionFixtures();
+const newFixture = prepareHistoryFixtures();
 const [plain, odd] = ["folder:a/", 'folder:"é"\\%_/'];
 
 it.each([
@@ -13,11 +14,10 @@ it.each([
   ["are absent", true, null],
   ["are unreadable", true, '{"keys'],
 ])("a snapshot whose counts %s is counted again: %s", async (id, isDue, countsJson) => {
-  const { db, addSnapshots } = await newFixture();
+  const { db, addSnapshots, addSummary } = await newFixture();
   const store = createChangeStore(db);
   await addSnapshots({ [id]: { recordChangesJson: "{}" } });
-  const lists = { kindsJson: "[]", mostlyInJson: "[]", removedFromJson: "[]" };
-  await store.put({ id, ...dc1, ...lists, takenAt: daysAgo(1), isTaken: true, countsJson }, db.prisma);
+  await addSummary({ id, takenAt: daysAgo(1), countsJson });
 
   await store.countAlso(dc1.clusterId, [plain, odd], daysAgo(2));
   expect(await store.due(1)).toMatchObject(isDue ? [{ id }] : []);

@@ -22,7 +22,7 @@ let id: string;
 const keyId = (name: string) => Buffer.from(name).toString("base64url");
 const key = (name: string, value: string | Buffer, more: object = {}): TestRecord => ({
   type: 2,
-  value: { ...(kvsEntry(name, Buffer.from(value), 9) as object), ...more },
+  value: { ...kvsEntry(name, Buffer.from(value), 9), ...more },
 });
 const keysIn = (version: number) => [
   key("binary", Buffer.from([0, 255, version])),

@@ -130,7 +130,7 @@ it.each<OperationCall>([
 });
 
 it.each([dc1, dc2])(
-  "a role in $datacenter alone neither starts nor opens a comparison of both",
+  "a role only in $datacenter neither starts nor opens a comparison of both",
   async (scope) => {
     const user = userWith("administrator", scope);
     expect(await refusal(snapkeep.execute("comparisons.start", bothSides(), user))).toMatch(/^not_found/);

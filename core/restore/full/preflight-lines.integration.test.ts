@@ -80,16 +80,7 @@ describe("the drill", () => {
 
   it("after which something was not as in the archive: warns", async () => {
     // The community edition accepts the key but ignores its namespace.
-    const value = {
-      Key: "app/team",
-      Namespace: "team",
-      Value: Buffer.from("v"),
-      Flags: 0,
-      LockIndex: 0,
-      Session: "",
-      CreateIndex: 9,
-      ModifyIndex: 9,
-    };
+    const value = { ...kvsEntry("app/team", Buffer.from("v"), 9), Namespace: "team" };
     const archive = writeArchive({ records: [{ type: 2, value }] });
     expect(await drilled(await uploadArchive(snapkeep, archive, dc))).toMatchObject({
       state: "differs",

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { AppError } from "#core/kernel/errors.ts";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import type { TempConsulReport } from "./contract.ts";
 import { isEndedByMachine } from "./failure.ts";
 import type { TempConsulProcess } from "./process.ts";
@@ -38,7 +38,7 @@ it.each([
   ["storage_failed", { outcome: "failed", isProof: false }],
   ["storage_full", { code: "storage_full" }],
 ] as const)("if opening the archive fails with %s, the drill ends with %j", async (code, end) => {
-  const parent = makeTempFolder("snapkeep-verdict-");
+  const parent = folderWith({});
   const ended = await runTempConsul({
     binary: { file: `${parent}/never-started`, version: "1.21.0" },
     open: () => Promise.reject(new AppError({ code, userMessage: "The disk failed." })),
@@ -50,6 +50,5 @@ it.each([
     inThread: false,
     onPhase: () => undefined,
   }).catch((error: unknown) => error);
-  removeTempFolder(parent);
   expect(ended).toMatchObject(end);
 });

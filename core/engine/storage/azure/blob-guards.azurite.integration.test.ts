@@ -4,6 +4,7 @@ import { ContainerClient } from "@azure/storage-blob";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { tidyCases } from "#testing/data/tidy-cases.ts";
 import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";
 import { driverConfig } from "../contract.ts";
 import { openDriver } from "../open-driver.ts";
@@ -30,12 +31,7 @@ async function containerWith(name: string, options: object = {}) {
   return { driver, blob };
 }
 
-it.each([
-  ["deletes", "an old test object", "snapkeep/test-1", hourMs],
-  ["keeps", "a recent test object", "snapkeep/test-1", -hourMs],
-  ["keeps", "a copy", "snapkeep/prod/one.snap", hourMs],
-  ["keeps", "a test object outside the prefix", "test-1", hourMs],
-])("tidying up %s %s", async (verb, _, name, laterMs) => {
+it.each(tidyCases)("tidying up %s %s", async (verb, _, name, laterMs) => {
   const { driver, blob } = await containerWith(name);
   await driver.tidyUp?.({ isOwn: () => true, trialPrefix: "test-", before: new Date(Date.now() + laterMs) });
   expect(await blob.exists()).toBe(verb === "keeps");

@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { Readable } from "node:stream";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { tidyCases } from "#testing/data/tidy-cases.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { FaultScope } from "#testing/faults/fault-types.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -54,12 +55,7 @@ const refuseLockRequest = (code: string) => async () => {
 };
 const disableLocks = () => respond({ path: /object-lock/ }, 200, "<ObjectLockConfiguration/>");
 
-it.each([
-  ["deletes", "an old test object", "snapkeep/test-1", hourMs],
-  ["keeps", "a recent test object", "snapkeep/test-1", -hourMs],
-  ["keeps", "a copy", "snapkeep/prod/one.snap", hourMs],
-  ["keeps", "a test object outside the prefix", "test-1", hourMs],
-])("tidying up %s %s", async (verb, _, name, laterMs) => {
+it.each(tidyCases)("tidying up %s %s", async (verb, _, name, laterMs) => {
   const { bucket, driver } = await openBucket();
   await s3.put(bucket, name, Buffer.from("x"));
   await driver.tidyUp?.({ isOwn: () => true, trialPrefix: "test-", before: new Date(Date.now() + laterMs) });
