@@ -201,6 +201,11 @@ describe("the snapshot of the comparison", () => {
   it("doesn't record an entered token, and doesn't hide that the saved one is gone", async () => {
     const newer = await acls.token(["global-management"]);
     await save(newer);
+    // The alert of the restore changes the verdict, so it has to wait until the page was read without it.
+    await askRecords(
+      snapkeep.dataFolder,
+      `CREATE TRIGGER "holdAlerts" BEFORE INSERT ON "Alarm" BEGIN SELECT RAISE(ABORT, 'held'); END`,
+    );
     const row = await words.restore({ ...dc, tokenAfter: tokens.typed.SecretID });
     expect(row).toMatchObject({ state: "succeeded", openRepairs: { isTokenRejected: true } });
     const [kept] = await keptBy(row);
@@ -210,6 +215,12 @@ describe("the snapshot of the comparison", () => {
       health: { tokenProblem: expect.stringContaining("ACL not found") },
     });
     expect((await page()).verdict.label).toBe("ACL token rejected");
+    await askRecords(snapkeep.dataFolder, 'DROP TRIGGER "holdAlerts"');
+    await snapkeep.runtime.watch();
+    expect((await page()).verdict).toMatchObject({
+      label: "Restore needs a repair",
+      sentence: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
+    });
     await save(tokens.saved);
   });
 
