@@ -131,6 +131,10 @@ describe("one of two copies without a local archive", () => {
   const unmountOther: Step = (r) => rmSync(`${r.folder}/copies/b`, { recursive: true });
   const addThird: Step = (r) => r.addCopies({ "s@c": {} });
 
+  it("stays if the other one was read today, but its destination doesn't respond now", async () => {
+    expect(await tryToDelete(start, readOther, () => Promise.reject(new Error("timed out")))).toBe("kept");
+  });
+
   it.each<Row>([
     ["the other one is intact", nothing],
     ["the other one is encrypted", (r) => r.setDestination("b", { sealedKeys: "keys" })],

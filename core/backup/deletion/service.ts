@@ -122,7 +122,8 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       if ((await store.snapshot(copy.snapshotId)) === null) return false;
       if (await isArchiveWhole(copy.snapshotId).catch(() => false)) return store.claimBesideArchive(copy);
       for (const other of await store.others(copy)) {
-        await readOther(other).catch(() => undefined);
+        const [read] = await Promise.allSettled([readOther(other)]);
+        if (read.status === "rejected") continue;
         const location = readings.get(other.id);
         if (location !== null && (await store.claimBesideCopy(copy, other.id, location))) return true;
       }

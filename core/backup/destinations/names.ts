@@ -69,3 +69,6 @@ export const leastLockMs = 26 * hourMs;
 /** The end of a new copy's lock. @param from the start of its age. */
 export const firstLock = (now: number, { from, leastDays }: { from: number; leastDays: number }): number =>
   Math.max(now + leastLockMs, from + leastDays * 24 * hourMs);
+
+/** How long the work in one destination waits for another one. */
+export const destinationPatienceMs = 5_000;

@@ -1,12 +1,15 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import type { CopyStore, createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
-import { getsDatabase } from "#core/backup/destinations/names.ts";
+import { destinationPatienceMs, getsDatabase } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
+import { endsWithin } from "#core/kernel/ends-within.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
+import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import { createJobQueue } from "#core/platform/jobs/index.ts";
 import { createInDestination, type InDestinationDeps } from "./in-destination.ts";
 import { readOwner } from "./owner.ts";
 import type { createBackupStates } from "./state.ts";
@@ -14,8 +17,8 @@ import type { createBackupStates } from "./state.ts";
 const checkEveryMs = 15_000;
 /** A destination gets a part at most this often. */
 const everyMs = 10 * 60_000;
-/** A round that takes longer may hang, so alerts no longer wait for its end. */
-const roundMs = 5 * 60_000;
+/** A backup that takes longer may hang, so alerts no longer wait for its end. */
+const visitMs = 5 * 60_000;
 
 type Deps = InDestinationDeps & {
   db: Database;
@@ -36,11 +39,18 @@ export function createDestinationBackups(deps: Deps) {
   const { store, drivers, backupStates: states, clock, log } = deps;
   const folder = path.join(deps.dataFolder, "backups");
   const stopping = new AbortController();
-  const inDestination = createInDestination(deps, folder);
+  const lanes = createKeyedQueue();
+  const turns = createJobQueue(1);
+  const alone = <T>(work: () => Promise<T>) =>
+    turns.run({ system: "database", signal: stopping.signal }, work);
+  const inDestination = createInDestination(
+    { ...deps, images: { read: (work, signal) => alone(() => deps.images.read(work, signal)) } },
+    folder,
+  );
   const lastTries = new Map<string, { terms: string; atMs: number }>();
-  /** On the monotonic clock, while a round is running. */
-  let roundBeganMs: number | null = null;
-  let roundEndedAtMs: number | null = null;
+  /** By destination: when its running backup began, on the monotonic clock, and when it was last looked after. */
+  const beganMs = new Map<string, number>();
+  const endedAtMs = new Map<string, number>();
 
   async function isDue(destination: DestinationRecord): Promise<boolean> {
     const { id, enabled, heldFor, databaseChoice } = destination;
@@ -58,7 +68,7 @@ export function createDestinationBackups(deps: Deps) {
 
   /** @returns whether the location could be used. */
   async function visit(destination: DestinationRecord): Promise<boolean> {
-    const owner = await readOwner({ ...deps, hasBackups });
+    const owner = await alone(() => readOwner({ ...deps, hasBackups }));
     const driver = await drivers.open(destination, stopping.signal);
     const gets = getsDatabase(destination);
     const work = gets ? inDestination.backUp : inDestination.clear;
@@ -67,44 +77,47 @@ export function createDestinationBackups(deps: Deps) {
     return true;
   }
 
-  async function runRound(): Promise<void> {
-    roundBeganMs = clock.monotonicMs();
-    await visitAll().finally(() => {
-      roundBeganMs = null;
-      roundEndedAtMs = clock.nowMs();
-    });
-  }
-
   /** The age of the last backup when Snapkeep last had the chance to write one. null: it had none since its start. */
   async function ageOf({ id, updatedAt }: DestinationRecord): Promise<number | null> {
-    const isStuck = roundBeganMs !== null && clock.monotonicMs() - roundBeganMs > roundMs;
-    const atMs = isStuck ? clock.nowMs() : roundEndedAtMs;
-    return atMs === null ? null : atMs - new Date((await states.lastAt(id)) ?? updatedAt).getTime();
+    const isStuck = clock.monotonicMs() - (beganMs.get(id) ?? Number.POSITIVE_INFINITY) > visitMs;
+    const atMs = isStuck ? clock.nowMs() : endedAtMs.get(id);
+    return atMs === undefined ? null : atMs - new Date((await states.lastAt(id)) ?? updatedAt).getTime();
+  }
+
+  async function visitIfDue(destination: DestinationRecord, terms: string): Promise<void> {
+    const { id, name } = destination;
+    beganMs.set(id, clock.monotonicMs());
+    try {
+      if (!(await isDue(destination)) || !(await visit(destination))) return;
+    } catch (error) {
+      if (stopping.signal.aborted) return;
+      // If objects can't be overwritten, the next series uses other names.
+      if (toAppError(error).code === "conflict") inDestination.forget(id);
+      states.noteFault(id, toAppError(error).userMessage);
+      log.warn(
+        { destination: name, reason: fullText(toAppError(error)) },
+        "Snapkeep's database could not be backed up",
+      );
+    } finally {
+      beganMs.delete(id);
+      endedAtMs.set(id, clock.nowMs());
+    }
+    lastTries.set(id, { terms, atMs: clock.monotonicMs() });
   }
 
   async function visitAll(): Promise<void> {
     for (const destination of await store.destinations()) {
-      const { id, name } = destination;
-      if (stopping.signal.aborted || !(await isDue(destination))) continue;
-      try {
-        if (!(await visit(destination))) continue;
-      } catch (error) {
-        if (stopping.signal.aborted) return;
-        // If objects can't be overwritten, the next series uses other names.
-        if (toAppError(error).code === "conflict") inDestination.forget(id);
-        states.noteFault(id, toAppError(error).userMessage);
-        log.warn(
-          { destination: name, reason: fullText(toAppError(error)) },
-          "Snapkeep's database could not be backed up",
-        );
-      }
-      lastTries.set(id, { terms: inDestination.termsOf(destination), atMs: clock.monotonicMs() });
+      if (stopping.signal.aborted || lanes.isBusy(destination.id)) continue;
+      const terms = inDestination.termsOf(destination);
+      const visited = lanes.begin(destination.id, () => visitIfDue(destination, terms));
+      // Usually one at a time, because each backup in progress has a file on this host.
+      await endsWithin(visited, destinationPatienceMs);
     }
   }
 
   /** Resolves when the parts that a killed process was packing are gone. */
   let cleared = Promise.resolve();
-  const rounds = createRounds(() => cleared.then(runRound), {
+  const rounds = createRounds(() => cleared.then(visitAll), {
     name: "database backups",
     everyMs: deps.backupsEveryMs ?? checkEveryMs,
     log,
@@ -113,7 +126,7 @@ export function createDestinationBackups(deps: Deps) {
 
   return {
     /** Backs up now if a backup is due. Runs every 15 seconds. */
-    runRound,
+    runRound: () => visitAll().then(lanes.idle),
     /** Makes the next check back up again immediately; only for tests. */
     soon: () => lastTries.clear(),
     viewOf: states.viewOf,
@@ -142,6 +155,7 @@ export function createDestinationBackups(deps: Deps) {
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();
+      await lanes.idle();
     },
   };
 }

@@ -45,7 +45,7 @@ export function isComplete({ series, isEncrypted, parts }: Written, listed: read
 }
 
 export type WritingDeps = {
-  images: DatabaseImages;
+  images: Pick<DatabaseImages, "read">;
   box: SecretBox;
   dataFolder: string;
   version: string;

@@ -1,4 +1,3 @@
-import type { Readable } from "node:stream";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -22,7 +21,7 @@ export type AdoptedSnapshot = Pick<
 
 /** An archive of another program or installation in a destination. */
 export type ForeignArchive = {
-  source: Readable;
+  source: AsyncIterable<Buffer>;
   /** Its file name, and the name of the destination. */
   name: string;
   destinationName: string;

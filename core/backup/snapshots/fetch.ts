@@ -7,6 +7,7 @@ import {
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { outOfTurn, type Turn } from "#core/platform/jobs/index.ts";
 import { badArchive } from "./bad-archive.ts";
 import type { Delivery } from "./delivery.ts";
 import { type OnOutline, type StoreResult, storeArchive } from "./store-archive.ts";
@@ -29,6 +30,7 @@ export type FetchOptions = {
   /** Use only this address of the cluster. */
   address: string | undefined;
   signal: AbortSignal;
+  turn?: Turn;
   onBytes: (bytes: number) => void;
   onAllRead?: () => void;
   onOutline?: OnOutline | undefined;
@@ -50,10 +52,10 @@ export type Fetched = StoreResult & {
  * @throws AppError in Consul's words, or why the archive is invalid. Nothing is stored then.
  */
 export async function fetchSnapshot(deps: FetchDeps, options: FetchOptions): Promise<Fetched> {
-  const { clusterId, datacenter, stale, token, address, signal } = options;
+  const { clusterId, datacenter, stale, token, address, signal, turn = outOfTurn } = options;
   const startedMs = deps.clock.monotonicMs();
   const client = await deps.clusters.client(clusterId);
-  const answer = await client
+  const asked = client
     .getSnapshot({
       datacenter,
       stale,
@@ -67,12 +69,14 @@ export async function fetchSnapshot(deps: FetchDeps, options: FetchOptions): Pro
       const elapsedMs = deps.clock.monotonicMs() - startedMs;
       throw await explainSilence(client, error, { address, token, elapsedMs });
     });
+  const answer = await turn.waitFor(asked);
   try {
     await options.onAnswer?.(client, answer);
     options.delivery?.answered(answer.headers);
     const transfer = createTransfer(client, answer, token);
     const { fingerprintKey } = deps;
-    const intake = await storeArchive({ ...options, source: transfer.bytes(), fingerprintKey });
+    const source = turn.receive(transfer.bytes());
+    const intake = await storeArchive({ ...options, source, fingerprintKey });
     if (!intake.report.ok) {
       await intake.writer.abort();
       // Behind a gateway, a truncated stream can look complete.

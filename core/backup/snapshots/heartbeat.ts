@@ -4,7 +4,7 @@ import type { SnapshotStore } from "./store.ts";
 import type { TransferJob } from "./transfer-progress.ts";
 
 /**
- * Saves the progress once a second, for other pages and for a restart.
+ * Saves new progress once a second, for other pages and for a restart.
  * @returns a function that ends it.
  */
 export function startHeartbeat(
@@ -12,8 +12,12 @@ export function startHeartbeat(
   { id, progress }: TransferJob,
 ): () => Promise<void> {
   let beating: Promise<unknown> = Promise.resolve();
+  let saved = { phase: "asking", bytesDone: 0 };
   const beat = () => {
     const { phase, bytesDone } = progress.now();
+    // Each write blocks this process until the disk has it, and many snapshots can be waiting for Consul.
+    if (phase === saved.phase && bytesDone === saved.bytesDone) return;
+    saved = { phase, bytesDone };
     const data = { phase, bytesDone: BigInt(bytesDone), heartbeatAt: new Date(deps.clock.nowMs()) };
     beating = deps.store
       .updateIf(id, ["taking", "uploading"], data)

@@ -22,7 +22,7 @@ import type { MountCheck } from "./mount-check.ts";
 import type { Outcomes } from "./outcomes.ts";
 import { pinnedUntil, type SnapshotStore } from "./store.ts";
 import type { OnOutline } from "./store-archive.ts";
-import { runTake } from "./take.ts";
+import { runTake, type TakeDeps } from "./take.ts";
 import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./temporary.ts";
 import { createTransferProgress, type TransferJob, type TransferProgress } from "./transfer-progress.ts";
 import { runUpload, type UploadContext } from "./upload.ts";
@@ -45,12 +45,12 @@ export function createNewSnapshots(deps: {
   timeouts: { firstByteMs: number; idleMs: number };
   fingerprintKey: string;
   takesAtOnce: number;
+  isUnreachable: TakeDeps["isUnreachable"];
 }) {
   const { store, archives, outcomes, jobs, mountCheck, clusters, audit, clock, log, fingerprintKey } = deps;
   const turns = createJobQueue(deps.takesAtOnce);
   /** Archives that a client is waiting for, until it requests them. */
   const deliveries = new Map<string, Delivery>();
-  const fetching = { clusters, clock, timeouts: deps.timeouts, fingerprintKey };
 
   function blank(id: string, state: SnapshotState, source: SnapshotSource, nowMs: number) {
     const now = new Date(nowMs);
@@ -113,7 +113,7 @@ export function createNewSnapshots(deps: {
         const delivery = by.isDelivered === true ? createDelivery() : undefined;
         if (delivery !== undefined) deliveries.set(id, delivery);
         const into = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
-        const taking = { ...fetching, archives: into, deletion: deps.deletion, store, outcomes, log, turns };
+        const taking = { ...deps, archives: into, turns };
         const run = (job: TransferJob) =>
           runTake(taking, { row: created, input, subject, delivery, temporary, onOutline }, job);
         return jobs.start(id, { progress, run }).done;
@@ -206,6 +206,6 @@ export function createNewSnapshots(deps: {
     },
 
     /** Takes a temporary snapshot of the current cluster into `store`, without a row in the history. */
-    takeTemporary: (options: TemporaryOptions) => takeTemporary(fetching, options),
+    takeTemporary: (options: TemporaryOptions) => takeTemporary(deps, options),
   };
 }

@@ -25,6 +25,7 @@ import { createOutcomes } from "./outcomes.ts";
 import { createRemoteArchives } from "./remote-archives.ts";
 import { toSnapshotDetail } from "./rows.ts";
 import { createSnapshotStore, type SnapshotRecord } from "./store.ts";
+import type { TurnDeps } from "./take-turn.ts";
 import type { TransferProgress } from "./transfer-progress.ts";
 import { createUnlistedCounter } from "./unlisted.ts";
 
@@ -49,6 +50,7 @@ export type SnapshotServiceDeps = {
   mayBeNew: boolean;
   /** How many snapshots run at once. Others wait. */
   takesAtOnce: number;
+  isUnreachable: TurnDeps["isUnreachable"];
   /** A known problem of the database, or null. */
   recordsFault: () => string | null;
   /** Only for tests. */

@@ -1,30 +1,28 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
-import type { JobEnd, JobQueue } from "#core/platform/jobs/index.ts";
+import type { JobEnd, Turn } from "#core/platform/jobs/index.ts";
 import { answerColumns, askAround, toAnswerFacts } from "./answer-facts.ts";
 import type { TakeInput } from "./contract.ts";
 import type { Delivery } from "./delivery.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { startHeartbeat } from "./heartbeat.ts";
 import type { Outcomes } from "./outcomes.ts";
-import type { SnapshotRecord, SnapshotStore } from "./store.ts";
+import type { SnapshotRecord } from "./store.ts";
 import { commitOrRemove, type OnOutline } from "./store-archive.ts";
+import { type TurnDeps, takeInTurn } from "./take-turn.ts";
 import { copyTemporary, type TemporaryToKeep } from "./temporary.ts";
 import type { TransferJob } from "./transfer-progress.ts";
 
-export type TakeDeps = FetchDeps & {
-  deletion: Pick<Deletion, "removeStray">;
-  archives: ArchiveStore;
-  store: SnapshotStore;
-  clock: SeenClock;
-  outcomes: Outcomes;
-  log: Logger;
-  turns: JobQueue;
-};
+export type TakeDeps = FetchDeps &
+  TurnDeps & {
+    deletion: Pick<Deletion, "removeStray">;
+    archives: ArchiveStore;
+    outcomes: Outcomes;
+    log: Logger;
+  };
 
 export type Take = {
   row: SnapshotRecord;
@@ -47,16 +45,12 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
   const elapsedMs = () => Math.round(deps.clock.monotonicMs() - startedMs);
   const keep = async () => {
     if (take.temporary !== undefined) return keepTemporary(deps, take, take.temporary, job);
-    const turn = await waitForTurn(deps, row, job);
-    // The duration without the waiting time, because it is the estimate for the next snapshot.
-    startedMs = deps.clock.monotonicMs();
-    const stopBeat = startHeartbeat(deps, job);
-    try {
-      return await keepSnapshot(deps, { ...take, row: turn.row }, job, elapsedMs);
-    } finally {
-      await stopBeat();
-      turn.end();
-    }
+    return takeInTurn(deps, take, job, (begun, turn) => {
+      // The duration without the waiting time, because it is the estimate for the next snapshot.
+      startedMs = deps.clock.monotonicMs();
+      const stopBeat = startHeartbeat(deps, job);
+      return keepSnapshot(deps, { ...take, row: begun, turn }, job, elapsedMs).finally(stopBeat);
+    });
   };
   const about = { snapshotId: row.id, cluster: row.clusterName, datacenter: row.datacenter };
   const end = await keep().catch((error: unknown) => {
@@ -70,31 +64,10 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
     deps.log.info({ ...about, result: end.text, durationMs: elapsedMs() }, "snapshot finished");
 }
 
-/** Many parallel snapshots would fill the memory and Consul's disk. The safety snapshot of a restore doesn't wait. */
-async function waitForTurn({ turns, store, clock }: TakeDeps, row: SnapshotRecord, job: TransferJob) {
-  if (row.source === "safety") return { row, end: () => undefined };
-  if (turns.isFree()) return { row, end: await turns.take(job.signal) };
-  job.progress.enter("waiting");
-  // Saved once and not every second, because each write blocks this process until the disk has it.
-  await store.updateIf(row.id, ["taking"], { phase: "waiting" });
-  const end = await turns.take(job.signal);
-  job.progress.enter("asking");
-  try {
-    // Consul returns its current state, not that of the time of the request.
-    const now = new Date(clock.nowMs());
-    const seenAt = new Date(clock.seenMs());
-    const begun = { takenAt: now, startedAt: now, seenAt, phase: "asking" } as const;
-    return { row: await store.update(row.id, begun), end };
-  } catch (error) {
-    end();
-    throw error;
-  }
-}
-
 /** @returns the end of the row. The archive is already stored, so a restart would keep it. */
 async function keepSnapshot(
   deps: TakeDeps,
-  { row, input, subject, delivery, onOutline }: Take,
+  { row, input, subject, delivery, onOutline, turn }: Take & { turn: Turn },
   { signal, progress }: TransferJob,
   elapsedMs: () => number,
 ): Promise<JobEnd> {
@@ -108,6 +81,7 @@ async function keepSnapshot(
     token: input.token,
     address: input.address,
     signal,
+    turn,
     delivery,
     onOutline,
     onBytes: progress.addBytes,

@@ -79,7 +79,9 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
 }
 
 const pool = {
-  connections: 16,
+  // Each request to a silent datacenter keeps a connection until its timeout. By default, an agent accepts 200 from one
+  // host (limits.http_max_conns_per_client).
+  connections: 160,
   // Consul closes idle connections itself. A short timeout avoids sending a request into a closing connection.
   keepAliveTimeout: 4_000,
   pipelining: 1,

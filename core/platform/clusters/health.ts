@@ -101,6 +101,8 @@ export function createHealthMonitor(deps: HealthDeps) {
     lastKnown: () =>
       known.all().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
+    isUnreachable: (dc: Datacenter): boolean => known.get(keyOf(dc))?.state === "unreachable",
+
     refresh,
     refreshAfterChange: rounds.refreshAfterChange,
     start: rounds.start,

@@ -2,3 +2,4 @@ export { beginAfterCommit, type Prepared, type StartedBy, startedBy } from "./be
 export { createJobQueue, type JobQueue } from "./job-queue.ts";
 export { cancelledBy, createJobs, createSettle, type Job, type JobEnd } from "./jobs.ts";
 export { retryUntilDone } from "./retry-until-done.ts";
+export { outOfTurn, type Turn } from "./turn.ts";

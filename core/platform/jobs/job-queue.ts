@@ -1,40 +1,87 @@
+import { createTurn, type Turn } from "./turn.ts";
+
 export type JobQueue = ReturnType<typeof createJobQueue>;
 
-/** Limits how many jobs run at once. The others wait in order of arrival. */
-export function createJobQueue(limit: number) {
-  let busy = 0;
-  const waiting = new Set<() => void>();
+type QueuedJob = {
+  signal: AbortSignal;
+  /** The system that the job asks, such as a datacenter. */
+  system: string;
+  /** Lower ranks go first, and equal ones in order of arrival. A rank can change while the job waits. */
+  rank?: () => number;
+};
 
-  function end(): void {
-    busy -= 1;
-    const [next] = waiting;
-    next?.();
+/**
+ * Limits how many jobs work at once. A job that only waits for its system lets others work, and continues before any
+ * new one. It still counts for that system, which never has more jobs than the limit.
+ */
+export function createJobQueue(limit: number) {
+  const waiting = new Map<QueuedJob, () => void>();
+  const begun = new Set<QueuedJob>();
+  const working = new Set<QueuedJob>();
+
+  const hasCapacity = (system: string): boolean =>
+    [...begun].filter((job) => job.system === system).length < limit;
+  const rankOf = (job: QueuedJob): number => job.rank?.() ?? 0;
+
+  function nextJob(): QueuedJob | undefined {
+    const jobs = [...waiting.keys()];
+    return (
+      jobs.find((job) => begun.has(job)) ??
+      jobs.sort((a, b) => rankOf(a) - rankOf(b)).find(({ system }) => hasCapacity(system))
+    );
+  }
+
+  function advance(): void {
+    while (working.size < limit) {
+      const job = nextJob();
+      if (job === undefined) return;
+      begun.add(job);
+      working.add(job);
+      waiting.get(job)?.();
+      waiting.delete(job);
+    }
+  }
+
+  function lineUp(job: QueuedJob): Promise<void> {
+    const { signal } = job;
+    return new Promise((resolve, reject) => {
+      signal.throwIfAborted();
+      const leave = () => {
+        waiting.delete(job);
+        reject(signal.reason);
+      };
+      signal.addEventListener("abort", leave, { once: true });
+      waiting.set(job, () => {
+        signal.removeEventListener("abort", leave);
+        resolve();
+      });
+      advance();
+    });
+  }
+
+  function stepAside(job: QueuedJob): void {
+    working.delete(job);
+    advance();
   }
 
   return {
-    isFree: () => busy < limit,
-    /**
-     * Resolves when the job can run, with a function that ends its turn.
-     * @throws the signal's reason if that aborts first. The job then leaves the queue.
-     */
-    take: (signal: AbortSignal): Promise<() => void> =>
-      new Promise((resolve, reject) => {
-        const leave = () => {
-          waiting.delete(begin);
-          reject(signal.reason);
-        };
-        const begin = () => {
-          waiting.delete(begin);
-          signal.removeEventListener("abort", leave);
-          busy += 1;
-          resolve(end);
-        };
-        if (signal.aborted) leave();
-        else if (busy < limit) begin();
-        else {
-          waiting.add(begin);
-          signal.addEventListener("abort", leave, { once: true });
-        }
-      }),
+    /** Whether a job for this system would start at once. */
+    isFree: (system: string): boolean => working.size < limit && hasCapacity(system),
+
+    /** @throws what `work` throws, or the signal's reason if that aborts while the job waits. */
+    async run<T>(wanted: QueuedJob, work: (turn: Turn) => Promise<T>): Promise<T> {
+      const job = { ...wanted };
+      // A stream can deliver another piece after its job has ended.
+      const comeBack = async () => (begun.has(job) ? lineUp(job) : undefined);
+      await lineUp(job);
+      try {
+        return await work(createTurn({ stepAside: () => stepAside(job), comeBack }));
+      } finally {
+        waiting.get(job)?.();
+        waiting.delete(job);
+        begun.delete(job);
+        stepAside(job);
+      }
+    },
   };
 }

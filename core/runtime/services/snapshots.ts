@@ -41,6 +41,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     bytesPerDay,
     isRestoring,
     takesAtOnce: env.SNAPKEEP_TAKES_AT_ONCE,
+    isUnreachable: health.isUnreachable,
     checksEveryMs: options.archiveChecksEveryMs,
   });
   const contents = createContentsService({ ...deps, snapshots });

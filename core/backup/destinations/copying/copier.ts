@@ -4,6 +4,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import { endsWithin } from "#core/kernel/ends-within.ts";
 import { type AppError, fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -13,14 +14,17 @@ import { createLocks } from "../expiry/locks.ts";
 import { createListing, type ListingDeps } from "../listing/listing.ts";
 import { createFromCopies } from "../local-archives/from-copies.ts";
 import { createLocalArchiveRemoval } from "../local-archives/remove-local-archives.ts";
+import { destinationPatienceMs } from "../names.ts";
 import type { Ownership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { createChecks } from "../verification/checks.ts";
+import { createReadOther } from "../verification/read-other.ts";
 import { createRepair } from "../verification/repair.ts";
 import { queueCopies } from "./queue-copies.ts";
 import { createCopyWriter } from "./write-copy.ts";
 
 const checkEveryMs = 15_000;
+const repairLane = "repair";
 
 export type CopierDeps = ListingDeps &
   SharedHoldDeps & {
@@ -43,6 +47,7 @@ export function createCopier(deps: CopierDeps) {
   const fromCopies = createFromCopies({ ...deps, signal: stopping.signal, check: checkSuspect });
   const writer = createCopyWriter({ ...deps, checks, locks, fromCopies });
   const listing = createListing(deps);
+  const readOther = createReadOther({ ...deps, checks, withDriver });
   const retention = createCopyRetention({ ...deps, locks, readOther });
   const localArchives = createLocalArchiveRemoval({ ...deps, check: checks.vouch });
   const repair = createRepair({ ...deps, fromCopies });
@@ -122,9 +127,9 @@ export function createCopier(deps: CopierDeps) {
     return failure;
   }
 
-  async function withDriver(destination: DestinationRecord, use: (driver: Driver) => Promise<unknown>) {
+  async function withDriver<T>(destination: DestinationRecord, use: (driver: Driver) => Promise<T>) {
     const driver = await drivers.open(destination, stopping.signal);
-    await use(driver).finally(() => driver.close());
+    return use(driver).finally(() => driver.close());
   }
 
   /** Checks a copy that could not be read when an archive was opened, unless the whole location is wrong. */
@@ -133,22 +138,17 @@ export function createCopier(deps: CopierDeps) {
       await checks.check(destination, driver, copy);
   }
 
-  /** The marker is read in any case: if two destinations have come to share a location, both rows name one file. */
-  async function readOther(copy: CopyRecord): Promise<void> {
-    const destination = await store.findDestination(copy.destinationId);
-    if (destination === null) return;
-    await withDriver(destination, async (driver) => {
-      if ((await ownership.whyHeld(destination, driver, { atOnce: true })) === null)
-        await checks.vouch(destination, driver, copy);
-    });
-  }
-
   async function startAll(): Promise<void> {
     const left = await store.left();
     for (const { id } of left)
       await store.update(id, { leftAt: now(), leftSeenAt: new Date(clock.seenMs()) });
     if (left.length > 0) retention.lookSoon();
-    await repair();
+    await store.replaceBad();
+    const damaged = await store.repairable();
+    if (!lanes.isBusy(repairLane)) {
+      const repaired = lanes.begin(repairLane, () => repair(damaged));
+      await endsWithin(repaired, destinationPatienceMs);
+    }
     await listing.dropLost();
     for (const destination of await store.destinations()) {
       if (!destination.enabled) await store.holdIfUnread(destination, now());

@@ -6,7 +6,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { systemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { createJobQueue } from "#core/platform/jobs/index.ts";
+import { createJobQueue, type Turn } from "#core/platform/jobs/index.ts";
 import { copyIdOf, fileIdOf } from "../copying/copy-row.ts";
 import { type CopyName, folderNameOf, parseCopyName } from "../copying/object-name.ts";
 import type { FoundRow, FoundStore } from "../queries/found-store.ts";
@@ -45,7 +45,12 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     return { clusterId: its?.id ?? null, clusterName: its?.name ?? own?.cluster ?? "" };
   }
 
-  async function read(destination: DestinationRecord, driver: Driver, file: Listed): Promise<void> {
+  async function read(
+    destination: DestinationRecord,
+    driver: Driver,
+    file: Listed,
+    turn: Turn,
+  ): Promise<void> {
     const { name, changedAt } = file;
     const own = parseCopyName(name);
     const cluster = await clusterOf(destination, own);
@@ -88,16 +93,17 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     });
     try {
       if (!archiveName.test(name)) {
-        const { kind } = kindOfFile((await readStart(driver, name, startBytes)) ?? Buffer.alloc(0));
+        const start = await turn.waitFor(readStart(driver, name, startBytes));
+        const { kind } = kindOfFile(start ?? Buffer.alloc(0));
         if (kind === "other") return await passOver(null);
         if (kind === "wrapped") return await passOver(`${name} is packed. Add it with snapkeep import.`);
       }
-      const source = await driver.open(name);
+      const source = await turn.waitFor(driver.open(name));
       if (source === null) return;
       const leftAt = own && (await deps.deletion.deletedAt(own.snapshotId));
       if (own !== null && leftAt !== null) {
         // It stays out of the history, but is listed among the copies, from where a user can bring it back.
-        const { report } = await inspectArchive(source).finally(() => source.destroy());
+        const { report } = await inspectArchive(turn.receive(source)).finally(() => source.destroy());
         if (!report.ok) return await passOver(report.findings[0]?.text ?? "The archive is invalid.");
         const { snapshotId: id, datacenter, takenAt } = own;
         const its = {
@@ -113,7 +119,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       const adoption = await snapshots
         .adopt({
           ...cluster,
-          source,
+          source: turn.receive(source),
           name,
           changedAt,
           own,
@@ -135,8 +141,8 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
 
   return {
     async read(destination: DestinationRecord, driver: Driver, file: Listed): Promise<void> {
-      const end = await turns.take(driver.signal);
-      await read(destination, driver, file).finally(end);
+      const job = { system: destination.id, signal: driver.signal };
+      await turns.run(job, (turn) => read(destination, driver, file, turn));
     },
 
     /** Handles snapshots whose only archive is gone, because it was deleted there or the destination was removed. */

@@ -5,6 +5,7 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
+import type { Turn } from "#core/platform/jobs/index.ts";
 import type { LiveCheck } from "../contract.ts";
 import type { LiveNames } from "../losses/missing-parts.ts";
 import type { Search } from "../losses/search.ts";
@@ -81,6 +82,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     memory: Memory,
     occasion: Occasion,
     isRestored: () => boolean,
+    turn: Turn,
   ): Promise<Outcome> => {
     const latest = await store.takenUntil(dc, clock.seenMs());
     if (latest === null) return { ...fine, state: "waiting" };
@@ -101,6 +103,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
       wanted: basis.wanted,
       before: memory.listings,
       signal,
+      turn,
       client: await clusters.client(dc.clusterId),
       needsNames: occasion === "watched" || !memory.judged,
       asksLeader: occasion === "restored",

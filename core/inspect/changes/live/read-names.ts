@@ -7,6 +7,7 @@ import {
   readFullyReadable,
 } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import type { Turn } from "#core/platform/jobs/index.ts";
 import { type ListedKind, lists, readKeyNames, readRecordNames, type Wanted } from "./lists.ts";
 
 /** `names` is null after its memory was needed for another datacenter. */
@@ -24,6 +25,7 @@ export type Reading = {
   /** After a restore, any other server may still have the old data. */
   asksLeader: boolean;
   signal: AbortSignal;
+  turn: Turn;
 };
 
 /** Its index moves with every write and deletion of a key, and Consul doesn't have to list anything for it. */
@@ -38,7 +40,7 @@ const isDenied = (error: unknown): boolean => isAppError(error) && error.code ==
 export async function readNames(reading: Reading): Promise<Listings> {
   const { client, datacenter, wanted, before } = reading;
   const readable = async () => {
-    const resources = await readFullyReadable(client, datacenter);
+    const resources = await reading.turn.waitFor(readFullyReadable(client, datacenter));
     return (kind: ListedKind) => lists[kind].needs.every((resource) => resources.has(resource));
   };
   const couldRead = await readable();
@@ -47,7 +49,7 @@ export async function readNames(reading: Reading): Promise<Listings> {
     if (!couldRead(kind)) continue;
     const least = reading.asksLeader ? leader : Math.max(leastIndex, before.get(kind)?.index ?? 0);
     const request = { datacenter, leastIndex: least, signal: reading.signal };
-    const read = kind === "kv" ? readKeys(reading, request) : readRecords(client, kind, paths, request);
+    const read = kind === "kv" ? readKeys(reading, request) : readRecords(reading, kind, paths, request);
     const listed = await read.catch((error: unknown) => {
       if (isDenied(error)) return null;
       throw error;
@@ -60,22 +62,25 @@ export async function readNames(reading: Reading): Promise<Listings> {
   return new Map([...found].filter(([kind]) => canRead(kind)));
 }
 
-async function readKeys(
-  { client, before, needsNames }: Reading,
-  request: ListRequest,
-): Promise<Listed | null> {
-  const probe = await openStaleList(client, noSuchKey, request);
+async function openList({ client, turn }: Reading, path: string, request: ListRequest) {
+  const list = await turn.waitFor(openStaleList(client, path, request));
+  return { ...list, body: list.body && turn.receive(list.body) };
+}
+
+async function readKeys(reading: Reading, request: ListRequest): Promise<Listed | null> {
+  const { before, needsNames } = reading;
+  const probe = await openList(reading, noSuchKey, request);
   if (probe.body !== null) throw notConsul();
   const known = before.get("kv");
   if (known?.index === probe.index && (known.names !== null || !needsNames)) return known;
   const leastIndex = probe.isFromLeader ? leader : probe.index;
-  const { index, isFiltered, body } = await openStaleList(client, lists.kv.path, { ...request, leastIndex });
+  const { index, isFiltered, body } = await openList(reading, lists.kv.path, { ...request, leastIndex });
   const names = await readKeyNames(body);
   return isFiltered ? null : toListed(index, names);
 }
 
 async function readRecords(
-  client: ConsulClient,
+  reading: Reading,
   kind: Exclude<ListedKind, "kv">,
   paths: readonly string[],
   request: ListRequest,
@@ -84,7 +89,7 @@ async function readRecords(
   let index = 0;
   let count = 0;
   for (const path of paths) {
-    const list = await openStaleList(client, path, request);
+    const list = await openList(reading, path, request);
     if (list.body === null) throw notConsul();
     count += await readRecordNames(kind, list.body, names);
     if (list.isFiltered) return null;

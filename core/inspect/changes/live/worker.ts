@@ -4,6 +4,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { sentence } from "#core/kernel/sentence.ts";
+import { createJobQueue } from "#core/platform/jobs/index.ts";
 import type { StoredCheck } from "../losses/store.ts";
 import {
   type CheckDeps,
@@ -48,6 +49,7 @@ export function createLiveChecks(deps: LiveDeps) {
   const { store, clock, log } = deps;
   const stopping = new AbortController();
   const check = createCheck(deps, stopping.signal);
+  const turns = createJobQueue(atOnce);
   const states = new Map<string, CheckState>();
   let restoring: ReadonlySet<string> = new Set();
 
@@ -59,8 +61,10 @@ export function createLiveChecks(deps: LiveDeps) {
 
   async function checkOrFail(dc: CheckedDatacenter, one: CheckState, occasion: Occasion): Promise<Outcome> {
     const { memory } = one;
+    const isRestored = () => restoring.has(keyOf(dc)) || one.news === "restored";
+    const job = { system: keyOf(dc), signal: stopping.signal };
     try {
-      return await check(dc, memory, occasion, () => restoring.has(keyOf(dc)) || one.news === "restored");
+      return await turns.run(job, (turn) => check(dc, memory, occasion, isRestored, turn));
     } catch (error) {
       if (!isAppError(error) && !stopping.signal.aborted)
         log.warn({ err: error, ...dc }, "live check failed");
@@ -147,15 +151,18 @@ export function createLiveChecks(deps: LiveDeps) {
     const datacenters = new Map(deps.datacenters().map((dc) => [keyOf(dc), dc]));
     for (const [key, { running }] of states)
       if (running === null && !datacenters.has(key)) states.delete(key);
-    const free = atOnce - [...states.values()].filter(({ running }) => running !== null).length;
     const due = [...datacenters].flatMap(([key, dc]) => {
       const one = stateOf(key);
       const occasion = one.running !== null || restoring.has(key) ? null : occasionOf(one, nowMs);
       return occasion === null ? [] : [{ dc, one, occasion, rank: occasion === "due" ? 1 : 0 }];
     });
     due.sort((a, b) => a.rank - b.rank || Math.sign(a.one.pace.checkedMs - b.one.pace.checkedMs) || 0);
-    for (const { dc, one, occasion } of due.slice(0, Math.max(0, free)))
-      void begin(dc, one, occasion).then(() => due.length > free && beginDue());
+    let left = due.length;
+    for (const { dc, one, occasion } of due) {
+      if (!turns.isFree(keyOf(dc))) return;
+      left -= 1;
+      void begin(dc, one, occasion).then(() => left > 0 && beginDue());
+    }
   }
 
   /** A datacenter isn't checked while Snapkeep writes to it, and at once afterwards. */

@@ -1,0 +1,42 @@
+import type { Driver } from "#core/engine/storage/index.ts";
+import { endsWithin } from "#core/kernel/ends-within.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { destinationPatienceMs } from "../names.ts";
+import type { Ownership } from "../ownership/ownership.ts";
+import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
+import type { createChecks } from "./checks.ts";
+
+type Deps = {
+  store: Pick<CopyStore, "findDestination">;
+  ownership: Pick<Ownership, "whyHeld">;
+  checks: Pick<ReturnType<typeof createChecks>, "vouch">;
+  withDriver: <T>(destination: DestinationRecord, use: (driver: Driver) => Promise<T>) => Promise<T>;
+};
+
+const noResponse = ({ name }: DestinationRecord) =>
+  new AppError({ code: "storage_failed", userMessage: `${name} doesn't respond.` });
+
+/**
+ * Reads the copy that a deletion in another destination relies on. New copies wait behind that deletion, so it gives
+ * up on a silent destination, and is tried again later.
+ */
+export function createReadOther({ store, ownership, checks, withDriver }: Deps) {
+  const silent = new Set<string>();
+
+  return async (copy: CopyRecord): Promise<void> => {
+    const destination = await store.findDestination(copy.destinationId);
+    if (destination === null) return;
+    if (silent.has(destination.id)) throw noResponse(destination);
+    // The marker is read in any case: if two destinations have come to share a location, both rows name one file.
+    const whyHeld = withDriver(destination, (driver) =>
+      ownership.whyHeld(destination, driver, { atOnce: true }),
+    );
+    if (!(await endsWithin(whyHeld, destinationPatienceMs))) {
+      silent.add(destination.id);
+      void Promise.allSettled([whyHeld]).then(() => silent.delete(destination.id));
+      throw noResponse(destination);
+    }
+    if ((await whyHeld) === null)
+      await withDriver(destination, (driver) => checks.vouch(destination, driver, copy));
+  };
+}

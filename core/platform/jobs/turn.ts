@@ -1,0 +1,42 @@
+import { endsWithin } from "#core/kernel/ends-within.ts";
+
+/** How a job waits for another system without keeping other jobs waiting. It waits for one thing at a time. */
+export type Turn = {
+  /**
+   * Lets the next job start if the response takes some seconds, and resolves when this job can continue.
+   * @throws what `response` throws, or the reason of the job's signal.
+   */
+  waitFor<T>(response: Promise<T>): Promise<T>;
+  /** The same for each piece of a stream. */
+  receive<T>(stream: AsyncIterable<T>): AsyncIterable<T>;
+};
+
+const responseMs = 3_000;
+/** Longer, because a transfer that has stalled keeps its memory. */
+const nextPieceMs = 10_000;
+
+/** For work that no queue limits. */
+export const outOfTurn: Turn = { waitFor: (response) => response, receive: (stream) => stream };
+
+export function createTurn(queue: { stepAside(): void; comeBack(): Promise<void> }): Turn {
+  async function waitFor<T>(response: Promise<T>, patienceMs: number): Promise<T> {
+    if (await endsWithin(response, patienceMs)) return response;
+    queue.stepAside();
+    const value = await response;
+    await queue.comeBack();
+    return value;
+  }
+
+  return {
+    waitFor: (response) => waitFor(response, responseMs),
+    async *receive(stream) {
+      const pieces = stream[Symbol.asyncIterator]();
+      const next = () => waitFor(pieces.next(), nextPieceMs);
+      try {
+        for (let piece = await next(); !piece.done; piece = await next()) yield piece.value;
+      } finally {
+        await pieces.return?.();
+      }
+    },
+  };
+}
