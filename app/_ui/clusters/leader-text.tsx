@@ -21,7 +21,9 @@ export function LeaderText({ one }: { one: DatacenterHealth }) {
     case "unreachable":
       return <StateText small state="failed" word="Unreachable" />;
     case "unknown":
-      return <StateText small state="missing" word="Not checked yet" />;
+      return (
+        <StateText small state="missing" word={one.problem === null ? "Not checked yet" : "Rate-limited"} />
+      );
     default:
       return one.state satisfies never;
   }

@@ -1,6 +1,7 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { ConsulAddress } from "./address.ts";
 import { fromFault } from "./errors.ts";
+import { RateLimitError } from "./rate-limit.ts";
 
 export const noAddress = () =>
   new AppError({ code: "consul_unreachable", userMessage: "This cluster has no address." });
@@ -61,7 +62,8 @@ export async function readFromFirst<T>(addresses: readonly ConsulAddress[], read
       failure = moreTelling(failure, next);
     }
   }
-  if (poor !== null) return poor.answer;
+  // The server that limits requests may know more, and will say so in a moment.
+  if (poor !== null && !(failure instanceof RateLimitError)) return poor.answer;
   throw failure ?? noAddress();
 }
 

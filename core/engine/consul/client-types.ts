@@ -1,5 +1,6 @@
 import type { Readable } from "node:stream";
 import type { Freshness, HeaderPair } from "./headers.ts";
+import type { Patience } from "./rate-limit.ts";
 
 export type FreshAnswer = Freshness & {
   json: unknown;
@@ -54,7 +55,7 @@ export type ChangeRequest = {
   signal?: AbortSignal;
 };
 
-export type ItemsOptions = {
+export type ItemsOptions = Patience & {
   token?: string | undefined;
   /** The maximum size of one item. */
   itemBytesMax: number;
@@ -63,7 +64,7 @@ export type ItemsOptions = {
   signal: AbortSignal;
 };
 
-export type QueryOptions = {
+export type QueryOptions = Patience & {
   token?: string | undefined;
   /** Use only this address of the connection. */
   address?: string | undefined;

@@ -16,6 +16,7 @@ import type { ConsulConnection } from "./connection.ts";
 import { fromAnswer } from "./errors.ts";
 import { freshnessOf, headerOf, pairsOf } from "./headers.ts";
 import { jsonItems } from "./json-items.ts";
+import { type Patience, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, createSender, toFailure } from "./sender.ts";
 import { pageTitle } from "./server-text.ts";
 import { createSnapshotEndpoint } from "./snapshot-endpoint.ts";
@@ -35,7 +36,7 @@ export type ConsulClient = ReturnType<typeof createConsulClient>;
  * Sends requests to one cluster's HTTP API. Addresses are tried in order, except that the one that responded last comes
  * first. If an address has no leader, asks to slow down or is unreachable, a read tries the next one. A snapshot does
  * so only if no server can have started it, and a change is never sent twice. Errors are AppErrors with Consul's words
- * (`consul_*` codes).
+ * (`consul_*` codes). If no address helps against a rate limit, reads and snapshots wait briefly and try again.
  * @param source the connection, or a function that returns the current one.
  * @param targets the allowed addresses.
  */
@@ -62,18 +63,20 @@ export function createConsulClient(
 
   function readFrom<T>(
     addresses: ConsulAddress[],
+    waiting: Patience & { signal?: AbortSignal },
     ask: (address: ConsulAddress) => Promise<T>,
     isPoor: (answer: T) => boolean = () => false,
   ): Promise<T> {
-    return readFromFirst(addresses, { ask, isPoor, knowsLeader });
+    return waitOutRateLimit(() => readFromFirst(addresses, { ask, isPoor, knowsLeader }), waiting);
   }
 
   async function query(path: string, options: QueryOptions): Promise<FreshAnswer> {
     const { address, isPoor } = options;
     if (address !== undefined)
-      return readFrom(rounds.only(address), (only) => queryFrom(only, path, options));
+      return readFrom(rounds.only(address), options, (only) => queryFrom(only, path, options));
     const answer = await readFrom(
       rounds.inOrder(),
+      options,
       (one) => queryFrom(one, path, options),
       ({ json }) => isPoor?.(json) ?? false,
     );
@@ -118,7 +121,7 @@ export function createConsulClient(
     wanted: Omit<ItemsOptions, "itemBytesMax">,
     headers: Record<string, string> = {},
   ): Promise<Answer> =>
-    readFrom(rounds.inOrder(), async (address) => {
+    readFrom(rounds.inOrder(), wanted, async (address) => {
       const got = await sender.get(address, path, {
         token: wanted.token,
         headers,

@@ -5,6 +5,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { toRefusal } from "./consul-refusals.ts";
 import { withoutForwarding } from "./consul-texts.ts";
 import { type ConsulAnswer, foreignWords, gatewayWords } from "./gateway-answers.ts";
+import { isRateLimited, RateLimitError } from "./rate-limit.ts";
 import { closedAfterHandshake, tlsWords } from "./tls-faults.ts";
 
 /** Turns a status other than 200 into an error: who responded, with which words, and how to fix it. */
@@ -12,7 +13,7 @@ export function fromAnswer(answer: ConsulAnswer): AppError {
   const { status, text } = answer;
   const said = cleanText(text);
   const fail = (code: AppError["code"], words: string, retryable = false) =>
-    new AppError({ code, userMessage: words, retryable });
+    isRateLimited(answer) ? new RateLimitError(words) : new AppError({ code, userMessage: words, retryable });
 
   if (/HTTP request (?:was sent )?to (?:an )?HTTPS|plain HTTP to an SSL/i.test(said)) {
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");

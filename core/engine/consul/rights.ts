@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
+import { isRateLimited, waitOutRateLimit } from "./rate-limit.ts";
 
 export type Right = {
   Resource: "acl" | "intention" | "key" | "node" | "operator" | "query" | "service" | "session";
@@ -26,7 +27,8 @@ export async function readRights(
   for (let from = 0; from < rights.length; from += questionsMax) {
     const asked = rights.slice(from, from + questionsMax);
     const body = JSON.stringify(asked);
-    const { status, text } = await client.change(path, { method: "POST", body, token: where.token });
+    const ask = () => client.change(path, { method: "POST", body, token: where.token });
+    const { status, text } = await waitOutRateLimit(ask, { isRefused: isRateLimited });
     const answers = status === 200 ? answersSchema.safeParse(JSON.parse(text)) : null;
     if (answers?.success !== true || answers.data.length !== asked.length) return null;
     allowed.push(...answers.data.map(({ Allow }) => Allow));

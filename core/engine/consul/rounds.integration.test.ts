@@ -3,7 +3,7 @@ import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
-import { readDatacenters, readLeader } from "./facts.ts";
+import { readAutopilot, readDatacenters, readLeader } from "./facts.ts";
 
 let consul: SingleServer;
 /** Two connections to the same server. The first simulates a disconnected, busy or failing one. */
@@ -51,6 +51,7 @@ describe("a read continues with the next address if this one", () => {
     ["has no leader", 500, "No cluster leader"],
     ["can't reach it", 500, "rpc error getting client: failed to get conn: dial tcp: i/o timeout"],
     ["has too much to do", 429, "rate limit exceeded, try again later or against a different server"],
+    ["limits requests without a word, as Consul 1.8 does", 429, ""],
     ["isn't available", 503, "<html>503 Service Unavailable</html>"],
   ])("%s", async (_what, status, text) => {
     await first.use(answer(status, text));
@@ -79,6 +80,24 @@ describe("a read continues with the next address if this one", () => {
   });
 });
 
+describe("a rate limit", () => {
+  it.each([
+    [429, ""],
+    [500, "rpc error making call: RPC rate limit exceeded"],
+    [503, "rate limit exceeded for operation that can only be performed by the leader, try again later"],
+  ])("of %i %s makes a read wait, also if the other server knows no leader", async (status, text) => {
+    await first.use(answer(status, text), { times: 1 });
+    await second.use(answer(200, '""'));
+    expect(await readLeader(start(), "dc1")).toBe(consul.server.serverAddress);
+  });
+
+  it("isn't Autopilot's 429 for an unhealthy server", async () => {
+    await first.use(answer(429, '{"Healthy":false,"FailureTolerance":0,"Servers":[]}'));
+    expect(await readAutopilot(start(), "dc1")).toMatchObject({ Servers: [] });
+    expect([first.requests.length, second.requests.length]).toEqual([1, 0]);
+  });
+});
+
 describe("a snapshot", () => {
   const take = async () => {
     const limits = { firstByteTimeoutMs: 10_000, idleTimeoutMs: 10_000, signal: AbortSignal.timeout(30_000) };
@@ -93,6 +112,19 @@ describe("a snapshot", () => {
   ])("is requested from the next server after %s %s", async (status, text) => {
     await first.use(answer(status, text), { path: "/v1/snapshot" });
     expect(await take()).toBe(second.address);
+  });
+
+  it("waits if every server limits requests", async () => {
+    for (const proxy of [first, second]) await proxy.use(answer(429, ""), { path: "/v1/snapshot", times: 1 });
+    expect(await take()).toBe(first.address);
+    expect(asked(second, "/v1/snapshot")).toBe(1);
+  });
+
+  it("isn't repeated for the rate limit of one server once another may have started it", async () => {
+    await first.use(answer(429, ""));
+    await second.use({ kind: "cut-request", when: "after-body" }, { path: "/v1/snapshot" });
+    await expect(take()).rejects.toMatchObject({ code: "consul_unreachable" });
+    expect(asked(second, "/v1/snapshot")).toBe(1);
   });
 
   it("is requested from no other server once Consul may have started it", async () => {

@@ -8,6 +8,7 @@ import type { ConsulAnswer } from "./gateway-answers.ts";
 import { freshnessOf, type HeaderPair, pairsOf } from "./headers.ts";
 import { isBeforeWork, isNeverSent } from "./no-work.ts";
 import { retryIfOvertaken } from "./overtaken.ts";
+import { RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, type createSender, toFailure } from "./sender.ts";
 
 type SnapshotOrRefusal =
@@ -28,42 +29,47 @@ export function createSnapshotEndpoint(deps: {
     isSnapshot: true,
   });
 
+  async function askEachAddress(wanted: SnapshotRequest): Promise<SnapshotAnswer> {
+    const path = `/v1/snapshot?dc=${encodeURIComponent(wanted.datacenter)}${wanted.stale ? "&stale=" : ""}`;
+    const askOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
+      const startedAt = performance.now();
+      const answer = await sender.get(address, path, {
+        token: wanted.token,
+        headersTimeout: wanted.firstByteTimeoutMs,
+        bodyTimeout: wanted.idleTimeoutMs,
+        highWaterMark: bodyBufferBytes,
+        signal: wanted.signal,
+      });
+      if (answer.statusCode !== 200) return { refusal: await snapshotRefusalIn(answer, wanted.token) };
+      const clean = (text: string) => sender.clean(text, wanted.token);
+      return { snapshot: toSnapshot(answer, address, path, { startedAt, clean }) };
+    };
+    let last: AppError | null = null;
+    for (const address of wanted.address === undefined ? rounds.inOrder() : rounds.only(wanted.address)) {
+      // A snapshot can take Consul half an hour. An address that doesn't respond must not block for that long.
+      if (last !== null && !(await answers(address))) continue;
+      try {
+        const { snapshot, refusal } = await retryIfOvertaken(() => askOnce(address), wanted.signal);
+        if (snapshot !== undefined) return snapshot;
+        last = moreTelling(last, fromAnswer(refusal));
+        if (!isBeforeWork(refusal)) break;
+      } catch (error) {
+        const failure = toFailure(error, wanted.signal, address.text);
+        // Consul may have begun the snapshot, so the rate limit of another address must not repeat it.
+        if (last instanceof RateLimitError && !isNeverSent(error)) throw failure;
+        last = moreTelling(last, failure);
+        if (!isNeverSent(error)) break;
+      }
+    }
+    throw last ?? noAddress();
+  }
+
   return {
     /**
      * `GET /v1/snapshot?dc=`. Resolves with an unread body after Consul responded with 200.
      * @throws AppError in Consul's words for all other responses.
      */
-    getSnapshot: async (wanted: SnapshotRequest): Promise<SnapshotAnswer> => {
-      const path = `/v1/snapshot?dc=${encodeURIComponent(wanted.datacenter)}${wanted.stale ? "&stale=" : ""}`;
-      const askOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
-        const startedAt = performance.now();
-        const answer = await sender.get(address, path, {
-          token: wanted.token,
-          headersTimeout: wanted.firstByteTimeoutMs,
-          bodyTimeout: wanted.idleTimeoutMs,
-          highWaterMark: bodyBufferBytes,
-          signal: wanted.signal,
-        });
-        if (answer.statusCode !== 200) return { refusal: await snapshotRefusalIn(answer, wanted.token) };
-        const clean = (text: string) => sender.clean(text, wanted.token);
-        return { snapshot: toSnapshot(answer, address, path, { startedAt, clean }) };
-      };
-      let last: AppError | null = null;
-      for (const address of wanted.address === undefined ? rounds.inOrder() : rounds.only(wanted.address)) {
-        // A snapshot can take Consul half an hour. An address that doesn't respond must not block for that long.
-        if (last !== null && !(await answers(address))) continue;
-        try {
-          const { snapshot, refusal } = await retryIfOvertaken(() => askOnce(address), wanted.signal);
-          if (snapshot !== undefined) return snapshot;
-          last = moreTelling(last, fromAnswer(refusal));
-          if (!isBeforeWork(refusal)) break;
-        } catch (error) {
-          last = moreTelling(last, toFailure(error, wanted.signal, address.text));
-          if (!isNeverSent(error)) break;
-        }
-      }
-      throw last ?? noAddress();
-    },
+    getSnapshot: (wanted: SnapshotRequest) => waitOutRateLimit(() => askEachAddress(wanted), wanted),
 
     /**
      * Sends a whole archive to one address with `PUT /v1/snapshot?dc=`. Resolves with every response of Consul. If

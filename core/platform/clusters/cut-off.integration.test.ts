@@ -52,6 +52,24 @@ it("one server that is cut off makes no cluster look leaderless, and its snapsho
   expect(row).toMatchObject({ state: "verified", answeredBy: consul.server.httpAddress });
 });
 
+it.each(["/v1/status/leader", "/v1/catalog/datacenters"])(
+  "a lasting rate limit on %s makes the state unknown, not unreachable",
+  async (limited) => {
+    await cutOff.clear();
+    const snapkeep = await start({ consulAddress: cutOff.address, token: consul.managementToken });
+    const health = async () => (await snapkeep.execute("clusters.datacenters", {})).datacenters[0];
+    await expect.poll(health).toMatchObject({ state: "ok" });
+    await cutOff.use(
+      { kind: "answer-at-once", status: 429, text: "RPC rate limit exceeded" },
+      { path: limited },
+    );
+    await snapkeep.runtime.watch();
+    await expect
+      .poll(health)
+      .toMatchObject({ state: "unknown", problem: expect.stringContaining("rpc_rate") });
+  },
+);
+
 it("a token file that was renewed is used at once, and the cluster stays the same over a restart", async () => {
   const file = path.join(folder, "token");
   const write = (token: string) => {

@@ -1,22 +1,18 @@
 import { readDatacenters } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Needed, type Reliance, readNeeded } from "./needed.ts";
-import { readHealth } from "./read-health.ts";
+import { failedReading, readHealth } from "./read-health.ts";
 import type { SeenDatacenters } from "./seen.ts";
 import type { ClusterService } from "./service.ts";
 
 /** The intervals with and without an open page. */
 const watchedEveryMs = 5_000;
 const roundEveryMs = 15_000;
-/**
- * Half of a cluster's connections. Otherwise, datacenters that don't respond would hold all of them: snapshots of the
- * others would wait, and their checks would time out before they are sent.
- */
+/** For each cluster. All at once, the checks of a large federation would take the connections of its snapshots. */
 const checksAtOnce = 8;
 const failure = "health round failed";
 
@@ -66,9 +62,9 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
       names = await readDatacenters(client);
     } catch (error) {
       if (signal.aborted) return;
-      const problem = toAppError(error).userMessage;
-      known.noteUnreachable(cluster, problem);
-      log.debug({ clusterId: cluster.id, problem }, "cluster unreachable");
+      const found = failedReading(error);
+      known.noteFailure(cluster, found);
+      log.debug({ clusterId: cluster.id, problem: found.problem }, "cluster unreachable");
       return;
     }
     known.noteReached(cluster);

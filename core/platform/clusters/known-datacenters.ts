@@ -31,7 +31,9 @@ export function createKnownDatacenters(clock: Clock) {
     const key = keyOf({ clusterId: cluster.id, datacenter });
     const nowMs = clock.nowMs();
     const before = known.get(key);
-    const sinceMs = before?.stateBefore === found.state ? before.sinceMs : nowMs;
+    // A check without a result neither begins nor ends an outage.
+    const lastState = found.state === "unknown" ? (before?.stateBefore ?? "unknown") : found.state;
+    const sinceMs = before?.stateBefore === lastState ? before.sinceMs : nowMs;
     const newServersSince = areAllNew(before?.serverIds, found.serverIds)
       ? new Date(nowMs).toISOString()
       : before?.newServersSince;
@@ -54,7 +56,7 @@ export function createKnownDatacenters(clock: Clock) {
       checkedAt: new Date(nowMs).toISOString(),
       since: new Date(sinceMs).toISOString(),
       sinceMs,
-      stateBefore: found.state,
+      stateBefore: lastState,
     });
   }
 
@@ -87,9 +89,9 @@ export function createKnownDatacenters(clock: Clock) {
     }
   }
 
-  function noteUnreachable(cluster: ClusterView, problem: string): void {
+  function noteFailure(cluster: ClusterView, { state, problem }: HealthReading & { problem: string }): void {
     const before = inCluster(cluster.id);
-    for (const entry of before) note(cluster, entry.datacenter, { state: "unreachable", problem });
+    for (const entry of before) note(cluster, entry.datacenter, { state, problem });
     if (before.length > 0) return;
     const since = unreached.get(cluster.id)?.since ?? new Date(clock.nowMs()).toISOString();
     unreached.set(cluster.id, { clusterId: cluster.id, clusterName: cluster.name, problem, since });
@@ -103,7 +105,7 @@ export function createKnownDatacenters(clock: Clock) {
     recall,
     note,
     noteUnlisted,
-    noteUnreachable,
+    noteFailure,
     noteReached: (cluster: ClusterView): void => void unreached.delete(cluster.id),
 
     /** Forgets the clusters that were removed. */

@@ -2,6 +2,7 @@ import {
   type ConsulClient,
   consulSays,
   parseGoDuration,
+  RateLimitError,
   readAutopilot,
   readLeader,
 } from "#core/engine/consul/index.ts";
@@ -14,6 +15,13 @@ export type HealthReading = Partial<DatacenterHealth> & {
   serverIds?: readonly string[];
 };
 
+/** What a failed request says about a datacenter. Behind a rate limit, it responds, but its leader is unknown. */
+export function failedReading(error: unknown): HealthReading & { problem: string } {
+  const { code, userMessage: problem } = toAppError(error);
+  if (error instanceof RateLimitError) return { state: "unknown", problem };
+  return { state: code === "consul_no_leader" ? "no_leader" : "unreachable", problem };
+}
+
 /** Reads a datacenter's leader, and its servers if the token has the permission. */
 export async function readHealth(
   client: ConsulClient,
@@ -24,9 +32,7 @@ export async function readHealth(
   try {
     leader = await readLeader(client, datacenter);
   } catch (error) {
-    const failure = toAppError(error);
-    const state = failure.code === "consul_no_leader" ? "no_leader" : "unreachable";
-    return { state, problem: failure.userMessage };
+    return failedReading(error);
   }
   if (leader === null) return { state: "no_leader", problem: "No cluster leader" };
   // A server without a leader can still return the old one for a while. Autopilot needs a live leader.

@@ -1,4 +1,10 @@
-import { type ConsulClient, faultWords, readAgentSelf, readPeers } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  faultWords,
+  RateLimitError,
+  readAgentSelf,
+  readPeers,
+} from "#core/engine/consul/index.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { ServerAnswer, ServerAnswers } from "./contract.ts";
 
@@ -62,7 +68,7 @@ async function askOne(client: ConsulClient, address: string, datacenter: string)
       lastContactMs: fresh.lastContactMs,
     };
   } catch (error) {
-    return { ...base, answers: false, answerText: shortWords(toAppError(error)) };
+    return { ...base, answers: error instanceof RateLimitError, answerText: shortWords(toAppError(error)) };
   }
 }
 

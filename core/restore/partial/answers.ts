@@ -3,13 +3,13 @@ import {
   faultWords,
   isBeforeWork,
   isNeverConnected,
+  isRateLimited,
   withoutForwarding,
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { KeyChange } from "./key-changes.ts";
 import { isNameRefused } from "./keys.ts";
-import { isRateLimited } from "./rate-limits.ts";
 
 export type ChangeOutcome = {
   change: KeyChange;

@@ -122,7 +122,13 @@ function DatacenterState({ health }: { health: DatacenterHealth }) {
     case "unreachable":
       return <StateText state="failed" word={health.datacenter} detail="unreachable" />;
     case "unknown":
-      return <StateText state="missing" word={health.datacenter} detail="not checked yet" />;
+      return (
+        <StateText
+          state="missing"
+          word={health.datacenter}
+          detail={health.problem === null ? "not checked yet" : "rate-limited"}
+        />
+      );
     default:
       return health.state satisfies never;
   }

@@ -110,7 +110,9 @@ function Health({ target }: { target: Preflight["target"] }) {
     case "unreachable":
       return <StateText state="failed" word="Unreachable" />;
     case "unknown":
-      return <StateText state="missing" word="Not checked yet" />;
+      return (
+        <StateText state="missing" word={target.problem === null ? "Not checked yet" : "Rate-limited"} />
+      );
     case "ok": {
       const { serversHealthy: healthy, serversTotal: total } = target;
       if (healthy === null || total === null) return <StateText state="ok" word="Has a leader" />;

@@ -24,8 +24,14 @@ export function healthLines(now: DatacenterHealth): CheckResult[] {
           todo: "Start the servers that are down, or follow the steps on the datacenter's page. Then run the checks again.",
         }),
       ];
-    case "unreachable":
     case "unknown":
+      return [
+        block("target", `${datacenter} is limiting requests`, {
+          detail: problem ?? "Its leader is unknown.",
+          todo: "Run the checks again in a moment. If the limit stays, raise it, or add the address of another server to the cluster.",
+        }),
+      ];
+    case "unreachable":
       return [
         block("target", `${datacenter} is unreachable`, {
           detail: problem ?? "No response.",
