@@ -11,7 +11,8 @@ import { toPaths } from "#core/inspect/changes/rows.ts";
 import { parseKinds } from "#core/inspect/changes/stored-kinds.ts";
 import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
 import { readMessage } from "#core/monitoring/alerts/ended.ts";
-import { chosenAlerts, sentTimesOf } from "#core/monitoring/alerts/pending-messages.ts";
+import { chosenAlerts } from "#core/monitoring/alerts/pending-messages.ts";
+import { latestMessagesOf } from "#core/monitoring/alerts/receipts.ts";
 import { storedSilences } from "#core/monitoring/alerts/silence.ts";
 import { storedAction } from "#core/monitoring/alerts/to-message.ts";
 import { parseGrants } from "#core/platform/access/grants.ts";
@@ -67,7 +68,11 @@ function released(source: string): string[] {
 it.each<[string, (text: string) => unknown]>([
   ["Setting.alerts.silences", storedSilences.read],
   ["Alarm.actionJson", storedAction.read],
-  ["Alarm.toldJson", (toldJson) => sentTimesOf({ toldJson })],
+  [
+    "Alarm.toldJson",
+    (toldJson) =>
+      Object.fromEntries(Object.entries(latestMessagesOf({ toldJson })).map(([id, { at }]) => [id, at])),
+  ],
   ["Channel.onlyJson", chosenAlerts],
   ["Delivery.messageJson", (messageJson) => readMessage({ messageJson })],
   ["Cluster.addressesJson", parseTexts],

@@ -14,11 +14,12 @@ import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
 import { type AlertText, type Message, send } from "#core/monitoring/channels/index.ts";
 import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
+import { settleReplaced } from "./replaced.ts";
 import type { AlertStore, ChannelRecord, DeliveryRecord } from "./store.ts";
 
 const storedConfig = storedJson("the settings of a notification channel", channelConfig);
 
-/** One day in total. After that, users must read the alerts on the page. */
+/** One day in total. After that, an open alert waits until the channel is saved or works again. */
 const waitsMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
 /** Proxies in front of Snapkeep time out after a minute, but a mail server can need ten. */
 const testWaitMs = 30_000;
@@ -115,22 +116,22 @@ export function createDeliveries(deps: {
   const settle = (channelId: string): Promise<void> =>
     store.transaction(async (tx) => {
       const waiting = await store.waiting(channelId, tx);
+      const shorten = async ({ id, message }: { id: string; message: StoredMessage }, why: string) => {
+        if (message.alarms.length > 0)
+          return store.updateDelivery(id, { messageJson: JSON.stringify(message) }, tx);
+        if (message.kind === "resolved") return store.removeDelivery(id, tx);
+        if ((message.arrived ?? []).length > 0) return finish({ id }, "sent", { text: null }, tx);
+        const fault = waiting.find((row) => row.id === id)?.text ?? "";
+        return finish({ id }, "failed", { text: `${why} ${fault}`.trim() }, tx);
+      };
+      for (const one of settleReplaced(waiting)) await shorten(one, "A later notification has replaced it.");
       const ended = waiting
         .filter(({ kind }) => kind === "resolved")
         .flatMap((row) => readMessage(row)?.alarms ?? []);
       if (ended.length === 0) return;
       const since = new Date(Math.min(...ended.map((alert) => Date.parse(alert.since))));
-      for (const { id, message } of settleEnded(await store.deliveriesSince(channelId, since, tx))) {
-        if (message.alarms.length > 0)
-          await store.updateDelivery(id, { messageJson: JSON.stringify(message) }, tx);
-        else if (message.kind === "resolved") await store.removeDelivery(id, tx);
-        else {
-          const why = waiting.find((row) => row.id === id)?.text ?? "";
-          const text = `The alert was resolved before it could be sent. ${why}`.trim();
-          const isKnown = (message.arrived ?? []).length > 0;
-          await finish({ id }, isKnown ? "sent" : "failed", { text: isKnown ? null : text }, tx);
-        }
-      }
+      for (const one of settleEnded(await store.deliveriesSince(channelId, since, tx)))
+        await shorten(one, "The alert was resolved before it could be sent.");
     });
 
   /** Sends one message after the other, because the end of an alert depends on whether its start arrived. */

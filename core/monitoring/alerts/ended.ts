@@ -7,6 +7,7 @@ import type { DeliveryRecord } from "./store.ts";
 /** Messages are written back after each attempt, so these schemas keep fields that they don't know. */
 const alertText: z.ZodType<AlertText> = z.looseObject({
   key: z.string(),
+  condition: z.string().exactOptional(),
   severity: z.enum(severities),
   title: z.string(),
   detail: z.string(),
@@ -27,7 +28,7 @@ const queuedMessage = z.looseObject({
   arrived: alertTexts.optional(),
   /** An attempt without a known result may have succeeded. */
   mayHaveArrived: z.boolean().optional(),
-  /** Alerts that are still open in the channel, because the message about their end never arrived. */
+  /** Alerts that may be open in the channel whatever becomes of this message, as when their last end never arrived. */
   stillOpen: alertTexts.optional(),
   /** For the end of alerts: it only contains alerts that the channel may have received. */
   isSettled: z.boolean().optional(),
@@ -93,4 +94,4 @@ const heardOf = ({ state, message }: Read): readonly AlertText[] => [
 ];
 
 /** Includes the time, because the same condition can occur again. */
-const nameOf = ({ key, since }: AlertText): string => `${since} ${key}`;
+export const nameOf = ({ key, since }: Pick<AlertText, "key" | "since">): string => `${since} ${key}`;

@@ -10,7 +10,7 @@ import type { Alerts, Sendable } from "./pending-messages.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 
 type Deps = { store: AlertStore; log: Logger };
-type Words = Partial<Pick<AlertRecord, "title" | "detail" | "severity" | "actionJson">>;
+type Words = Partial<Pick<AlertRecord, "condition" | "title" | "detail" | "severity" | "actionJson">>;
 
 /** Past alerts keep the details of the fault, which are no longer true for a channel. */
 const worksText = "Snapkeep has checked again, and the problem is gone.";
@@ -90,6 +90,6 @@ export async function noteAlerts(
 }
 
 const isChanged = (alert: AlertRecord, words: Words): boolean =>
-  (["title", "detail", "severity", "actionJson"] as const).some(
+  (["condition", "title", "detail", "severity", "actionJson"] as const).some(
     (name) => name in words && alert[name] !== words[name],
   );

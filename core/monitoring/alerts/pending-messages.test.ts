@@ -12,6 +12,10 @@ const told = (at: string) =>
     condition: "overdue",
     toldJson: JSON.stringify({ "n-1": at }),
   }) as AlertRecord;
+const allArrived = ({ toldJson, severity }: AlertRecord) => ({
+  received: toldJson === "{}" ? null : severity,
+  awaited: null,
+});
 
 it.each([
   ["2027-03-02T11:59:00Z", []],
@@ -21,7 +25,12 @@ it.each([
 ])(
   "an alert that was sent on 1 March at 12:00 is repeated after a day, also by a clock that was set back: %s",
   (now, kinds) => {
-    const due = pendingMessages(every24h, { open: [told("2027-03-01T12:00:00Z")], ended: [] }, new Date(now));
+    const due = pendingMessages(
+      every24h,
+      { open: [told("2027-03-01T12:00:00Z")], ended: [] },
+      allArrived,
+      new Date(now),
+    );
     expect(due.map(({ kind }) => kind)).toEqual(kinds);
   },
 );
@@ -33,7 +42,12 @@ it.each([
   ["critical", "warning", []],
 ] as const)("a channel for %s hears of a %s: %j", (leastSeverity, severity, kinds) => {
   const alert = { key: "a", severity, condition: "approval", toldJson: "{}" } as AlertRecord;
-  const due = pendingMessages({ ...every24h, leastSeverity }, { open: [alert], ended: [] }, new Date());
+  const due = pendingMessages(
+    { ...every24h, leastSeverity },
+    { open: [alert], ended: [] },
+    allArrived,
+    new Date(),
+  );
   expect(due.map(({ kind }) => kind)).toEqual(kinds);
 });
 
@@ -53,7 +67,7 @@ it.each([
       { ...common, key: "listing/d-1" },
       { ...common, key: "backup/d-1", condition: "backup", toldJson },
     ] as AlertRecord[];
-    const due = pendingMessages({ ...every24h, onlyJson }, { open, ended: [] }, now);
+    const due = pendingMessages({ ...every24h, onlyJson }, { open, ended: [] }, allArrived, now);
     expect(due.flatMap(({ kind, alarms }) => alarms.map(({ key }) => `${kind} ${key}`)).join()).toBe(sent);
   },
 );
@@ -64,6 +78,6 @@ it.each([
   ["nothing", "{}", []],
 ] as const)("an alert that sends %s, and was sent at %s, has no reminders", (sends, toldJson, kinds) => {
   const open = [{ ...told("2027-03-01T12:00:00Z"), sends, toldJson }];
-  const due = pendingMessages(every24h, { open, ended: [] }, new Date("2027-03-09T12:00:00Z"));
+  const due = pendingMessages(every24h, { open, ended: [] }, allArrived, new Date("2027-03-09T12:00:00Z"));
   expect(due.map(({ kind }) => kind)).toEqual(kinds);
 });

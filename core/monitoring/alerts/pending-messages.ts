@@ -3,26 +3,22 @@ import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
-import { severities } from "#core/monitoring/channels/names.ts";
+import { isWorse, severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { isHeartbeat } from "./heartbeats.ts";
 import { asOne, causeOf, isChosen } from "./names.ts";
+import { latestMessagesOf, type Receipt } from "./receipts.ts";
 import type { AlertRecord, ChannelRecord } from "./store.ts";
 
-export type SentTimes = Record<string, string>;
 /** An open alert. Unless `sends` says otherwise, channels get it and its reminders. */
 export type Sendable = AlertRecord & { sends?: "once" | "nothing" };
 export type Alerts = { open: readonly Sendable[]; ended: readonly AlertRecord[] };
 type Kind = Exclude<Message["kind"], "test">;
 
-const storedTimes = storedJson("when an alert was sent", z.record(z.string(), z.string()));
 const storedChoice = storedJson("the alerts that a channel gets", z.array(z.enum(conditionNames)));
 
 /** A channel whose choice can't be read gets all alerts. */
 export const chosenAlerts = (onlyJson: string) => storedChoice.readOr(onlyJson, []);
-
-export const sentTimesOf = ({ toldJson }: Pick<AlertRecord, "toldJson">): SentTimes =>
-  storedTimes.readOr(toldJson, {});
 
 /** Whether a channel's settings include an alert. */
 function concerns(
@@ -32,7 +28,7 @@ function concerns(
   const only = chosenAlerts(onlyJson);
   // The notices of losses used to be warnings, and a channel that names losses has asked for them.
   const isNamedLoss = alert.condition === "loss" && only.includes("loss") && leastSeverity === "warning";
-  if (!isNamedLoss && severities.indexOf(alert.severity) < severities.indexOf(leastSeverity)) return false;
+  if (!isNamedLoss && isWorse(leastSeverity, alert.severity)) return false;
   if (!isChosen(only, alert.condition)) return false;
   if (clusterId === null) return true;
   return alert.clusterId === clusterId && (datacenter === null || alert.datacenter === datacenter);
@@ -51,15 +47,17 @@ export function alertsOf(channel: ChannelRecord): ReadonlySet<string> {
 }
 
 /**
- * Selects the messages for a channel, in groups: new alerts, alerts that are due for a reminder, and the end of alerts
- * that it received. The alerts of one cause are sent as one, under the key that the channel got first.
+ * Selects the messages for a channel, in groups: alerts that are worse than what it has received or is waiting for,
+ * alerts that are due for a reminder, and the end of alerts that it may have received. The alerts of one cause are sent
+ * as one, under the key that the channel got first.
  */
 export function pendingMessages(
   channel: ChannelRecord,
   { open, ended }: Alerts,
+  receiptOf: (alert: AlertRecord) => Receipt,
   now: Date,
 ): { kind: Kind; alarms: AlertRecord[] }[] {
-  const toldAt = (alert: AlertRecord): string | undefined => sentTimesOf(alert)[channel.id];
+  const toldAt = (alert: AlertRecord): string | undefined => latestMessagesOf(alert)[channel.id]?.at;
   const isDue = (at: string | undefined): boolean =>
     at !== undefined &&
     channel.repeatHours > 0 &&
@@ -75,12 +73,19 @@ export function pendingMessages(
     const subscribed = current.find((alert) => concerns(channel, alert));
     const words = asOne(current);
     if (subscribed === undefined || words === undefined) return [];
-    const { id, key, since, toldJson } = its.find((alert) => toldAt(alert) !== undefined) ?? subscribed;
-    return [{ ...words, id, key, since, toldJson }];
+    const { id, key, condition, since, toldJson } =
+      its.find((alert) => toldAt(alert) !== undefined) ?? subscribed;
+    return [{ ...words, id, key, condition, since, toldJson }];
+  });
+  const byKind = groupBy(wanted, (alert) => {
+    const { received, awaited } = receiptOf(alert);
+    const needsReminder = isDue(toldAt(alert)) && isUrgent(alert);
+    if (!isWorse(alert.severity, received)) return needsReminder ? "repeated" : "none";
+    return needsReminder || isWorse(alert.severity, awaited) ? "raised" : "none";
   });
   const groups = [
-    { kind: "raised" as const, alarms: wanted.filter((alert) => toldAt(alert) === undefined) },
-    { kind: "repeated" as const, alarms: wanted.filter((alert) => isDue(toldAt(alert)) && isUrgent(alert)) },
+    { kind: "raised" as const, alarms: byKind.get("raised") ?? [] },
+    { kind: "repeated" as const, alarms: byKind.get("repeated") ?? [] },
     { kind: "resolved" as const, alarms: ended.filter((alert) => toldAt(alert) !== undefined) },
   ];
   return groups.filter(({ alarms: alerts }) => alerts.length > 0);

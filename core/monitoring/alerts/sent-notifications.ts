@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { AlertView } from "./contract.ts";
 import { causeOf } from "./names.ts";
-import { sentTimesOf } from "./pending-messages.ts";
+import { latestMessagesOf } from "./receipts.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 
 /**
@@ -12,13 +12,15 @@ export async function readSentNotifications(
   store: Pick<AlertStore, "deliveriesAt">,
   alerts: readonly AlertRecord[],
 ): Promise<(alert: AlertRecord) => AlertView["told"]> {
-  const times = new Set(alerts.flatMap((alert) => Object.values(sentTimesOf(alert))));
+  const times = new Set(
+    alerts.flatMap((alert) => Object.values(latestMessagesOf(alert)).map(({ at }) => at)),
+  );
   const sent = times.size === 0 ? [] : await store.deliveriesAt([...times].map((time) => new Date(time)));
   const ofCause = groupBy(alerts, ({ key }) => causeOf(key));
   const timesOf = ({ key }: AlertRecord) =>
-    new Map(ofCause.get(causeOf(key))?.flatMap((one) => Object.entries(sentTimesOf(one))));
+    new Map(ofCause.get(causeOf(key))?.flatMap((one) => Object.entries(latestMessagesOf(one))));
   return (alert) =>
-    [...timesOf(alert)].flatMap(([channelId, time]) => {
+    [...timesOf(alert)].flatMap(([channelId, { at: time }]) => {
       const its = sent.find((one) => one.channelId === channelId && one.at.toISOString() === time);
       if (its === undefined) return [];
       return [{ channelName: its.channelName, at: time, state: its.state }];

@@ -191,6 +191,7 @@ export function createAlertService(deps: {
         updatedAt: now,
       };
       await store.putChannel(after, tx);
+      await store.retryNow(id, tx);
       return { before, after };
     },
 
@@ -208,6 +209,7 @@ export function createAlertService(deps: {
       if (sent?.state === "waiting")
         throw conflict("No response yet. Snapkeep keeps waiting. See Notifications for the result.");
       if (sent?.state !== "sent") throw conflict(sent?.text ?? "Could not deliver the notification.");
+      await store.retryNow(id);
       if (sent.text !== null) throw conflict(`Not delivered to all recipients: ${sent.text}`);
     },
 

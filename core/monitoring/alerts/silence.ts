@@ -3,7 +3,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { covers, type Scope } from "#core/kernel/permission.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { severities } from "#core/monitoring/channels/names.ts";
+import { isWorse, severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { causeOf, commonScope } from "./names.ts";
 
@@ -52,10 +52,7 @@ export function stateOf({ startsMs, endsMs, clockOffsetMs }: Silence, clock: Clo
 /** A silence of one alert also covers its return and its cause, but not a higher severity: that is news. */
 function includes({ alert: named, ...scope }: SilenceScope, alert: Scope & Alert): boolean {
   if (named === undefined) return covers(scope, alert);
-  return (
-    causeOf(named.key) === causeOf(alert.key) &&
-    severities.indexOf(alert.severity) <= severities.indexOf(named.severity)
-  );
+  return causeOf(named.key) === causeOf(alert.key) && !isWorse(alert.severity, named.severity);
 }
 
 /** @returns a function that finds the active silence of an alert. Of several, it is the one that ends last. */

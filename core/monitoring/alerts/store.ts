@@ -106,6 +106,16 @@ export function createAlertStore({ prisma, transaction }: Database) {
         where: { at: { in: [...times] } },
         select: { channelId: true, channelName: true, at: true, state: true },
       }),
+    /** A channel's messages that were written at these times. */
+    messagesAt: (channelId: string, times: readonly string[], tx: Tx) =>
+      tx.delivery.findMany({ where: { channelId, at: { in: times.map((time) => new Date(time)) } } }),
+    async lastSentAt(channelId: string, tx: Tx): Promise<Date | null> {
+      const where = { channelId, state: "sent" } as const;
+      return (await tx.delivery.aggregate({ where, _max: { finishedAt: true } }))._max.finishedAt;
+    },
+    /** Ends the pauses between the attempts of a channel's messages. */
+    retryNow: (channelId: string, tx: Tx = prisma) =>
+      tx.delivery.updateMany({ where: { channelId, state: "waiting" }, data: { nextTryAt: null } }),
     lastDelivery: (channelId: string) =>
       prisma.delivery.findFirst({ where: { channelId }, orderBy: [{ at: "desc" }, { id: "desc" }] }),
     deliveries: (before: TimeCursor | null, limit: number) =>

@@ -17,6 +17,7 @@ export function toMessage(kind: Message["kind"], alerts: readonly AlertRecord[],
     link: linkOf(alerts, alertsUrl),
     alarms: alerts.map((alert) => ({
       key: alert.key,
+      condition: alert.condition,
       severity: alert.severity,
       title: alert.title,
       detail: alert.detail,

@@ -7,7 +7,8 @@ import type { Deliveries } from "./deliveries.ts";
 import { findConditions } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { judgeOpenAlerts, noteAlerts } from "./note-alerts.ts";
-import { type Alerts, pendingMessages, type Sendable, sentTimesOf } from "./pending-messages.ts";
+import { type Alerts, pendingMessages, type Sendable } from "./pending-messages.ts";
+import { readReceipts, withLatestMessage } from "./receipts.ts";
 import { silenceFinder, stateOf } from "./silence.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
@@ -92,11 +93,14 @@ export function createWatch(deps: WatchDeps) {
 
   async function plan(channel: ChannelRecord, alerts: Alerts, now: Date, tx: Tx): Promise<void> {
     if (!channel.enabled || isHeartbeat(channel.kind)) return;
-    for (const { kind, alarms: its } of pendingMessages(channel, alerts, now)) {
+    const receiptOf = await readReceipts(store, { channel, open: alerts.open, now }, tx);
+    for (const { kind, alarms: its } of pendingMessages(channel, alerts, receiptOf, now)) {
       await deliveries.write(channel, toMessage(kind, its, deps.link), now, tx);
-      const sent = new Set(its.map(({ id }) => id));
-      for (const alert of [...alerts.open, ...alerts.ended].filter(({ id }) => sent.has(id))) {
-        alert.toldJson = JSON.stringify({ ...sentTimesOf(alert), [channel.id]: now.toISOString() });
+      const sent = new Map(its.map(({ id, severity }) => [id, severity]));
+      for (const alert of alerts.open.filter(({ id }) => sent.has(id))) {
+        const { received } = receiptOf(alert);
+        const latest = { at: now.toISOString(), severity: sent.get(alert.id), received };
+        alert.toldJson = withLatestMessage(alert, channel.id, latest);
         await store.updateAlert(alert.id, { toldJson: alert.toldJson }, tx);
       }
     }

@@ -5,6 +5,8 @@ import { type Severity, worstFirst } from "./names.ts";
 export type AlertText = {
   /** Identifies a datacenter and a condition. It is the same from the first to the last message. */
   key: string;
+  /** What is wrong, by its name in the API. Tests, and messages that older versions stored, have none. */
+  condition?: string;
   severity: Severity;
   /** "dc1 in prod has no good snapshot since 14:32" */
   title: string;

@@ -17,6 +17,11 @@ export const severities = ["notice", "warning", "critical"] as const;
 export type Severity = (typeof severities)[number];
 export const worstFirst = (one: { severity: Severity }, other: { severity: Severity }): number =>
   severities.indexOf(other.severity) - severities.indexOf(one.severity);
+/** Every severity is worse than none. */
+export const isWorse = (one: Severity, other: Severity | null): boolean =>
+  other === null || severities.indexOf(one) > severities.indexOf(other);
+export const worstOf = (all: readonly (Severity | null | undefined)[]): Severity | null =>
+  severities.findLast((severity) => all.includes(severity)) ?? null;
 
 /** The settings of each kind, in the order of its form. */
 export const channelFields = {
