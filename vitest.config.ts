@@ -17,6 +17,7 @@ const onBoth = [
   "core/backup/destinations/{local-archives/remote-only,copying/copies,coverage/coverage,listing/reconcile,expiry/rules,ownership/second-instance}",
   "core/monitoring/datacenters/{fleet,page,year}",
   "core/monitoring/evidence/year",
+  "core/restore/full/choice/choice",
   "core/backup/retention/{holds,retention}",
   "core/runtime/{execution/limited-roles,database/moved-database,never-lose}",
   "core/runtime/keyring/rotate",

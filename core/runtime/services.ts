@@ -17,10 +17,10 @@ export function createServices(base: Base, options: TestIntervals) {
   const notifications = wireNotifications(withBackup);
   const inspection = wireInspection({ ...withBackup, ...notifications }, options);
   const lowerLayers = { ...withBackup, ...databaseBackups, ...notifications, ...inspection };
+  const withRestores = { ...lowerLayers, ...wireRestores(lowerLayers) };
   return {
-    ...lowerLayers,
-    ...wireRestores(lowerLayers),
-    ...wireMonitoring(lowerLayers),
+    ...withRestores,
+    ...wireMonitoring(withRestores),
     tickets: base.access.tickets,
   };
 }

@@ -1,5 +1,5 @@
 export type { AdoptedSnapshot } from "./adopt.ts";
-export { isFoundCopy } from "./found-copy.ts";
+export { isFoundCopy, isFoundCopySql } from "./found-copy.ts";
 export { createImporter, type Imported, type ImportOptions } from "./import.ts";
 export { createSnapshotOperations } from "./operations.ts";
 export type { FromCopies } from "./remote-archives.ts";

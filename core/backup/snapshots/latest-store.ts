@@ -64,7 +64,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
   return {
     /** The latest good snapshots up to a time. */
     lastGood: latest(isGood),
-    /** What to restore: the latest good snapshots, or later copies that were found in a destination. */
+    /** Where the choice for a restore starts: the latest good snapshots, or later copies that were found in a destination. */
     lastSuggested: latest(isGood, "", `(${isTaken} OR ${isFoundCopySql})`),
     /** The latest good ones with all safety snapshots. For alerts and metrics, they also show that snapshots succeed. */
     lastVerified: latest(`"state" = 'verified' AND "takenAt" <= ?`),

@@ -31,7 +31,8 @@ type Say = (text: string) => Promise<void>;
 /** `snapkeep restore FILE`. Needs only a file and Consul's own variables, but no server or database. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const options = readRestoreOptions(args);
-  const archive = await findArchive(options.name, options.source, io);
+  const forRestore = options.repair === "only" ? undefined : { isStrict: options.isStrict };
+  const archive = await findArchive(options.name, options.source, io, forRestore);
   if (!archive.canReopen)
     throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
   const say: Say = async (text) => {

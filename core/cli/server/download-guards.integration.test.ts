@@ -54,7 +54,10 @@ async function serveDetails(change: { id?: string } = {}): Promise<void> {
 /** Also runs what the command leaves to the end of its process. */
 async function run(folder: string, ...args: string[]) {
   const before = process.listeners("exit");
-  const result = await runHere(folder, [...args, "--address", proxy.address]);
+  // A restore has no --address, which could be mistaken for that of Consul.
+  if (args[0] === "restore") vi.stubEnv("SNAPKEEP_ADDR", proxy.address);
+  else args.push("--address", proxy.address);
+  const result = await runHere(folder, args);
   for (const listener of process.listeners("exit").filter((one) => !before.includes(one))) {
     process.off("exit", listener);
     listener(0);
@@ -193,20 +196,38 @@ function serveDatacenters(isReached: boolean) {
   });
 }
 
+const offered = { id: "s-0", takenAt: "2026-01-01T00:00:00Z", countsText: "60 keys" };
+const wiped = { pick: "complete", latest: offered, complete: offered, reason: "" };
+
 it.each<[number, string, { isReached?: boolean; page?: object }, string]>([
   [0, "there is a good snapshot", {}, "The latest good snapshot of dc1 in prod"],
-  [0, "an earlier one is better for a restore", { page: { pickedId: "s-0" } }, "suggests s-0 instead"],
+  [0, "an earlier one is better for a restore", { page: { toRestore: wiped } }, "complete: s-0"],
   [2, "no snapshot is good", { page: { lastGood: null } }, "has taken no good snapshot"],
   [2, "the cluster has never responded", { isReached: false }, "knows no datacenter"],
 ])("download latest ends with %i if %s", async (code, _, { isReached = true, page }, words) => {
   await serveDatacenters(isReached);
-  await serve(/\/dc1$/, { lastGood: { id, takenAt: "2026-01-01T00:00:00Z" }, pickedId: id, ...page });
+  await serve(/\/dc1$/, { lastGood: { id, takenAt: "2026-01-01T00:00:00Z" }, ...page });
   const folder = folderWith({});
   expect(await run(folder, "download", "latest", folder)).toMatchObject({
     code,
     errors: expect.stringContaining(words),
   });
   expect(readdirSync(folder)).toEqual(code === 0 ? [`${id}.snap`] : []);
+});
+
+it.each<[string, string[], boolean, RegExp]>([
+  ["latest", ["--strict"], true, /^[^\n]*The latest good snapshot/],
+  ["complete", [], false, /Name an ID.*\n +latest: .*\n +complete: s-0/],
+  ["none", [], true, /Warning: .*\n +latest: .*\n +complete: s-0/],
+  ["none", ["--strict", "--accept", "age"], false, /Name an ID/],
+])("if the server's pick is %s, restore latest %j goes on: %s", async (pick, flags, goesOn, words) => {
+  // The command ends at this address, after it has chosen and verified its archive.
+  vi.stubEnv("CONSUL_HTTP_ADDR", "ftp://no address");
+  await serveDatacenters(true);
+  await serve(/\/dc1$/, { toRestore: { ...wiped, pick, latest: { ...offered, id } } });
+  const { errors } = await run(folderWith({}), "restore", "latest", "--confirm", "dc1", ...flags);
+  expect(errors).toMatch(words);
+  expect(errors.includes(`Verifying ${id}`)).toBe(goesOn);
 });
 
 it.each<[number, string, { isReached?: boolean; state?: string; status?: number }]>([

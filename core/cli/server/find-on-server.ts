@@ -6,6 +6,7 @@ import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { formatTime } from "../numbers.ts";
+import { choiceText } from "../sources/choice-text.ts";
 import { visible } from "../visible-text.ts";
 import { chooseDatacenter, type DatacenterFlags } from "./choose-datacenter.ts";
 import { connect, requestBytes, type ServerFlags } from "./connect.ts";
@@ -34,27 +35,50 @@ export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo
 export const damagedText = ({ id }: SnapshotDetail): string =>
   `The download of ${visible(id)} doesn't match its checksum. It was damaged on the server or on the way.`;
 
+const otherwise = "Choose an ID with snapkeep list.";
+
 /** Asks the running server for the latest good snapshot, and tells the user which one that is. */
 export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: CommandIo): Promise<string> {
+  const { name, lastGood, toRestore } = await readDatacenter(flags);
+  const id = await announce(name, lastGood, io);
+  if (toRestore?.complete) await complain(io, choiceText(toRestore, "For a restore, consider both:"));
+  return id;
+}
+
+/** The same for a restore. @throws UsageError if the latest snapshot may be from after an accident. */
+export async function findIdToRestore(
+  flags: ServerFlags & DatacenterFlags & { isStrict: boolean },
+  io: CommandIo,
+): Promise<string> {
+  const { name, lastGood, toRestore } = await readDatacenter(flags);
+  if (toRestore?.pick === "complete" || (toRestore?.pick === "none" && flags.isStrict))
+    throw new UsageError(choiceText(toRestore, "Name an ID instead of latest:"));
+  if (toRestore?.pick === "none")
+    await complain(
+      io,
+      `Warning: ${choiceText(toRestore, "To restore the complete one instead, name its ID:")}`,
+    );
+  // A server before version 1.2 only knows the latest good snapshot.
+  return announce(name, toRestore?.latest ?? lastGood, io);
+}
+
+async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   const api = connect(flags);
   const chosen = chooseDatacenter(await api<DatacenterList>("/datacenters"), flags);
-  const otherwise = "Choose an ID with snapkeep list.";
   if (!("datacenter" in chosen))
     throw new UsageError(`Snapkeep knows no datacenter of ${visible(chosen.clusterName)}. ${otherwise}`);
   const { clusterId, clusterName, datacenter } = chosen;
-  const name = visible(`${datacenter} in ${clusterName}`);
-  const { lastGood, pickedId } = await api<DatacenterPage>(
+  const page = await api<DatacenterPage>(
     `/clusters/${encodeURIComponent(clusterId)}/datacenters/${encodeURIComponent(datacenter)}`,
   );
-  if (lastGood === null) throw new UsageError(`Snapkeep has taken no good snapshot of ${name}. ${otherwise}`);
+  return { ...page, name: visible(`${datacenter} in ${clusterName}`) };
+}
+
+async function announce(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {
+  if (latest === null) throw new UsageError(`Snapkeep has taken no good snapshot of ${name}. ${otherwise}`);
   await complain(
     io,
-    `The latest good snapshot of ${name} is ${visible(lastGood.id)}, from ${formatTime(lastGood.takenAt)}.`,
+    `The latest good snapshot of ${name} is ${visible(latest.id)}, from ${formatTime(latest.takenAt)}.`,
   );
-  if (pickedId !== null && pickedId !== lastGood.id)
-    await complain(
-      io,
-      `For a restore, Snapkeep suggests ${visible(pickedId)} instead. The datacenter's page says why.`,
-    );
-  return lastGood.id;
+  return latest.id;
 }

@@ -8,6 +8,9 @@ import { decrypting, readRecoveryKeys } from "./recovery-key.ts";
 
 export type SourceFlags = { readonly [Name in keyof typeof sourceFlags]?: string | undefined };
 
+/** Given if the archive will replace a datacenter, which makes `latest` more careful. */
+type ForRestore = { isStrict: boolean };
+
 /** The format of IDs. Anything else is a path. */
 const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;
 
@@ -17,18 +20,24 @@ const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;
  *
  * @throws UsageError if the archive doesn't exist or can't be read; RequestFailed
  */
-export async function findArchive(name: string, flags: SourceFlags, io: CommandIo): Promise<ArchiveFile> {
+export async function findArchive(
+  name: string,
+  flags: SourceFlags,
+  io: CommandIo,
+  restore?: ForRestore,
+): Promise<ArchiveFile> {
   const keys = readRecoveryKeys(flags["recovery-key"]);
   if (name === "-") return decrypting(openStdin(io), keys, io);
   if (name === "latest" && flags.in !== undefined) {
     const { latestInFolder } = await import("./latest-in-folder.ts");
-    return latestInFolder(flags.in, { ...flags, keys }, io);
+    return latestInFolder(flags.in, { ...flags, keys, isForRestore: restore !== undefined }, io);
   }
   if (await exists(name)) return decrypting(await openFile(name, name, io), keys, io);
   if (!idPattern.test(name)) throw new UsageError(`File not found: ${visible(name)}.`);
   if (name !== "latest") return findSnapshot(name, flags, io);
-  const { findLatestId } = await import("../server/find-on-server.ts");
-  return findSnapshot(await findLatestId(flags, io), flags, io);
+  const { findIdToRestore, findLatestId } = await import("../server/find-on-server.ts");
+  const id = restore ? await findIdToRestore({ ...flags, ...restore }, io) : await findLatestId(flags, io);
+  return findSnapshot(id, flags, io);
 }
 
 /** Prefers the archive folder of this host, which needs no running server. */

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
@@ -142,4 +142,27 @@ it.each<[string, number]>([
     other: otherKey,
   };
   expect((await runWith(files, line.split(" "))).code).toBe(code);
+});
+
+/** An archive for each day, with these numbers of keys. */
+const days = (...keys: number[]): Files =>
+  Object.fromEntries(keys.map((count, at) => [`day-${at + 1}`, withKeys(at + 1, count)]));
+const times = (length: number, keys: number): number[] => Array.from({ length }, () => keys);
+
+it.each<[string, Files, number]>([
+  ["two archives follow the accident", days(200, 12, 12), 1],
+  ["most keys have been gone for weeks", days(...times(6, 100), ...times(23, 40)), 6],
+  ["the datacenter was empty at first", days(0, 100, 12, 12, 12), 2],
+  [
+    "the last complete archive is damaged",
+    { ...days(100, 100, 12, 12), "day-2": withKeys(2, 100).subarray(0, -20) },
+    1,
+  ],
+])("restore latest stops and names the newest complete archive if %s", async (_, files, day) => {
+  vi.stubEnv("CONSUL_HTTP_ADDR", "ftp://no address");
+  const { code, errors } = await runWith(files, ["restore", "latest", "--in", ".", "--confirm", "dc1"]);
+  expect({ code, errors }).toEqual({
+    code: 2,
+    errors: expect.stringMatching(`latest: .*\n.*complete: .*/day-${day} `),
+  });
 });

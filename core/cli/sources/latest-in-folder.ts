@@ -3,19 +3,23 @@ import { inspectArchive } from "#core/engine/archive/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf } from "#core/kernel/words.ts";
+import type { SnapshotChoice } from "#core/restore/full/contract.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { loadProblemOf } from "../load-text.ts";
 import { formatTime } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
+import { choiceText } from "./choice-text.ts";
 import { assertNotEmptied } from "./emptied-archive.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
+import { chooseInFolder } from "./sample-folder.ts";
 
 type FolderSearch = {
   cluster?: string | undefined;
   datacenter?: string | undefined;
   keys: readonly string[];
+  isForRestore: boolean;
 };
 
 const choicesMax = 20;
@@ -46,7 +50,9 @@ export async function latestInFolder(
     const { report, inspection } = await inspectArchive(archive.open());
     const problem = loadProblemOf(inspection);
     if (report.ok && problem?.isCertain !== true) {
-      await assertNotEmptied({ ...candidate, inspection }, candidates.slice(at + 1), open);
+      const earlier = candidates.slice(at + 1);
+      if (search.isForRestore) assertComplete(await chooseInFolder(candidate, earlier, open));
+      await assertNotEmptied({ ...candidate, inspection }, earlier, open);
       const keys = countOf(inspection.kv.count, "key");
       await complain(io, `The latest good archive is ${visible(file)}, from ${time}, with ${keys}.`);
       return archive;
@@ -57,6 +63,11 @@ export async function latestInFolder(
     );
   }
   throw new UsageError(`No good archive found in ${visible(folder)}.`);
+}
+
+/** A folder doesn't say whether a loss was intended, so an old one stops the restore, too. */
+function assertComplete(choice: SnapshotChoice): void {
+  if (choice.pick !== "latest") throw new UsageError(choiceText(choice, "Name a file instead of latest:"));
 }
 
 function ofOneDatacenter(
@@ -76,7 +87,7 @@ function ofOneDatacenter(
       : "archives of several datacenters or sets of servers";
   const choices = latestOfEach(matching.length === 0 ? all : matching)
     .slice(0, choicesMax)
-    .map(choiceText);
+    .map(datacenterText);
   throw new UsageError(`${visible(folder)} has ${fault}. Choose one:\n${choices.join("\n")}`);
 }
 
@@ -90,7 +101,7 @@ function latestOfEach(newestFirst: readonly FolderArchive[]): FolderArchive[] {
   });
 }
 
-function choiceText({ file, cluster, datacenter, takenMs }: FolderArchive): string {
+function datacenterText({ file, cluster, datacenter, takenMs }: FolderArchive): string {
   return visible(
     cluster === null
       ? `  ${file} (${datacenter ?? "unknown datacenter"}, ${formatTime(takenMs)})`

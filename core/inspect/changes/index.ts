@@ -1,8 +1,8 @@
-export { createCountStore } from "./count-store.ts";
+export { createCountStore, storedCounts } from "./count-store.ts";
 export { createGrowth, type Growth } from "./growth.ts";
 export { jumpOf, type SizeChange } from "./growth-rule.ts";
 export { createLossHolds } from "./losses/holds.ts";
-export { isLarge, type StoredLoss } from "./losses/loss.ts";
+export { countedAs, isLarge, type StoredLoss } from "./losses/loss.ts";
 export { createMarkOperations } from "./losses/mark-operations.ts";
 export { createLossOperations } from "./losses/operations.ts";
 export { createLossReports } from "./losses/reports.ts";

@@ -3,6 +3,7 @@ import { snapshotRow } from "#core/backup/snapshots/contract.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import { fact } from "#core/monitoring/protection/contract.ts";
 import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
+import { snapshotChoice } from "#core/restore/full/contract.ts";
 import { tones } from "./names.ts";
 import { datacenterAction, verdict } from "./verdict-contract.ts";
 
@@ -62,8 +63,10 @@ export const datacenterPage = datacenterRow.extend({
   now: liveState,
   /** Only without a leader, or if no server responds. */
   steps: z.array(outageStep),
-  /** The latest good snapshot. During a loss, the last one that has everything lost. */
+  /** During a loss, the snapshot for its partial restore. Otherwise, the pick of `toRestore`, or else the latest. */
   pickedId: z.string().nullable(),
+  /** The snapshot for a full restore. null: there is no good one. */
+  toRestore: snapshotChoice.nullable(),
 });
 export type DatacenterPage = z.infer<typeof datacenterPage>;
 

@@ -1,5 +1,6 @@
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
+import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import { groupAlerts } from "./alert-groups.ts";
 import type { FleetRow, VerdictList } from "./contract.ts";
 import type { FullSituation } from "./situations.ts";
@@ -24,7 +25,7 @@ function rowOf(known: FullSituation): FleetRow {
     verdict: { kind, tone, isInTrouble, label, headline },
     facts: known.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
     lastGoodAt: known.lastVerifiedAt,
-    suggestedAt: (known.laterCopy ?? known.lastGood)?.takenAt ?? null,
+    suggestedAt: known.toRestore && suggestedOf(known.toRestore).takenAt,
   };
 }
 

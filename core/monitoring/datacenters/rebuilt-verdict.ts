@@ -12,8 +12,11 @@ type VerdictWords = Pick<DatacenterVerdict, "tone" | "label" | "sentence" | "act
 /** What the page says about a rebuilt datacenter, or null for any other. */
 export function rebuiltVerdict(all: Situation): VerdictWords | null {
   const rebuild = rebuildOf(all);
-  if (rebuild === null) return null;
-  const { name, health, nowMs } = all;
+  const restore = connectAndRestore(all);
+  if (rebuild === null || restore === null) return null;
+  const { name, health, toRestore, nowMs } = all;
+  const mustChoose = toRestore?.pick === "none";
+  const reason = toRestore?.reason ?? "";
   const { snapshotId, takenAt } = rebuild.snapshot;
   const snapshot = `snapshot of ${utcShort(takenAt, nowMs)} UTC`;
   if (rebuild.lacking === null)
@@ -23,15 +26,16 @@ export function rebuiltVerdict(all: Situation): VerdictWords | null {
       headline: say(`Snapkeep can't read ${name}: ${deniedText(health)}`),
       sentence: sentences(
         sentence(health.tokenProblem ?? ""),
-        `If the servers were rebuilt, restore the ${snapshot} onto them. Otherwise, replace the token.`,
+        `If the servers were rebuilt, restore ${mustChoose ? "a snapshot" : `the ${snapshot}`} onto them. Otherwise, replace the token.`,
+        reason,
       ),
-      actions: [connectAndRestore(snapshotId), replaceToken],
+      actions: [restore, replaceToken],
     };
   return {
     tone: "bad",
     label: "New servers",
     headline: say(`${name} has new servers, which lack ${rebuild.lacking.words}`),
-    sentence: `The ${snapshot} has the data of the old servers.`,
+    sentence: mustChoose ? reason : `The ${snapshot} has the data of the old servers.`,
     actions: [
       { kind: "restoreAll", label: restoreOntoLabel, snapshotId },
       intendedAction(rebuild.lacking.loss),

@@ -1,4 +1,6 @@
 import { type Loss, lossWords, type Removal } from "#core/inspect/changes/contract.ts";
+import { suggestedOf } from "#core/restore/full/choice/index.ts";
+import { newRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
 import { removalText } from "./loss-words.ts";
 import type { Situation } from "./situation.ts";
@@ -14,27 +16,27 @@ export type Rebuild = {
 
 export const restoreOntoLabel = "Restore onto new servers…";
 
-/** Opens the form of a restore, which first asks how to reach the servers. */
-export const connectAndRestore = (snapshotId: string): DatacenterAction => ({
-  kind: "link",
-  label: restoreOntoLabel,
-  href: `/restores/new?${new URLSearchParams({ snapshot: snapshotId, servers: "new" })}`,
-});
-
-/** The latest snapshot or copy, unless a schedule took it after most records were gone. */
-export function snapshotForNewServers({ live, lastGood, laterCopy }: Situation): SnapshotMoment | null {
-  const latest = laterCopy ?? lastGood;
-  return live.removal?.lastFull ?? (latest && { snapshotId: latest.id, takenAt: latest.takenAt });
+/** Opens the form of a restore, which first asks how to reach the servers. null: there is nothing to restore. */
+export function connectAndRestore({ toRestore, health }: Situation): DatacenterAction | null {
+  if (toRestore === null) return null;
+  const from = toRestore.pick === "none" ? health : suggestedOf(toRestore).id;
+  return { kind: "link", label: restoreOntoLabel, href: newRestoreHref(from, true) };
 }
 
 export function rebuildOf(all: Situation): Rebuild | null {
-  const { health, alerts } = all;
-  if (health.state !== "ok") return null;
-  if (health.tokenProblem === undefined) return emptiedBefore(health.newServersSince, all.live);
+  const { health, alerts, toRestore } = all;
+  if (health.state !== "ok" || toRestore === null) return null;
+  const { id, takenAt } = suggestedOf(toRestore);
+  const snapshot = { snapshotId: id, takenAt };
+  if (health.tokenProblem === undefined) {
+    const emptied = emptiedBefore(health.newServersSince, all.live);
+    // The counts don't show that new servers lack a few keys or the catalog. Then the loss knows the snapshot.
+    const isOfNewServers = takenAt >= (health.newServersSince ?? "");
+    return emptied === null || isOfNewServers ? emptied : { ...emptied, snapshot };
+  }
   // A restore has removed the token, and the page of that restore offers the previous one.
   if (alerts.some(({ condition }) => condition === "repairs")) return null;
-  const snapshot = snapshotForNewServers(all);
-  return snapshot && { snapshot, lacking: null };
+  return { snapshot, lacking: null };
 }
 
 /** Finds data that only the old servers had. A small datacenter can lose all its keys without a large loss. */

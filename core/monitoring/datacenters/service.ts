@@ -2,12 +2,21 @@ import type { z } from "zod";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { DatacenterPage, DatacenterRow, pickInput, timelineInput, VerdictKind } from "./contract.ts";
+import { suggestedOf } from "#core/restore/full/choice/index.ts";
+import { newRestoreHref } from "#core/restore/full/names.ts";
+import type {
+  DatacenterAction,
+  DatacenterPage,
+  DatacenterRow,
+  pickInput,
+  timelineInput,
+  VerdictKind,
+} from "./contract.ts";
 import { fleetOf } from "./fleet.ts";
 import { createKeyTimeline } from "./key-timeline.ts";
 import { nowOf } from "./now.ts";
 import { createPick } from "./pick.ts";
-import { rebuildOf, snapshotForNewServers } from "./rebuilt.ts";
+import { connectAndRestore, rebuildOf } from "./rebuilt.ts";
 import { leadingLoss } from "./situation.ts";
 import { createSituations, type FullSituation, type SituationDeps } from "./situations.ts";
 import { stepsOf } from "./steps.ts";
@@ -23,17 +32,24 @@ type Deps = SituationDeps &
 function rowOf(known: FullSituation): DatacenterRow {
   const { health, facts, lastGood } = known;
   const { clusterId, clusterName, datacenter } = health;
-  return { clusterId, clusterName, datacenter, verdict: verdictOf(known), facts, health, lastGood };
+  const verdict = verdictOf(known);
+  const actions = verdict.actions.map((action) => withChoice(action, known));
+  return { clusterId, clusterName, datacenter, verdict: { ...verdict, actions }, facts, health, lastGood };
+}
+
+/** Where Snapkeep picks no snapshot for a full restore, no button of the verdict does. */
+function withChoice(action: DatacenterAction, { toRestore, health }: FullSituation): DatacenterAction {
+  if (action.kind !== "restoreAll" || toRestore?.pick !== "none") return action;
+  return { kind: "link", label: action.label, href: newRestoreHref(health) };
 }
 
 function pageOf(known: FullSituation): DatacenterPage {
-  const { live, lastGood, health, quorum } = known;
+  const { live, health, quorum, toRestore } = known;
   const loss = leadingLoss(live);
-  const whole = loss?.isRestorable ? loss.snapshot : live.removal?.lastFull;
-  const pickedId =
-    (rebuildOf(known)?.snapshot ?? whole)?.snapshotId ?? (known.laterCopy ?? lastGood)?.id ?? null;
-  const steps = stepsOf(health, quorum, snapshotForNewServers(known)?.snapshotId);
-  return { ...rowOf(known), now: nowOf(known), steps, pickedId };
+  const needed = rebuildOf(known)?.snapshot ?? (loss?.isRestorable ? loss.snapshot : undefined);
+  const pickedId = needed?.snapshotId ?? (toRestore && suggestedOf(toRestore).id);
+  const steps = stepsOf(health, quorum, connectAndRestore(known));
+  return { ...rowOf(known), now: nowOf(known), steps, pickedId, toRestore };
 }
 
 /** The verdicts of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */

@@ -2,6 +2,7 @@ import type { LiveState, Loss } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import type { SnapshotChoice } from "#core/restore/full/contract.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** Everything that a verdict depends on. */
@@ -12,6 +13,7 @@ export type Situation = {
   lastGood: { id: string; takenAt: string } | null;
   /** A copy in a destination that is later than `lastGood`. It may be stale, so it makes no verdict better. */
   laterCopy?: { id: string; takenAt: string } | undefined;
+  toRestore: SnapshotChoice | null;
   /** Consul's words if it rejects the ACL token now, or did so for the latest snapshot. */
   denial: string | null;
   live: Pick<LiveState, "check" | "losses" | "removal">;

@@ -13,6 +13,8 @@ import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { reachOf, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { namesAmong } from "#core/platform/clusters/names.ts";
+import { onlyLatest } from "#core/restore/full/choice/index.ts";
+import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterRow } from "./contract.ts";
 import { type Quorum, readQuorum } from "./quorum.ts";
 import type { Situation } from "./situation.ts";
@@ -30,6 +32,7 @@ export type SituationDeps = {
   losses: Pick<Losses, "all" | "of">;
   alerts: Pick<AlertService, "open">;
   protection: Pick<ProtectionService, "factsOf">;
+  findToRestore: FindToRestore;
   clock: Clock;
 };
 
@@ -41,7 +44,11 @@ const notChecked: Situation["live"] = {
   removal: null,
 };
 
-/** Collects what is stored about datacenters. The number of queries doesn't depend on theirs. */
+/** A list can't read the history of hundreds of datacenters, and the search for losses has seen the rest. */
+const mayLackRecords = ({ live, laterCopy }: FullSituation): boolean =>
+  live.losses.length > 0 || live.removal !== null || laterCopy !== undefined;
+
+/** Collects what is stored about datacenters. Those without a loss or a found copy add no query. */
 export function createSituations(deps: SituationDeps) {
   const { losses, clock } = deps;
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
@@ -91,6 +98,7 @@ export function createSituations(deps: SituationDeps) {
         nowMs,
         lastGood,
         laterCopy: latest?.id === lastGood?.id ? undefined : latest,
+        toRestore: latest === undefined ? null : onlyLatest(latest),
         lastVerifiedAt: verified.get(keyOf(health))?.takenAt ?? null,
         denial: denial ?? health.tokenProblem ?? null,
         live: liveOf.get(keyOf(health)) ?? notChecked,
@@ -99,6 +107,8 @@ export function createSituations(deps: SituationDeps) {
         quorum: isCurrent ? asked.quorum : null,
       };
     });
+    for (const one of situations)
+      if (only !== undefined || mayLackRecords(one)) one.toRestore = await deps.findToRestore(one.health);
     const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
     const sizes = new Map(
       [...groupBy(list.datacenters, (one) => one.clusterId)].map(([id, its]) => [id, its.length]),

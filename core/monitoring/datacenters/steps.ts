@@ -3,7 +3,6 @@ import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
 import { type Peer, type Quorum, votersOf } from "./quorum.ts";
-import { connectAndRestore } from "./rebuilt.ts";
 
 type Health = Pick<DatacenterHealth, "clusterId" | "consulVersion" | "isListed" | "state">;
 type Voters = ReturnType<typeof votersOf>;
@@ -16,14 +15,17 @@ const namesOf = (peers: readonly Peer[]): string[] => peers.map(({ name }) => na
  * What to do without a leader, the step that loses the least first. `steps.integration.test.ts` follows these texts
  * with real servers.
  * @param quorum null: the servers haven't been asked yet
- * @param snapshotId what new servers would get, if Snapkeep has taken a good snapshot
+ * @param restore the button for new servers, if Snapkeep has taken a good snapshot
  */
-export function stepsOf(health: Health, quorum: Quorum | null, snapshotId?: string): OutageStep[] {
-  if (health.state === "unreachable" && health.isListed)
-    return [startAny, newServersStep(health, snapshotId)];
+export function stepsOf(
+  health: Health,
+  quorum: Quorum | null,
+  restore: DatacenterAction | null = null,
+): OutageStep[] {
+  if (health.state === "unreachable" && health.isListed) return [startAny, newServersStep(health, restore)];
   if (health.state !== "no_leader") return [];
   const voters = votersOf(quorum ?? { peers: [] });
-  return [staleStep(voters), ...quorumSteps(voters, quorum !== null), newServersStep(health, snapshotId)];
+  return [staleStep(voters), ...quorumSteps(voters, quorum !== null), newServersStep(health, restore)];
 }
 
 const startAny: OutageStep = {
@@ -90,19 +92,18 @@ function peersStep({ responding, silent, unknown }: Voters): OutageStep {
   };
 }
 
-function newServersStep({ clusterId, consulVersion }: Health, snapshotId: string | undefined): OutageStep {
+function newServersStep({ clusterId, consulVersion }: Health, restore: DatacenterAction | null): OutageStep {
   const consul = consulVersion === null ? "the same version of Consul" : `Consul ${consulVersion}`;
   const connect =
     clusterId === environmentClusterId
       ? " If their address is new, restart Snapkeep with it in CONSUL_HTTP_ADDR."
       : "";
-  const upload =
-    snapshotId === undefined ? " Then pick a snapshot or upload one, and restore everything." : "";
+  const upload = restore === null ? " Then pick a snapshot or upload one, and restore everything." : "";
   return {
     name: "new_servers",
     title: "If that fails, restore onto new servers",
     text: `Writes after the snapshot are lost. Stop the old servers. Start ${consul} with empty data folders; the old node names are fine.${connect}${upload}`,
     code: null,
-    action: snapshotId === undefined ? null : connectAndRestore(snapshotId),
+    action: restore,
   };
 }

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { Loss, MissingPart, Removal } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import { verdictKinds } from "./names.ts";
 import { nowOf } from "./now.ts";
 import type { Situation } from "./situation.ts";
@@ -29,6 +30,7 @@ const fine: Situation = {
     removal: null,
   },
   lastGood: { id: "s-1", takenAt: at("02:32") },
+  toRestore: onlyLatest({ id: "s-1", takenAt: at("02:32") }),
   denial: null,
   live: {
     check: { state: "checked", checkedAt: at("03:14"), keys: 4_812, problem: null, notChecked: [] },
@@ -219,7 +221,7 @@ it.each<[string, Situation, boolean]>([
   ["are new and lack most records", live({ removal }, replaced), true],
   [
     "are new and empty in the latest snapshot, too",
-    live({ removal }, { ...replaced, lastGood: { id: "s-empty", takenAt: at("03:12") } }),
+    live({ removal }, { ...replaced, toRestore: onlyLatest({ id: "s-empty", takenAt: at("03:12") }) }),
     true,
   ],
   [
@@ -238,9 +240,22 @@ it.each<[string, Situation, boolean]>([
   if (isOffered) expect([tone, JSON.stringify(actions[0])]).toEqual(["bad", expect.stringContaining("s-1")]);
 });
 
-it("offers new servers a copy that is later than the latest good snapshot", () => {
-  const { actions } = verdictOf({ ...rejected, laterCopy: { id: "s-2", takenAt: at("03:00") } });
-  expect(actions[0]).toMatchObject({ href: "/restores/new?snapshot=s-2&servers=new" });
+it.each([
+  ["latest", "snapshot=s-3"],
+  ["complete", "snapshot=s-2"],
+  ["none", "cluster=c-1&datacenter=dc1"],
+] as const)("if the pick is %s, new servers get %s, whatever an open loss names", (pick, query) => {
+  const offered = (id: string) => ({ id, takenAt: at("03:00"), countsText: "" });
+  const toRestore = { pick, latest: offered("s-3"), complete: offered("s-2"), reason: "" };
+  const { actions } = verdictOf(live({ removal }, { ...rejected, toRestore }));
+  expect(actions[0]).toMatchObject({ href: `/restores/new?${query}&servers=new` });
+});
+
+it("offers empty new servers the latest snapshot of the old ones, not that of an earlier loss", () => {
+  const toRestore = onlyLatest({ id: "s-2", takenAt: at("03:00") });
+  expect(verdictOf(live({ removal }, { ...replaced, toRestore })).actions[0]).toMatchObject({
+    snapshotId: "s-2",
+  });
 });
 
 const failedDrill = alert("drill", "warning", "A drill failed.");

@@ -11,7 +11,7 @@ import type { DatacenterAction, DatacenterVerdict, Phrase, Tone, VerdictKind } f
 import { intendedAction, lossPhrase, removalText, restoreActions, restoreAll } from "./loss-words.ts";
 import { say, sentences, textOf, withoutStop } from "./phrase.ts";
 import { votersOf } from "./quorum.ts";
-import { connectAndRestore, snapshotForNewServers } from "./rebuilt.ts";
+import { connectAndRestore } from "./rebuilt.ts";
 import { rebuiltVerdict } from "./rebuilt-verdict.ts";
 import { leadingLoss, type Situation } from "./situation.ts";
 import { takeStale } from "./steps.ts";
@@ -182,8 +182,7 @@ const warning: Rule = (all) => {
   const isThisPage = worst.action?.kind === "link" && worst.action.href === datacenterHref(health);
   const action = isThisPage ? checkCluster : worst.action;
   // The servers can be rebuilt while an earlier restore still has its alert.
-  const snapshot = health.tokenProblem === undefined ? null : snapshotForNewServers(all);
-  const other = snapshot === null ? take : connectAndRestore(snapshot.snapshotId);
+  const other = health.tokenProblem === undefined ? take : (connectAndRestore(all) ?? take);
   const more =
     open.length === 1 ? "" : `${countOf(open.length - 1, "more alert is", "more alerts are")} open.`;
   return {

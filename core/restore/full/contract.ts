@@ -14,6 +14,7 @@ import {
 } from "./names.ts";
 import { oneTimeToken, snapshotAndTarget, withoutSafety } from "./preflight-contract.ts";
 
+export * from "./choice/contract.ts";
 export * from "./names.ts";
 export * from "./preflight-contract.ts";
 

@@ -1,3 +1,5 @@
+export { createFindToRestore, type FindToRestore } from "./choice/service.ts";
+export { createChoiceStore } from "./choice/store.ts";
 export { createRestoreOperations } from "./operations.ts";
 export { createPreflightChecks } from "./preflight/preflight.ts";
 export { createPreflights } from "./preflights.ts";

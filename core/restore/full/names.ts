@@ -99,3 +99,19 @@ export const restoreSteps = [
   "watch",
 ] as const;
 export type RestoreStep = (typeof restoreSteps)[number];
+
+/**
+ * The address of the form for a full restore.
+ * @param from the ID of a snapshot, or a datacenter whose snapshot is still to be chosen
+ * @param hasNewServers whether the form first asks how to reach the servers
+ */
+export function newRestoreHref(
+  from: string | { clusterId: string; datacenter: string },
+  hasNewServers = false,
+): string {
+  const source =
+    typeof from === "string" ? { snapshot: from } : { cluster: from.clusterId, datacenter: from.datacenter };
+  const query = new URLSearchParams(Object.entries(source));
+  if (hasNewServers) query.set("servers", "new");
+  return `/restores/new?${query}`;
+}

@@ -1,6 +1,7 @@
 import { createAlertService, createSilences, createStatusReader } from "#core/monitoring/alerts/index.ts";
 import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
 import { createProtectionService, createProtectionStore } from "#core/monitoring/protection/index.ts";
+import type { FindToRestore } from "#core/restore/full/index.ts";
 import { createProxyWatch } from "../api/proxy-watch.ts";
 import type { DatabaseBackupServices } from "./database-backups.ts";
 import type { DestinationServices } from "./destinations.ts";
@@ -12,7 +13,7 @@ type Deps = SnapshotServices &
   NotificationServices &
   InspectionServices &
   DestinationServices &
-  DatabaseBackupServices;
+  DatabaseBackupServices & { findToRestore: FindToRestore };
 
 /** Alerts, the protection of each datacenter, and its verdict. */
 export function wireMonitoring(deps: Deps) {

@@ -1,7 +1,13 @@
 import path from "node:path";
 import { createDifferenceService } from "#core/restore/differences/index.ts";
 import { createDrillService } from "#core/restore/drills/index.ts";
-import { createPreflightChecks, createPreflights, createRestoreService } from "#core/restore/full/index.ts";
+import {
+  createChoiceStore,
+  createFindToRestore,
+  createPreflightChecks,
+  createPreflights,
+  createRestoreService,
+} from "#core/restore/full/index.ts";
 import { createPartialRestoreService } from "#core/restore/partial/index.ts";
 import type { InspectionServices } from "./inspection.ts";
 import type { SnapshotServices } from "./snapshots.ts";
@@ -11,11 +17,18 @@ import { filesIn, plansFolderIn } from "./stores.ts";
 export function wireRestores(deps: SnapshotServices & InspectionServices) {
   const { dataFolder, env, events, stores } = deps;
   const partialRestoresIn = stores.partialRestores.writingIn;
+  const findToRestore = createFindToRestore({
+    ...deps,
+    store: createChoiceStore(deps.db),
+    countsOf: deps.usualCounts.countsOf,
+    lossesIn: (dc) => stores.lossRows.lowering(dc, new Date(0)),
+  });
   const preflights = createPreflights({
     ...deps,
     store: stores.restores,
     checks: createPreflightChecks({
       ...deps,
+      findToRestore,
       running: async (clusterId, datacenter) => ({
         restores: await stores.restores.busyIn(clusterId, datacenter),
         partialRestores: await partialRestoresIn(clusterId, datacenter),
@@ -48,5 +61,12 @@ export function wireRestores(deps: SnapshotServices & InspectionServices) {
     where: env,
     timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS,
   });
-  return { preflights, restores, partialRestores, differences: createDifferenceService(deps), drills };
+  return {
+    findToRestore,
+    preflights,
+    restores,
+    partialRestores,
+    differences: createDifferenceService(deps),
+    drills,
+  };
 }

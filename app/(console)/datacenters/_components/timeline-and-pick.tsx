@@ -2,8 +2,9 @@
 
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { useRef } from "react";
-import { datacenterParams } from "#app/_client/datacenter-url.ts";
+import { datacenterParams, timelineHref } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
+import { BothSnapshots } from "#app/_ui/restores/both-snapshots.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { pickedIdOf } from "../_lib/picked-id.ts";
@@ -20,6 +21,8 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   const side = useRef<HTMLDivElement>(null);
   const pickedId = pickedIdOf(url, page, list.isPlaceholderData ? undefined : list.data?.pages[0]);
   const hasSteps = page.steps.length > 0;
+  const { toRestore } = page;
+  const mustChoose = toRestore?.pick === "none" && url.key === "";
   const isUrgent = hasSteps || page.verdict.kind === "loss" || page.verdict.kind === "removal";
   const pick = (snapshot: string, isPointer: boolean) => {
     setUrl({ snapshot });
@@ -41,8 +44,22 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
               onSteps={hasSteps ? () => setUrl({ snapshot: null, key: null }) : null}
             />
           )}
+          {pickedId === toRestore?.complete?.id && (
+            <p className={css.note}>This is the newest complete snapshot. {toRestore.reason}</p>
+          )}
           {pickedId === null && hasSteps && <NextSteps steps={page.steps} dc={dc} />}
-          {pickedId === null && !hasSteps && (
+          {pickedId === null && !hasSteps && mustChoose && (
+            <section aria-label="Choose a snapshot">
+              <header className={css.tools}>
+                <h2>Choose a snapshot</h2>
+              </header>
+              <BothSnapshots
+                choice={toRestore}
+                hrefOf={(snapshot) => timelineHref(dc, { ...url, snapshot })}
+              />
+            </section>
+          )}
+          {pickedId === null && !hasSteps && !mustChoose && (
             <p className={css.note}>Pick a snapshot to see what a restore would bring back.</p>
           )}
         </div>

@@ -3,7 +3,7 @@ import type { DatacenterPage, Timeline } from "#core/monitoring/datacenters/cont
 
 /**
  * The snapshot beside the timeline: the user's choice, the last one with the searched key, or the server's choice. null
- * while the steps for a lost leader take its place.
+ * while the steps for a lost leader take its place, or if the user has to choose.
  */
 export function pickedIdOf(
   url: DatacenterUrl,
@@ -12,5 +12,7 @@ export function pickedIdOf(
 ): string | null {
   if (url.snapshot !== null) return url.snapshot;
   if (url.key !== "") return timeline?.key?.snapshotId ?? null;
-  return page === undefined || page.steps.length > 0 ? null : page.pickedId;
+  return page === undefined || page.steps.length > 0 || page.toRestore?.pick === "none"
+    ? null
+    : page.pickedId;
 }

@@ -24,6 +24,7 @@ import { FromTo } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { PassedPanel, PreflightPanel } from "./preflight-panel.tsx";
 import { type ReviewParams, type ReviewState, useReview } from "./use-review.ts";
+import { WhichSnapshot } from "./which-snapshot.tsx";
 
 const NewServers = lazy(() => import("./new-servers.tsx").then((module) => ({ default: module.NewServers })));
 
@@ -57,6 +58,7 @@ function Body({ review, facts, name }: BodyProps) {
   const [draft, setDraft] = useState(emptyDraft);
   const reason = useRef<HTMLTextAreaElement>(null);
   const { preflight, health } = review;
+  const { clusterId, datacenter } = review.snapshot ?? {};
   const isOutOfReach =
     health?.tokenProblem !== undefined || (health !== undefined && troubleOf(health) !== null);
   function checkNewServers() {
@@ -77,6 +79,13 @@ function Body({ review, facts, name }: BodyProps) {
           </Note>
         )}
         <Loss name={name} isEmpty={isTargetEmpty(preflight)} takenAt={facts.takenAt} />
+        {clusterId && datacenter && (
+          <WhichSnapshot
+            dc={{ clusterId, datacenter }}
+            snapshotId={facts.id}
+            hasNewServers={review.hasNewServers}
+          />
+        )}
         <FromTo review={review} onTarget={changeTarget} />
         {health !== undefined && review.can.allowed && (review.hasNewServers || isOutOfReach) && (
           <Suspense>

@@ -1,23 +1,28 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
-import { Prefetch } from "#app/_server/prefetch.tsx";
+import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
+import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { drillListQuery } from "#app/(console)/drills/index.ts";
+import { ChooseSnapshot } from "../_components/choose-snapshot.tsx";
 import { NewRestore } from "../_components/new-restore.tsx";
-import { newRestoreParams } from "../_lib/url.ts";
+import { sourceParams } from "../_lib/url.ts";
 import { preflightQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "New restore" };
 
 export default async function NewRestorePage(props: Search) {
-  const { snapshot, preflight } = await readUrl(newRestoreParams, props);
-  // A restore starts on the page of its datacenter, where the snapshot is picked.
-  if (snapshot === null && preflight === null) redirect("/");
+  const { snapshot, preflight, cluster, datacenter, servers } = await readUrl(sourceParams, props);
+  if (snapshot === null && preflight === null) return chooseFirst(cluster, datacenter, servers === "new");
   const queries = [
     ...(snapshot === null
       ? []
-      : [snapshotDetailQuery(snapshot), drillListQuery({ snapshotId: snapshot, limit: 1 })]),
+      : [
+          snapshotDetailQuery(snapshot),
+          drillListQuery({ snapshotId: snapshot, limit: 1 }),
+          sourceQueries(snapshot),
+        ]),
     ...(preflight === null ? [] : [preflightQuery(preflight)]),
   ];
   return (
@@ -25,4 +30,21 @@ export default async function NewRestorePage(props: Search) {
       <NewRestore />
     </Prefetch>
   );
+}
+
+function chooseFirst(clusterId: string | null, datacenter: string | null, hasNewServers: boolean) {
+  // A restore starts on the page of its datacenter, where the snapshot is picked.
+  if (clusterId === null || datacenter === null) redirect("/");
+  const dc = { clusterId, datacenter };
+  return (
+    <Prefetch queries={[datacenterPageQuery(dc)]}>
+      <ChooseSnapshot dc={dc} hasNewServers={hasNewServers} />
+    </Prefetch>
+  );
+}
+
+/** The page of the snapshot's datacenter says which snapshot Snapkeep would restore. */
+async function sourceQueries(snapshotId: string) {
+  const { clusterId, datacenter } = (await prefetched(snapshotDetailQuery(snapshotId))) ?? {};
+  return clusterId && datacenter ? [datacenterPageQuery({ clusterId, datacenter })] : [];
 }

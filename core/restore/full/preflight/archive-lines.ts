@@ -29,10 +29,12 @@ type Since = {
   changes: Impact["total"] | null;
   /** The raft indexes of two clusters can't be compared. */
   isSameHistory: boolean;
+  /** The time of a newer snapshot that could be restored instead. */
+  newerAt?: string | undefined;
 };
 
 /** Compares the snapshot's age with the changes since. A null index is unknown. */
-export function ageLine({ ageMs, ...since }: Since & { ageMs: number }): CheckResult {
+export function ageLine({ ageMs, newerAt, ...since }: Since & { ageMs: number }): CheckResult {
   const { changes } = since;
   if (changes !== null && changes.reverts + changes.disappears === 0)
     return changes.comesBack === 0
@@ -45,7 +47,10 @@ export function ageLine({ ageMs, ...since }: Since & { ageMs: number }): CheckRe
   return warning("age", `The snapshot is ${duration(ageMs)} older than the live data`, {
     reason: "older",
     detail: writesSince(since),
-    todo: "Review the impact below.",
+    todo:
+      newerAt === undefined
+        ? "Review the impact below."
+        : `Check whether you chose the right snapshot: there is a newer one, of ${moment(newerAt)}.`,
     accept: `I accept losing the last ${duration(ageMs)} of writes`,
   });
 }

@@ -3,6 +3,7 @@ import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import type { FindToRestore } from "../choice/service.ts";
 import type { Impact } from "../contract.ts";
 import type { CheckResult } from "./line.ts";
 
@@ -14,6 +15,7 @@ export type PreflightDeps = {
   health: HealthMonitor;
   clock: Clock;
   fingerprintKey: string;
+  findToRestore: FindToRestore;
   /** Other operations in the same datacenter. */
   running: (clusterId: string, datacenter: string) => Promise<{ restores: number; partialRestores: number }>;
 };

@@ -47,6 +47,8 @@ export type TargetAndSnapshot = {
   isOwnSnapshot: boolean;
   /** Snapkeep knows which token took the snapshot, so it has one afterwards. */
   hasOwnToken: boolean;
+  /** Then writes are lost although the target has none. */
+  hasNewerSnapshot: boolean;
 };
 
 /** Marks the warnings that leave nothing to decide. They stay warnings, because scripts and the next steps rely on them. */
@@ -60,10 +62,11 @@ export function markExpected(lines: readonly CheckResult[], about: TargetAndSnap
 
 function isExpected(
   { name, reason }: CheckResult,
-  { isOwnSnapshot, hasOwnToken }: TargetAndSnapshot,
+  { isOwnSnapshot, hasOwnToken, hasNewerSnapshot }: TargetAndSnapshot,
 ): boolean {
   if (name === "same_cluster") return isOwnSnapshot;
   if (name === "token") return reason === "gone" && isOwnSnapshot && hasOwnToken;
   if (name === "nodes") return reason === "gone";
-  return name === "age" || name === "sessions" || name === "node_ids";
+  if (name === "age") return !hasNewerSnapshot;
+  return name === "sessions" || name === "node_ids";
 }

@@ -1,6 +1,8 @@
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
 import { toAppError } from "#core/kernel/errors.ts";
+import { suggestedOf } from "../choice/describe.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
 import { ageLine, damagedLine } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
@@ -73,6 +75,15 @@ export function createPreflightChecks(deps: PreflightDeps) {
     });
   }
 
+  /** The time of the snapshot that Snapkeep would restore instead, if that is newer. */
+  async function newerThan({ clusterId, datacenter, takenAt }: SnapshotDetail, target: PreflightTarget) {
+    const choice = await deps.findToRestore(
+      clusterId === null || datacenter === null ? target : { clusterId, datacenter },
+    );
+    const suggestedAt = choice === null ? "" : suggestedOf(choice).takenAt;
+    return suggestedAt > takenAt ? suggestedAt : undefined;
+  }
+
   async function runAll(target: PreflightTarget, context: PreflightContext): Promise<PreflightFindings> {
     const snapshot = await snapshots.get(target.snapshotId);
     context.onPhase("target");
@@ -104,7 +115,9 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const ageMs = Math.max(0, clock.nowMs() - Date.parse(snapshot.takenAt));
     const index = liveIndex ?? current.raftIndex;
     const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
+    const newerAt = await newerThan(snapshot, target);
     const age = ageLine({
+      newerAt,
       ageMs,
       snapshotIndex: snapshot.raftIndex,
       liveIndex: index,
@@ -113,6 +126,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     });
     const all = markExpected([...found.lines, ...lines, age], {
       isTargetEmpty: impact?.isTargetEmpty === true,
+      hasNewerSnapshot: newerAt !== undefined,
       isOwnSnapshot: snapshot.clusterId === target.clusterId && snapshot.datacenter === target.datacenter,
       hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(() => null))?.tokenAccessorId != null,
     });

@@ -59,8 +59,8 @@ export const fleetColumns = (
     columnClass: css.age,
     sortFirst: "descending",
     // By age. Having none is the worst.
-    sortBy: ({ suggestedAt }) => (suggestedAt === null ? 0 : -Date.parse(suggestedAt)),
-    cell: ({ suggestedAt }) => (suggestedAt === null ? "None" : <Age at={suggestedAt} />),
+    sortBy: ({ lastGoodAt }) => (lastGoodAt === null ? 0 : -Date.parse(lastGoodAt)),
+    cell: ({ lastGoodAt }) => (lastGoodAt === null ? "None" : <Age at={lastGoodAt} />),
   },
   ...factNames.map(
     (name): Column<FleetRow> => ({

@@ -1,0 +1,28 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contract.ts";
+import { Link } from "../controls/link.tsx";
+import { useNow } from "../text/time.tsx";
+import { pointInTime } from "./restore-words.ts";
+import { Way, Ways } from "./ways.tsx";
+
+type Props = { choice: SnapshotChoice; hrefOf: (snapshotId: string) => string };
+
+/** The latest snapshot and the newest complete one. Either loses something, so neither button stands out. */
+export function BothSnapshots({ choice: { latest, complete, reason }, hrefOf }: Props) {
+  const now = useNow(60_000);
+  const way = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (
+    <Way title={`The ${name} one, of ${pointInTime(takenAt, now)}`} text={`It has ${countsText}. ${loses}`}>
+      <Button component={Link} href={hrefOf(id)}>
+        Use the {name} one
+      </Button>
+    </Way>
+  );
+  return (
+    <Ways reason={`${reason} Snapkeep can't know whether that was intended.`}>
+      {way("latest", latest, "A partial restore can add the missing records afterwards.")}
+      {complete !== null && way("complete", complete, "It lacks everything that was written later.")}
+    </Ways>
+  );
+}

@@ -1,0 +1,39 @@
+import { lostWords } from "#core/inspect/changes/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
+import type { Candidate, Choice } from "./choose.ts";
+import type { OfferedSnapshot, SnapshotChoice } from "./contract.ts";
+
+/** A choice as pages, the API and the command show it. */
+export function describeChoice(choice: Choice): SnapshotChoice {
+  const latest = toOffered(choice.latest);
+  if (choice.pick === "latest") return onlyLatest(latest);
+  const { pick, complete, lacks } = choice;
+  const what = lostWords(
+    lacks.map((lack) => ({ ...lack, usual: Math.max(lack.usual, complete.counts[lack.name] ?? 0) })),
+  );
+  const days = Math.floor(Math.min(...lacks.map(({ forMs }) => forMs)) / dayMs);
+  const reason =
+    pick === "complete"
+      ? `The latest snapshot lacks ${what}, so it may be from after an accident.`
+      : `The latest snapshot lacks ${what}, which had been gone for ${countOf(days, "day")}.`;
+  return { pick, latest, complete: toOffered(complete), reason };
+}
+
+export function onlyLatest(latest: { id: string; takenAt: string; countsText?: string }): SnapshotChoice {
+  const { id, takenAt, countsText = "" } = latest;
+  return { pick: "latest", latest: { id, takenAt, countsText }, complete: null, reason: "" };
+}
+
+/** The one to restore. Where a user would have to choose, programs get the latest. */
+export const suggestedOf = ({ pick, latest, complete }: SnapshotChoice): OfferedSnapshot =>
+  pick === "complete" ? (complete ?? latest) : latest;
+
+function toOffered({ id, atMs, counts: { keys, acl, config } }: Candidate): OfferedSnapshot {
+  const words = [
+    ...(keys === undefined ? [] : [countOf(keys, "key")]),
+    ...(acl ? [countOf(acl, "ACL record")] : []),
+    ...(config ? [countOf(config, "config entry", "config entries")] : []),
+  ];
+  return { id, takenAt: new Date(atMs).toISOString(), countsText: allOf(words) };
+}

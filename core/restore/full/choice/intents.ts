@@ -1,0 +1,49 @@
+import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import { countedAs, type StoredLoss } from "#core/inspect/changes/index.ts";
+import { parseFacts, removedByUndo } from "#core/restore/partial/index.ts";
+import type { Intent } from "./choose.ts";
+import type { ChoiceStore } from "./store.ts";
+
+/** What users have done in a datacenter that can explain lower counts. */
+export type Decisions = {
+  losses: readonly StoredLoss[];
+  restores: Awaited<ReturnType<ChoiceStore["restores"]>>;
+  partialRestores: Awaited<ReturnType<ChoiceStore["partialRestores"]>>;
+};
+
+export async function intentsOf(
+  { losses, restores, partialRestores }: Decisions,
+  countsOf: (snapshotId: string) => Promise<RecordCounts | null>,
+): Promise<Intent[]> {
+  const intents = losses.filter(({ markedBy }) => markedBy !== null).flatMap(ofLoss);
+  const sentMs = (id: string | null) =>
+    restores.find((one) => one.id === id)?.firstByteSentAt?.getTime() ?? 0;
+  for (const { id, snapshotId, returnOf } of restores) {
+    if (restores.some((later) => later.returnOf === id)) continue;
+    // A rollback only rejects what its restore had written. An accident before that is still one.
+    intents.push({ fromMs: sentMs(returnOf), untilMs: sentMs(id), left: (await countsOf(snapshotId)) ?? {} });
+  }
+  for (const row of partialRestores) {
+    const appliedMs = row.appliedAt?.getTime() ?? 0;
+    const deleted = parseFacts(row).counts.delete;
+    if (row.undoneAt !== null)
+      intents.push({ fromMs: appliedMs, untilMs: row.undoneAt.getTime(), removed: removedByUndo(row) });
+    else if (deleted > 0) {
+      // A plan only deletes what its snapshot lacks.
+      const least = (await countsOf(row.snapshotId)) ?? {};
+      intents.push({ untilMs: appliedMs, removed: { keys: deleted, config: deleted }, least });
+    }
+  }
+  return intents;
+}
+
+/** A mark only excuses its own records, not another accident that is open beside it. */
+function ofLoss({ parts, falls, snapshotAt, grewAt }: StoredLoss): Intent[] {
+  const left = Object.fromEntries(falls.map((fall) => [fall.name, fall.left]));
+  const removed: Record<string, number> = {};
+  for (const { kind, count } of parts) removed[countedAs(kind)] = (removed[countedAs(kind)] ?? 0) + count;
+  return [
+    { untilMs: (snapshotAt ?? grewAt).getTime(), removed },
+    { untilMs: grewAt.getTime(), left },
+  ];
+}

@@ -1,0 +1,80 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import { type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Candidate, chooseSnapshot, missedForMs } from "./choose.ts";
+import type { SnapshotChoice } from "./contract.ts";
+import { describeChoice } from "./describe.ts";
+import { intentsOf } from "./intents.ts";
+import { burstMs } from "./lacks.ts";
+import type { ChoiceStore } from "./store.ts";
+
+/** Finds the snapshot for a full restore of a datacenter. null: it has no good one. */
+export type FindToRestore = (dc: Datacenter) => Promise<SnapshotChoice | null>;
+
+type Deps = {
+  store: ChoiceStore;
+  snapshots: Pick<SnapshotService, "get" | "lastSuggested">;
+  /** From the summary or the index of a snapshot. null: it has neither. */
+  countsOf: (snapshotId: string) => Promise<RecordCounts | null>;
+  /** The large losses that are open, and all that were marked as intended. */
+  lossesIn: (dc: Datacenter) => Promise<StoredLoss[]>;
+};
+
+/** Usually only the newest snapshot waits for its summary. After Snapkeep's own restore, its later copies do. */
+const uncountedMax = 200;
+
+export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: Deps): FindToRestore {
+  /** An open page asks every few seconds, and a month can have thousands of snapshots. */
+  const known = new Map<string, { basis: string; choice: SnapshotChoice }>();
+
+  /** A copy that is only in its destination has no index, but its verification has counted its keys. */
+  async function count(id: string): Promise<RecordCounts> {
+    const counts = await countsOf(id);
+    if (counts !== null) return counts;
+    const records = (await snapshots.get(id).catch(() => null))?.records ?? [];
+    return records.length === 0 ? {} : { keys: records.find(({ name }) => name === "KVS")?.count ?? 0 };
+  }
+
+  async function readEarlier(dc: Datacenter, latest: Candidate, since: Date): Promise<Candidate[]> {
+    const uncounted = new Map((await store.restorable(dc, since)).map(({ id, takenAt }) => [id, takenAt]));
+    const all: Candidate[] = [];
+    for (const { id, takenAt, countsJson, isTaken } of await store.summaries(dc, since)) {
+      const counts = storedCounts.readOr(countsJson, null);
+      if (counts === null) continue;
+      const isRestorable = uncounted.delete(id);
+      if (isTaken || isRestorable) all.push({ id, atMs: takenAt.getTime(), counts, isRestorable });
+    }
+    for (const [id, takenAt] of [...uncounted].slice(0, uncountedMax))
+      all.push({ id, atMs: takenAt.getTime(), counts: await count(id), isRestorable: true });
+    return all
+      .filter(({ id, atMs }) => id !== latest.id && atMs <= latest.atMs)
+      .sort((a, b) => b.atMs - a.atMs);
+  }
+
+  return async function findToRestore(dc) {
+    const row = (await snapshots.lastSuggested([dc])).get(keyOf(dc));
+    if (row === undefined) return null;
+    const atMs = Date.parse(row.takenAt);
+    const losses = await lossesIn(dc);
+    // An open loss only says how far to look back. The counts decide whether its records are still missing.
+    const lostMs = losses.flatMap(
+      ({ endedAt, snapshotAt }) => (endedAt === null && snapshotAt?.getTime()) || [],
+    );
+    const sinceMs = Math.min(atMs - missedForMs, ...lostMs);
+    // A burst at the start of the period is only recognized by what came before it.
+    const since = new Date(sinceMs - 2 * burstMs);
+    const restores = await store.restores(dc, since);
+    const decisions = { losses, restores, partialRestores: await store.partialRestores(dc, since) };
+    const basis = JSON.stringify([row.id, await store.sizes(dc, since), decisions]);
+    const last = known.get(keyOf(dc));
+    if (last?.basis === basis) return last.choice;
+
+    const latest = { id: row.id, atMs, counts: await count(row.id), isRestorable: true };
+    const intents = await intentsOf(decisions, countsOf);
+    const earlier = await readEarlier(dc, latest, since);
+    const choice = describeChoice(chooseSnapshot(latest, earlier, { intents, sinceMs }));
+    known.set(keyOf(dc), { basis, choice });
+    return choice;
+  };
+}

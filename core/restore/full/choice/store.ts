@@ -1,0 +1,60 @@
+import { isFoundCopySql, notReplacedSql } from "#core/backup/snapshots/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+
+export type ChoiceStore = ReturnType<typeof createChoiceStore>;
+
+/** A month of snapshots every minute fits. */
+const rowsMax = 50_000;
+const restorableSql = `FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
+  AND ("mode" <> 'file' OR ${isFoundCopySql}) AND ${notReplacedSql('"id"')}`;
+const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+
+/** Reads what other features have stored about the snapshots and restores of a datacenter. */
+export function createChoiceStore({ prisma }: Database) {
+  async function restorable(dc: Datacenter, side: "<" | ">=", time: Date, limit: number) {
+    const rows = await prisma.$queryRawUnsafe<{ id: string; takenAt: Date | string }[]>(
+      `SELECT "id", "takenAt" ${restorableSql} AND "takenAt" ${side} ? ORDER BY "takenAt" DESC, "id" DESC LIMIT ${limit}`,
+      dc.clusterId,
+      dc.datacenter,
+      time,
+    );
+    return rows.map(({ id, takenAt }) => ({ id, takenAt: new Date(takenAt) }));
+  }
+
+  return {
+    /** Good snapshots and found copies from a time on, and the last one before it. Newest first. */
+    restorable: async (dc: Datacenter, since: Date) => [
+      ...(await restorable(dc, ">=", since, rowsMax)),
+      ...(await restorable(dc, "<", since, 1)),
+    ],
+    /** Summaries outlive their snapshots, so they show a history that retention has thinned out. */
+    summaries: (dc: Datacenter, since: Date) =>
+      prisma.snapshotChange.findMany({
+        where: { ...only(dc), takenAt: { gte: since } },
+        orderBy: { takenAt: "desc" },
+        take: rowsMax,
+        select: { id: true, takenAt: true, countsJson: true, isTaken: true },
+      }),
+    /** These numbers change when a snapshot is added, counted, damaged or deleted. */
+    sizes: async (dc: Datacenter, since: Date) => [
+      await prisma.snapshot.count({ where: { ...only(dc), state: "verified" } }),
+      await prisma.snapshotChange.count({ where: { ...only(dc), takenAt: { gte: since } } }),
+    ],
+    /** The restores that have replaced the data, or may have. */
+    restores: (dc: Datacenter, since: Date) =>
+      prisma.restore.findMany({
+        where: {
+          ...only(dc),
+          firstByteSentAt: { gte: since },
+          state: { in: ["running", "interrupted", "succeeded", "unknown"] },
+        },
+        select: { id: true, snapshotId: true, returnOf: true, firstByteSentAt: true },
+      }),
+    partialRestores: (dc: Datacenter, since: Date) =>
+      prisma.recovery.findMany({
+        where: { ...only(dc), appliedAt: { gte: since } },
+        select: { snapshotId: true, appliedAt: true, undoneAt: true, countsJson: true, selectionJson: true },
+      }),
+  };
+}
