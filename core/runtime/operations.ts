@@ -77,7 +77,7 @@ export function createOperations(deps: OperationDeps) {
     ...createMarkOperations({ ...deps, store: deps.stores.lossRows }),
     ...createLossOperations(deps),
     ...createComparisonOperations(deps),
-    ...createPartialRestoreOperations(deps),
+    ...createPartialRestoreOperations({ ...deps, findLoss: deps.stores.lossRows.recordsOf }),
     ...createDifferenceOperations(deps),
     ...createDrillOperations(deps),
     ...createRestoreOperations(deps),

@@ -29,3 +29,11 @@ export function kindWords(kind: RecordKind, typeName: string): Words {
 /** The name of a row in a table of record types. */
 export const kindTitle = ({ kind, typeName }: { kind: RecordKind; typeName: string }): string =>
   kindWords(kind, typeName || kind).title;
+
+const builtInPolicies = ["00000000-0000-0000-0000-000000000001", "00000000-0000-0000-0000-000000000002"];
+
+/** Whether Consul creates this config entry or policy itself, and protects it from changes. */
+export function isConsulsOwn(kind: string, identity: string): boolean {
+  if (kind === "config-entry") return identity.startsWith("bound-api-gateway/");
+  return kind === "acl-policy" && builtInPolicies.includes(identity);
+}

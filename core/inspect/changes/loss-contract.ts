@@ -7,12 +7,15 @@ const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
 const onlyMissing = z.literal(true);
 const restorableKind = z.enum(lossKinds).exclude(["kv", "node", "service"]);
 
-/** A selection for the plan of a partial restore. It only changes a config entry that has lost a part. */
+/** Narrows a selection to the records of this loss. */
+const lossId = z.string().optional();
+
+/** A selection for the plan of a partial restore. Without `onlyMissing`, it adds lost items to their config entries. */
 const missingSelection = z.union([
-  z.object({ keyId: z.string(), onlyMissing }),
-  z.object({ prefix: z.string(), onlyMissing }),
-  z.object({ kind: restorableKind, identity: z.string(), onlyMissing: z.boolean() }),
-  z.object({ kind: restorableKind, onlyMissing }),
+  z.object({ keyId: z.string(), onlyMissing, lossId }),
+  z.object({ prefix: z.string(), onlyMissing, lossId }),
+  z.object({ kind: restorableKind, identity: z.string(), onlyMissing: z.boolean(), lossId }),
+  z.object({ kind: restorableKind, onlyMissing: z.boolean(), lossId }),
 ]);
 
 /** The missing keys of one folder, one missing key, or the missing records of another type. Locks never count. */

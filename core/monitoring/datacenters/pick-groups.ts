@@ -1,9 +1,10 @@
 import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
+import { isConsulsOwn } from "#core/engine/archive/names.ts";
 import { type ComingBack, lossWords, type MissingPart } from "#core/inspect/changes/contract.ts";
 import { createRoutine } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
-import { isConsulsOwn, selectionsMax } from "#core/restore/partial/contract.ts";
+import { selectionsMax } from "#core/restore/partial/contract.ts";
 import { groupNamesMax, type PickGroup } from "./contract.ts";
 import { named, say } from "./phrase.ts";
 

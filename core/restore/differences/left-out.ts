@@ -1,6 +1,7 @@
+import { isConsulsOwn } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { isElsewhere } from "#core/inspect/contents/contract.ts";
-import { isConsulsOwn, restorableKinds } from "#core/restore/partial/contract.ts";
+import { restorableKinds } from "#core/restore/partial/contract.ts";
 import { isLock } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, LeftOutReason } from "./contract.ts";
 

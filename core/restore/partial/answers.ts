@@ -13,7 +13,8 @@ import { isNameRefused } from "./keys.ts";
 
 export type ChangeOutcome = {
   change: KeyChange;
-  kind: "done" | "stale" | "refused" | "unknown";
+  /** `matched`: it is stale, because someone else has made the same change. */
+  kind: "done" | "matched" | "stale" | "refused" | "unknown";
   /** The ModifyIndex of the write. 0: unknown or deleted. */
   index: number;
   text: string;

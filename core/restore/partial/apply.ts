@@ -4,7 +4,7 @@ import { toApplyChange } from "./key-changes.ts";
 import { needsWrite, type PlanItem, parsePlanItem } from "./plan-item.ts";
 import { putRecord } from "./put-record.ts";
 import { type ItemResult, type Journal, openJournal } from "./results.ts";
-import { type Ended, movedText, type RunDeps, unknownIndexText } from "./run.ts";
+import { type Ended, matchedText, movedText, type RunDeps, unknownIndexText } from "./run.ts";
 import { createWriting } from "./writing.ts";
 
 /**
@@ -54,6 +54,8 @@ function toResult({ change, kind, index, text }: ChangeOutcome): ItemResult & { 
         index,
         text: index === 0 && change.to !== null ? unknownIndexText : text,
       };
+    case "matched":
+      return { n, result: kind, index: 0, text: matchedText };
     case "stale":
       return { n, result: "conflict", index: 0, text: movedText };
     case "refused":

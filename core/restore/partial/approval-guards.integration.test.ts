@@ -35,7 +35,11 @@ function run(
   caller: Caller,
   cause?: RequestContext["cause"],
 ): Promise<unknown> {
-  const operation = createPartialRestoreOperations({ ...fixture.services, approvals: approvals() })[name];
+  const operation = createPartialRestoreOperations({
+    ...fixture.services,
+    approvals: approvals(),
+    findLoss: () => expect.unreachable(),
+  })[name];
   return fixture.act(
     caller,
     async (context) => operation.run(context, { ...input, accepted: [], strict: false }),

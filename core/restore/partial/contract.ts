@@ -3,7 +3,6 @@ import { keyName } from "#core/inspect/contents/contract.ts";
 import { consulToken } from "#core/kernel/consul-token.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
-  consulsOwn,
   partialRestoreActions,
   partialRestoreResults,
   partialRestoreStates,
@@ -16,21 +15,26 @@ export * from "./names.ts";
 // Partial restores: selected parts of a snapshot are compared with a live datacenter, applied without overwriting other
 // changes, and can be undone.
 
-export function isConsulsOwn(kind: string, identity: string): boolean {
-  if (kind === "config-entry") return consulsOwn.configEntries.some((own) => identity.startsWith(`${own}/`));
-  return kind === "acl-policy" && consulsOwn.policies.some((own) => own === identity);
-}
-
 /** Existing keys and records stay unchanged, whatever their values. */
 const onlyMissing = z.boolean().optional();
+/**
+ * Narrows the selection to the records of this loss, and only adds them. Without `onlyMissing`, that includes the sources
+ * and services that an existing config entry has lost.
+ */
+const lossId = z.string().min(1).max(200).optional();
 export const selection = z.union([
   /** A key's bytes in base64url, as the contents pages name keys. */
-  z.object({ keyId: z.string().min(1).max(200_000), onlyMissing }),
+  z.object({ keyId: z.string().min(1).max(200_000), onlyMissing, lossId }),
   /** All keys with this prefix. An empty prefix means every key. */
-  z.object({ prefix: z.string().max(2_000), onlyMissing }),
-  z.object({ kind: z.enum(restorableKinds), identity: z.string().min(1).max(20_000), onlyMissing }),
+  z.object({ prefix: z.string().max(2_000), onlyMissing, lossId }),
+  z.object({ kind: z.enum(restorableKinds), identity: z.string().min(1).max(20_000), onlyMissing, lossId }),
   /** All missing records of a kind. Strict, so that an invalid identity doesn't select them all. */
-  z.strictObject({ kind: z.enum(restorableKinds), onlyMissing: z.literal(true) }),
+  z
+    .strictObject({ kind: z.enum(restorableKinds), onlyMissing, lossId })
+    .refine(
+      (one) => one.onlyMissing === true || one.lossId !== undefined,
+      "Add an identity, or set onlyMissing",
+    ),
 ]);
 export type Selection = z.infer<typeof selection>;
 /** A plan from a comparison names its folders and record types, because it can have 200,000 single keys. */
@@ -67,7 +71,7 @@ export const partialRestoreItem = z.object({
   closed: z.string().nullable(),
   /** The differences: value, flags, or field names for other kinds. */
   parts: z.array(z.string()),
-  /** The permissions of an ACL token. Otherwise empty. */
+  /** The permissions of an ACL token, or the sources and services that change in a config entry. Otherwise empty. */
   detail: z.string(),
   /** null until the plan was applied. */
   result: z.enum(partialRestoreResults).nullable(),
@@ -87,6 +91,8 @@ const planWarning = z.object({
     "token",
     "deleted_tokens",
     "links",
+    "changed_acls",
+    "dropped_fields",
   ]),
   title: z.string(),
   detail: z.string(),
@@ -102,6 +108,7 @@ const counts = z.object({
   delete: z.number(),
   unchanged: z.number(),
   applied: z.number(),
+  matched: z.number(),
   conflict: z.number(),
   refused: z.number(),
   unknown: z.number(),
@@ -174,7 +181,7 @@ export type PartialRestoreListInput = z.input<typeof partialRestoreListInput>;
 
 export const partialRestoreRef = z.object({ id: z.string().min(1).max(60) });
 export const partialRestoreItemsInput = partialRestoreRef.extend({
-  /** A list with commas of create, update, delete, unchanged, conflict, refused, applied, undone, undo_conflict, unknown. */
+  /** A list with commas of create, update, delete, unchanged, conflict, refused, applied, matched, undone, undo_conflict, unknown. */
   show: z.string().max(120).optional(),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(500).default(100),

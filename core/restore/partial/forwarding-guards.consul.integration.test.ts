@@ -21,6 +21,7 @@ const wanted: Wanted = {
   records: [{ ...selection, fields: { Kind: entry.Kind, Entry: { ...entry, Protocol: "grpc" } } }],
   keys: new Map(),
   allKeys: 0,
+  absent: { prefixes: new Set(), keys: new Set() },
   acls: [],
   vaults: [],
   elsewhere: new Set(),

@@ -15,7 +15,7 @@ export async function withLeftToDo(files: PartialRestoreFiles, id: string, facts
     const item = parsePlanItem(text);
     if (!needsWrite(item)) continue;
     const result = results.of.get(item.n)?.result;
-    if (result !== "applied") {
+    if (result !== "applied" && result !== "matched") {
       const cause = result === "conflict" || result === "refused" ? result : "unwritten";
       missing = withMissing(missing, cause, [item.label]);
     } else if (isAclKind(item.kind)) steps.add("cachedAcls");

@@ -6,7 +6,8 @@ const todos = {
   hidden: "Create a new plan with an ACL token that can read everything you selected.",
   leftOut: "The notes say why the plan leaves something out. Fix that, then create a new plan.",
   unsupported: "Restore the whole snapshot to get the keys that a partial restore can't write.",
-  conflict: "Check what others have changed in the meantime. To overwrite it, create a new plan.",
+  conflict:
+    "What an application or a user has written since the plan stays. Check that your applications work with it.",
   refused: "Fix the error that Consul has reported, then create a new plan.",
   unwritten: "Create a new plan to restore the rest.",
 };

@@ -15,12 +15,6 @@ export type RestorableKind = (typeof restorableKinds)[number];
 
 export const isAclKind = (kind: string): boolean => kind.startsWith("acl-");
 
-/** Config entries and policies that Consul creates itself and protects from changes. */
-export const consulsOwn = {
-  configEntries: ["bound-api-gateway"],
-  policies: ["00000000-0000-0000-0000-000000000001", "00000000-0000-0000-0000-000000000002"],
-} as const;
-
 /**
  * - `planning`, `planned`: nothing was written.
  * - `applied`: the datacenter has everything that was selected. `partial`: some of it was left out of the plan, skipped
@@ -64,7 +58,10 @@ export const partialRestoreActions = ["create", "update", "unchanged", "delete"]
 /** How many keys and records a plan changes. */
 export const countWrites = (counts: Record<"create" | "update" | "delete", number>): number =>
   counts.create + counts.update + counts.delete;
-/** The result of an item. `conflict`: it was skipped, because it has changed since the plan was created. */
+/**
+ * The result of an item. `conflict`: it was skipped, because it has changed since the plan was created. `matched`: someone
+ * else has made the planned change since then, so an undo leaves it alone.
+ */
 export const partialRestoreResults = [
   "applied",
   "conflict",
@@ -72,4 +69,5 @@ export const partialRestoreResults = [
   "unknown",
   "undone",
   "undo_conflict",
+  "matched",
 ] as const;

@@ -10,6 +10,7 @@ import {
   applyInput,
   countWrites,
   onePartialRestore,
+  type PlanInput,
   partialRestoreItemsInput,
   partialRestoreItemsPage,
   partialRestoreListInput,
@@ -19,6 +20,7 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
+import { type FindLoss, readLosses } from "./loss-records.ts";
 import { selectsAcls, toChoice } from "./selection.ts";
 import { labelOf } from "./selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
@@ -30,6 +32,7 @@ export function createPartialRestoreOperations(deps: {
   clusters: ClusterService;
   snapshots: SnapshotService;
   approvals: Pick<ApprovalService, "hold">;
+  findLoss: FindLoss;
 }) {
   const { partialRestores, clusters, snapshots, approvals } = deps;
   const targetOf = async (id: string) => {
@@ -45,6 +48,10 @@ export function createPartialRestoreOperations(deps: {
       throw error;
     });
     return from === null ? target : { ...target, scopes: [...target.scopes, from] };
+  };
+  const choose = async (input: PlanInput) => {
+    const datacenters = [input, await snapshots.scopeOf(input.snapshotId)];
+    return toChoice(input.selections, await readLosses(input.selections, datacenters, deps.findLoss));
   };
   const seen = {
     permission: "restore.read" as const,
@@ -93,7 +100,7 @@ export function createPartialRestoreOperations(deps: {
         createRestoreTarget({ clusters, snapshots }, (aim) => labelOf({ ...input, ...aim }))(context, input),
       before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
       run: async (context, input) => {
-        const request = { ...input, choose: async () => toChoice(input.selections) };
+        const request = { ...input, choose: () => choose(input) };
         return beginAfterCommit(
           context,
           await partialRestores.preparePlan(request, startedBy(context), context.tx),

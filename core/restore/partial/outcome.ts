@@ -19,6 +19,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: 
   const total = countWrites(counts) + leftOut;
   const words = [
     `${formatCount(counts.applied)} of ${formatCount(total)} ${counts.delete > 0 ? "restored or deleted" : "restored"}.`,
+    counts.matched > 0 ? `${formatCount(counts.matched)} already done by someone else.` : "",
     leftOut > 0 ? `${formatCount(leftOut)} left out of the plan.` : "",
     counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of changes in the meantime.` : "",
     counts.refused > 0 ? refusedWords(counts.refused, how) : "",
@@ -33,10 +34,11 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: 
       text: counts.unchanged > 0 ? "Everything already matched." : "There was nothing to restore.",
       audit: "ok",
     };
-  if (counts.applied === total) return { state: "applied", text, audit: "ok" };
+  const done = counts.applied + counts.matched;
+  if (done === total) return { state: "applied", text, audit: "ok" };
   if (counts.unknown > 0) return { state: "interrupted", text, audit: "unknown" };
   if (total === leftOut && counts.unchanged > 0) return { state: "partial", text, audit: "ok" };
-  if (counts.applied === 0) return { state: "failed", text: `Nothing was written. ${text}`, audit: "failed" };
+  if (done === 0) return { state: "failed", text: `Nothing was written. ${text}`, audit: "failed" };
   return stopped ? { state: "interrupted", text, audit: "failed" } : { state: "partial", text, audit: "ok" };
 }
 

@@ -19,14 +19,22 @@ import type { ValueSink } from "./files.ts";
 import { isLock } from "./locks.ts";
 import type { StoredValue } from "./plan-item.ts";
 import type { PlainFields } from "./records/kind.ts";
-import { type Choice, nameOfKey } from "./selection.ts";
+import { type Choice, listedName, nameOfKey } from "./selection.ts";
 
 export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
-export type WantedRecord = { kind: RestorableKind; identity: string; fields: PlainFields };
+/** `isEntryItem`: it is one source or service of a config entry. */
+export type WantedRecord = {
+  kind: RestorableKind;
+  identity: string;
+  fields: PlainFields;
+  isEntryItem?: true;
+};
 export type Wanted = {
   keys: Map<string, WantedKey>;
   /** All keys that a partial restore could write, selected or not. 0 if no key was selected. */
   allKeys: number;
+  /** The selected prefixes and single keys of which the snapshot has nothing. */
+  absent: { prefixes: Set<string>; keys: Set<string> };
   records: WantedRecord[];
   /** All ACL records, selected or not. Empty if none was selected. */
   acls: WantedRecord[];
@@ -55,9 +63,11 @@ export async function readWanted(
   signal: AbortSignal,
 ): Promise<Wanted> {
   const [elsewhere, ambiguous] = [new Set<string>(), new Set<string>()];
+  const absent = { prefixes: new Set(choice.prefixes), keys: new Set(choice.keys) };
   const wanted: Wanted = {
     keys: new Map(),
     allKeys: 0,
+    absent,
     records: [],
     acls: [],
     vaults: [],
@@ -71,6 +81,8 @@ export async function readWanted(
     const isHere = !isEnterpriseOnly(record);
     if (isHere) wanted.allKeys += 1;
     vaults.take(record.key);
+    absent.keys.delete(listedName(name));
+    for (const prefix of absent.prefixes) if (name.startsWith(prefix)) absent.prefixes.delete(prefix);
     if (!choice.wantsKey(name)) return;
     if (isHere ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
     if (!isHere) {
@@ -91,7 +103,7 @@ export async function readWanted(
     });
   };
   const other = (record: OtherRecord): void => {
-    const isWanted = choice.wantsRecord(record.kind, record.identity);
+    const isWanted = choice.wantsRecord(record);
     const isAcl = choice.hasAcls && isAclKind(record.kind);
     const found = isWanted || isAcl ? toWantedRecord(record) : null;
     if (found !== null && isWanted) wanted.records.push(found);

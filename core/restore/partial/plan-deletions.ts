@@ -116,7 +116,7 @@ async function* entryItems(
         closed: null,
         index: standOf(live),
         liveBytes: Buffer.byteLength(JSON.stringify(record)),
-        before: { at: plan.addRecord(record), flags: "0" },
+        before: { at: plan.addRecord({ ...record, atCreation: live.atCreation ?? {} }), flags: "0" },
       };
     }
   }

@@ -26,6 +26,8 @@ const planItem = z.object({
   kind: partialRestoreItem.shape.kind,
   /** The key's bytes in base64url, or the record's identity. */
   id: z.string(),
+  /** It is one source or service of a config entry. */
+  isEntryItem: z.literal(true).exactOptional(),
   label: z.string(),
   action: partialRestoreItem.shape.action,
   parts: z.array(z.string()),
@@ -38,7 +40,7 @@ const planItem = z.object({
   want: storedValue.nullable(),
   /** null if it didn't exist. */
   before: storedValue.nullable(),
-  /** The permissions of a token. */
+  /** The permissions of a token, or the items that change in a config entry. */
   detail: z.string().exactOptional(),
   /** For an existing token or role: its ID, and its links to deleted policies and roles, which any write erases. */
   deadLinks: z.object({ of: z.string(), ids: z.array(z.string()) }).exactOptional(),

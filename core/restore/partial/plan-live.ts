@@ -79,8 +79,8 @@ export async function readLive(
   for (const prefix of choice.prefixes) {
     for await (const { name, live } of list(reading, prefix)) {
       const want = wanted.keys.get(name);
-      if (want === undefined) found.liveOnly += 1;
-      else take(name, want, live);
+      if (want !== undefined) take(name, want, live);
+      else if (choice.wantsKey(name)) found.liveOnly += 1;
       if (plan.isFull()) await plan.flush();
     }
   }

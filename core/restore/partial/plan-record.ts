@@ -1,23 +1,24 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import type { RestorableKind } from "./contract.ts";
 import type { Appender } from "./files.ts";
 import { withMissingRules } from "./missing-rules.ts";
 import type { WantedRecord } from "./plan-archive.ts";
 import type { NewItem, StoredRecord } from "./plan-item.ts";
 import type { Reading } from "./read-keys.ts";
+import { itemChangeWords } from "./records/entry-items.ts";
 import { differingFields, endpointOf, fitted, type LiveRecord, standOf } from "./records/index.ts";
 import { type PlainFields, textIn, without } from "./records/kind.ts";
+import { unwrittenFields } from "./records/unknown-fields.ts";
 
 /** A record as it should be and as it is. */
-export type Compared = {
-  kind: RestorableKind;
-  identity: string;
+export type Compared = Omit<WantedRecord, "fields"> & {
   label: string;
   wanted: StoredRecord;
   live: LiveRecord | null;
   /** The fields that differ. */
   parts: string[];
+  /** Sentences about the stored fields that it loses. */
+  dropped: string[];
 };
 export type LeftOut = {
   /** The rest of the sentence "… is not included". */
@@ -38,11 +39,11 @@ export const isWritten = ({ live, parts }: Compared): boolean => live === null |
  */
 export async function compareRecord(
   reading: Reading,
-  { kind, identity, fields }: WantedRecord,
+  { fields, ...record }: WantedRecord,
   full: PlainFields,
-  how: { mayChange: boolean; isMissing: boolean },
+  how: { mayChange: boolean; isMissing: boolean; renameLinks: (body: PlainFields) => PlainFields },
 ): Promise<Compared | LeftOut | null> {
-  const endpoint = endpointOf(kind);
+  const endpoint = endpointOf(record.kind, record.isEntryItem);
   const ref = textIn(fields, "ID");
   let live: LiveRecord | null;
   try {
@@ -52,22 +53,48 @@ export async function compareRecord(
     return { why: `: ${await withMissingRules(reading, error.userMessage, endpoint.rights(full))}` };
   }
   if (live !== null && !how.mayChange) return null;
+  live &&= { ...live, body: how.renameLinks(live.body) };
+  const label = endpoint.label(full);
   const atCreation = (live === null && endpoint.atCreation?.(fields)) || {};
-  const isSame = live !== null && differingFields(full, live.body).length === 0;
-  const fit = isSame ? { body: full } : await fitted(endpoint, reading, { ...full, ...atCreation });
+  const unwritten = "Entry" in fields ? [] : unwrittenFields(fields, full, live);
+  const dropped = unwritten.map(
+    (name) => `${label} doesn't get its ${name} back, because Snapkeep doesn't know this field.`,
+  );
+  const same = { ...record, label, wanted: { body: full, ref, atCreation }, live, parts: [], dropped };
+  if (live !== null && differingFields(full, live.body).length === 0) return same;
+  const writable = await endpoint.writable?.(reading, { ...full, ...atCreation }, live);
+  const fit = await fitted(endpoint, reading, writable?.body ?? { ...full, ...atCreation });
   if ("refusal" in fit) return because(fit.refusal);
   const body = without(fit.body, new Set(Object.keys(atCreation)));
   const parts = live === null ? [] : differingFields(body, live.body);
-  return { kind, identity, label: endpoint.label(full), wanted: { body, ref, atCreation }, live, parts };
+  return {
+    ...same,
+    wanted: { body, ref, atCreation },
+    parts,
+    dropped: [...dropped, ...(writable?.dropped ?? [])],
+  };
 }
 
 const bytesOf = ({ body, ref }: StoredRecord): number => Buffer.byteLength(JSON.stringify({ body, ref }));
+
+function entryFacts({ kind, isEntryItem, wanted, live }: Compared): Pick<NewItem, "isEntryItem" | "detail"> {
+  if (isEntryItem) return { isEntryItem };
+  return kind === "config-entry" ? { detail: itemChangeWords(wanted.body, live?.body ?? {}) } : {};
+}
 
 /** Saves the values in the plan's file. */
 export function toRecordItem(compared: Compared, plan: Appender): NewItem {
   const { kind, identity: id, label, wanted, live, parts } = compared;
   const store = (record: StoredRecord) => ({ at: plan.addRecord(record), flags: "0" });
-  const common = { kind, id, label, parts, closed: null, snapshotBytes: bytesOf(wanted) };
+  const common = {
+    kind,
+    id,
+    label,
+    parts,
+    closed: null,
+    snapshotBytes: bytesOf(wanted),
+    ...entryFacts(compared),
+  };
   if (live === null)
     return { ...common, action: "create", index: 0, liveBytes: null, want: store(wanted), before: null };
   const before = { body: live.body, ref: live.ref };

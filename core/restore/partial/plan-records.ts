@@ -1,9 +1,10 @@
+import { entryItemNames, ownerOf } from "#core/engine/archive/index.ts";
 import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { lostPoliciesOf, needsOf } from "./acl/needs.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "./acl/plan-acls.ts";
-import { isAclKind, isConsulsOwn } from "./contract.ts";
+import { isAclKind } from "./contract.ts";
 import type { Appender } from "./files.ts";
 import { findForwarding, whyForwarded } from "./forwarding.ts";
 import type { Wanted, WantedRecord } from "./plan-archive.ts";
@@ -17,6 +18,9 @@ import {
   toRecordItem,
 } from "./plan-record.ts";
 import type { Reading } from "./read-keys.ts";
+import { entryIn } from "./records/config-entry.ts";
+import { toEntryItem } from "./records/entry-item.ts";
+import { filterItems } from "./records/entry-items.ts";
 import { differingFields, endpointOf, orderOf } from "./records/index.ts";
 import type { PlainFields } from "./records/kind.ts";
 import { type Choice, recordKey } from "./selection.ts";
@@ -54,6 +58,7 @@ export async function planRecords(sources: RecordSources, choice: Choice, wanted
     items,
     /** The records that are written as they are in the snapshot. */
     restored: own.filter(isWritten),
+    dropped: own.flatMap(({ dropped }) => dropped),
     acls,
     losingLinks: losing,
     notInSnapshot,
@@ -69,22 +74,26 @@ export async function planRecords(sources: RecordSources, choice: Choice, wanted
 }
 
 async function compareAll(planning: Planning, wanted: Wanted) {
-  const { acls, reading } = planning;
+  const { acls, choice, reading } = planning;
   const compared: Compared[] = [];
   const remarks: Remark[] = [];
   const leftOut: string[] = [];
   let existing = 0;
   // Grows in the loop. The value names the record that needs it.
-  const queue = new Map<WantedRecord, string | null>(inOrder(wanted.records).map((one) => [one, null]));
+  const queue = new Map<WantedRecord, string | null>(
+    inOrder(wanted.records).map((one) => [withWantedItems(one, choice), null]),
+  );
   const lost = new Set<WantedRecord>();
   for (const [record, neededBy] of queue) {
     reading.signal.throwIfAborted();
-    const endpoint = endpointOf(record.kind);
+    const endpoint = endpointOf(record.kind, record.isEntryItem);
     const body = endpoint.toBody(record.fields, acls.names);
     const label = endpoint.label(body);
     const found = await compare(planning, record, body);
     if (found === null) {
-      existing += neededBy === null ? 1 : 0;
+      const items = lostItemsOf(record, choice);
+      for (const item of items) queue.set(item, null);
+      existing += neededBy === null && items.length === 0 ? 1 : 0;
       // A needed record that exists isn't part of the plan, so it gets no links, unless a needed role has lost it.
       if (neededBy !== null && !lost.has(record)) queue.delete(record);
     } else if ("why" in found) {
@@ -103,6 +112,20 @@ async function compareAll(planning: Planning, wanted: Wanted) {
   return { records: [...queue.keys()], compared: inOrder(compared), remarks, leftOut, existing };
 }
 
+const isEntry = ({ kind, isEntryItem }: WantedRecord): boolean => kind === "config-entry" && !isEntryItem;
+
+/** A lost config entry comes back without the items that were deleted apart from it. */
+function withWantedItems(record: WantedRecord, choice: Choice): WantedRecord {
+  if (!isEntry(record)) return record;
+  const Entry = filterItems(entryIn(record.fields), (name) => choice.wantsEntryItem(record.identity, name));
+  return { ...record, fields: { ...record.fields, Entry } };
+}
+
+const lostItemsOf = (record: WantedRecord, choice: Choice): WantedRecord[] =>
+  (isEntry(record) ? entryItemNames(record.fields) : [])
+    .filter((name) => choice.mayAddEntryItem(record.identity, name))
+    .map((name) => toEntryItem(record, name));
+
 async function compare(
   { reading, choice, acls, forwarding }: Planning,
   record: WantedRecord,
@@ -111,12 +134,25 @@ async function compare(
   const { kind, identity } = record;
   const mayChange = choice.mayChangeRecord(kind, identity);
   const exists = acls.exists(record);
-  if (!mayChange && (exists === true || isConsulsOwn(kind, identity))) return null;
+  const owner = ownerOf(record);
+  if (!mayChange && (exists === true || owner === "consul")) return null;
   if (forwarding !== null && !isLocal(record))
     return because(whyForwarded(forwarding), await isInPlace(reading, record, body));
-  if (isConsulsOwn(kind, identity)) return because("Consul creates it automatically", true);
+  if (owner === "consul") return because("Consul creates it automatically", true);
+  if (owner === "elsewhere") return because("it is in an Enterprise namespace or partition");
+  if (owner === "issuer" && choice.isOnlyLost(kind, identity))
+    return because(
+      "it was issued to a workload, and may have been revoked. Restart the workload, or select the token individually",
+    );
   const leftOut = isAclKind(kind) ? acls.leftOut(record, body) : null;
-  return leftOut ?? compareRecord(reading, record, body, { mayChange, isMissing: exists === false });
+  return (
+    leftOut ??
+    compareRecord(reading, record, body, {
+      mayChange,
+      isMissing: exists === false,
+      renameLinks: acls.renameLinks,
+    })
+  );
 }
 
 /** A policy of the primary datacenter is also selected only to link local tokens to it. */

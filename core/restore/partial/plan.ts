@@ -15,7 +15,7 @@ import { type PlannedRecords, planRecords, type RecordSources } from "./plan-rec
 import { findWarnings, type Origin } from "./plan-warnings.ts";
 import type { Reading } from "./read-keys.ts";
 import type { Facts } from "./rows.ts";
-import { type Choice, keyOfName, listedName } from "./selection.ts";
+import { type Choice, keyOfName } from "./selection.ts";
 
 type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created"> & {
   counts: Record<NewItem["action"], number>;
@@ -55,11 +55,18 @@ export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned>
     await plan.close();
     await items.close();
     const written = records.items.filter(({ want }) => want !== null);
-    const created = written.filter(({ action }) => action === "create").map(({ kind }) => kind);
-    const withoutCas = written.filter(({ kind }) => kind !== "config-entry").length;
+    const created = written
+      .filter(({ action, isEntryItem }) => action === "create" && !isEntryItem)
+      .map(({ kind }) => kind);
+    const withoutCas = written.filter(
+      ({ kind, isEntryItem }) => kind !== "config-entry" && !isEntryItem,
+    ).length;
     return {
       counts,
-      notes: toNotes({ ...keys.notes, withoutCas, records: [...records.notes, ...kept.notes] }),
+      notes: [
+        ...choice.notes,
+        ...toNotes({ ...keys.notes, withoutCas, records: [...records.notes, ...kept.notes] }),
+      ],
       missing: withMissing(missingOf(keys.notes, records, wanted), "leftOut", kept.labels),
       warnings,
       keys: { written: keys.written.length, all: wanted.allKeys },
@@ -122,8 +129,8 @@ async function planKeys(
     hidden: [...live.hidden].map(labelOf),
     refused,
     unreachable,
-    missing: missingKeys(choice, wanted),
-    emptyPrefixes: choice.prefixes.filter((prefix) => !hasKeyBelow(wanted, prefix)).map(labelOf),
+    missing: [...wanted.absent.keys].map(labelOf),
+    emptyPrefixes: [...wanted.absent.prefixes].map(labelOf),
   };
   return { written, writtenLocks, notes };
 }
@@ -158,18 +165,4 @@ function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null
   return { ...common, action, index, liveBytes, snapshotBytes, parts, want: before && want.value, before };
 }
 
-/** The keys that were selected one by one, and that the snapshot doesn't have. */
-function missingKeys(choice: Choice, wanted: Wanted): string[] {
-  const missing = new Set(choice.keys);
-  for (const names of [wanted.keys, wanted.elsewhere])
-    for (const name of names.keys()) missing.delete(listedName(name));
-  return [...missing].map(labelOf);
-}
-
 const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
-
-function hasKeyBelow(wanted: Wanted, prefix: string): boolean {
-  for (const names of [wanted.keys, wanted.elsewhere])
-    for (const name of names.keys()) if (name.startsWith(prefix)) return true;
-  return false;
-}

@@ -13,9 +13,9 @@ import {
   standOf,
   standsAt,
 } from "./records/index.ts";
-import { accepted } from "./records/kind.ts";
+import { accepted, casAttemptsMax, isCasFailure } from "./records/kind.ts";
 import type { ItemResult } from "./results.ts";
-import { movedSinceText, movedText, unknownIndexText } from "./run.ts";
+import { matchedText, movedSinceText, movedText, unknownIndexText } from "./run.ts";
 
 export type RecordResult = ItemResult & {
   /** Consul doesn't respond, so each further record would only wait for that, too. */
@@ -28,7 +28,7 @@ async function open(reading: Reading, item: PlanItem, values: ValueReader) {
   // A record to delete is looked up by its previous contents.
   const stored = item.want ?? item.before;
   if (item.kind === "kv" || stored === null) throw new Error("Not a record to write.");
-  const endpoint = endpointOf(item.kind);
+  const endpoint = endpointOf(item.kind, item.isEntryItem);
   const wanted = await values.readRecord(stored.at);
   return {
     endpoint,
@@ -65,7 +65,7 @@ export async function putRecord(
   return guarded(async () => {
     const body = { ...wanted.body, ...wanted.atCreation };
     const found = await writeAt(item.index, find, (live) => endpoint.put(reading, body, live));
-    if (found === null) return { result: "conflict", index: 0, text: movedText };
+    if (found === null) return isBack(await find(), wanted) ? matched : skipped;
     const { live, said } = found;
     const now = await find(idIn(said)).catch(() => null);
     const isThere = isWritten(now, wanted, item.index);
@@ -87,6 +87,15 @@ export async function putRecord(
 }
 
 const deleted: ItemResult = { result: "applied", index: 0, text: "" };
+const matched: ItemResult = { result: "matched", index: 0, text: matchedText };
+const skipped: ItemResult = { result: "conflict", index: 0, text: movedText };
+
+/** A token with another secret helps no application. */
+function isBack(now: LiveRecord | null, { body, atCreation }: StoredRecord): boolean {
+  const secret = atCreation?.SecretID;
+  if (now === null || (secret !== undefined && secret !== now.atCreation?.SecretID)) return false;
+  return differingFields(now.body, body).length === 0;
+}
 
 async function deleteAt(
   stand: number,
@@ -94,7 +103,7 @@ async function deleteAt(
   remove: (live: LiveRecord) => Promise<Said>,
 ): Promise<ItemResult> {
   const found = await writeAt(stand, find, async (live) => (live === null ? accepted : remove(live)));
-  if (found === null) return { result: "conflict", index: 0, text: movedText };
+  if (found === null) return (await find()) === null ? matched : skipped;
   return found.said.status === 200 ? deleted : refusedOr(found.said, "unknown");
 }
 
@@ -108,14 +117,9 @@ export async function undoRecord(
   const { endpoint, before, find, guarded } = await open(reading, item, values);
   const findOurs = () => find(applied.ref);
   const found = await guarded(async () => {
-    if (before === null && (await findOurs()) === null) {
-      const isRenamed = await endpoint.hasId?.(reading, applied.ref ?? "");
-      return isRenamed
-        ? { ...applied, result: "undo_conflict", index: 0, text: movedSinceText }
-        : undone(applied, null);
-    }
+    if (before === null && (await findOurs()) === null) return undone(applied, null);
     const written = await writeAt(applied.index, findOurs, (live) => {
-      if (before !== null) return endpoint.put(reading, before.body, live);
+      if (before !== null) return endpoint.put(reading, { ...before.body, ...before.atCreation }, live);
       return live === null ? Promise.resolve(accepted) : endpoint.remove(reading, live);
     });
     if (written === null) return { result: "undo_conflict", index: 0, text: movedSinceText };
@@ -158,10 +162,8 @@ export async function settleRecord(
   if (item.action !== "delete" && isWritten(now, wanted, item.index))
     return { result: "applied", index: 0, text: unknownIndexText, ref: now?.ref ?? wanted.ref };
   if (standsAt(now, item.index)) return null;
-  return { result: "conflict", index: 0, text: movedText };
+  return skipped;
 }
-
-const attemptsMax = 5;
 
 /**
  * Writes the record if it is unchanged. Consul updates the indexes of all gateways and routes when one changes, so a
@@ -177,8 +179,8 @@ async function writeAt(
     const live = await find();
     if (!standsAt(live, stand)) return null;
     const said = await write(live).catch(toSaid);
-    if (said.status !== 200 || said.text.trim() !== "false") return { live, said };
-    if (live?.mark === undefined || attempt === attemptsMax) return null;
+    if (!isCasFailure(said)) return { live, said };
+    if (live?.mark === undefined || attempt === casAttemptsMax) return null;
   }
 }
 

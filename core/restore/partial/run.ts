@@ -15,6 +15,7 @@ export type RunDeps = {
 export type Ended = { stoppedBy: string | null };
 
 export const movedText = "Skipped. Changed since the plan was created.";
+export const matchedText = "Someone else has made this change since the plan was created.";
 export const movedSinceText = "Skipped. Changed since it was restored.";
 /** For a key with the wanted value that someone else may have written. */
 export const unknownIndexText =
@@ -23,6 +24,7 @@ export const unknownIndexText =
 type Counted = Exclude<keyof PartialRestoreCounts, "create" | "update" | "delete" | "unchanged">;
 const countOf: Record<ResultName, Counted> = {
   applied: "applied",
+  matched: "matched",
   conflict: "conflict",
   refused: "refused",
   unknown: "unknown",
@@ -36,6 +38,7 @@ export const noCounts: PartialRestoreCounts = {
   delete: 0,
   unchanged: 0,
   applied: 0,
+  matched: 0,
   conflict: 0,
   refused: 0,
   unknown: 0,

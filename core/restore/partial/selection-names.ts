@@ -8,7 +8,8 @@ export function selectionNames(selections: readonly PlannedSelection[]): string[
     if ("differences" in one) return cleanText(one.differences);
     if ("keyId" in one) return cleanText(Buffer.from(one.keyId, "base64url").toString("utf8"));
     if ("prefix" in one) return one.prefix === "" ? "all keys" : `${cleanText(one.prefix)}*`;
-    return "identity" in one ? `${one.kind} ${cleanText(one.identity)}` : `every missing ${one.kind}`;
+    if ("identity" in one) return `${one.kind} ${cleanText(one.identity)}`;
+    return `every ${one.lossId === undefined ? "missing" : "lost"} ${one.kind}`;
   });
 }
 

@@ -1,7 +1,9 @@
 import { isLongKey, keyBytesOfId, shortKey } from "#core/engine/archive/contents-index/index.ts";
+import { type OtherRecord, ownerOf } from "#core/engine/archive/index.ts";
 import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind, type PlannedSelection, type Selection } from "./contract.ts";
+import { allRecords, type LossRecords } from "./loss-records.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const nameOfKey = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
@@ -9,6 +11,8 @@ export const keyOfName = (name: string): Buffer => Buffer.from(name, "latin1");
 /** Lists shorten a long name, so a selection from a list has only that. */
 export const listedName = (name: string): string =>
   isLongKey(name.length) ? nameOfKey(shortKey(keyOfName(name))) : name;
+
+type SelectedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
 
 export type Choice = {
   /** Without overlaps. */
@@ -22,12 +26,17 @@ export type Choice = {
   wantsKey: (name: string) => boolean;
   /** False: the key is only restored if it is missing in the datacenter. */
   mayChange: (name: string) => boolean;
-  wantsRecord: (kind: string, identity: string) => boolean;
+  wantsRecord: (record: SelectedRecord) => boolean;
   mayChangeRecord: (kind: string, identity: string) => boolean;
+  /** Whether only a loss selects the record. */
+  isOnlyLost: (kind: string, identity: string) => boolean;
+  /** Whether a config entry is written with this source or service. */
+  wantsEntryItem: (identity: string, name: string) => boolean;
+  /** Whether that item is added to an existing entry, which otherwise stays as it is. */
+  mayAddEntryItem: (identity: string, name: string) => boolean;
   /** The records that were selected one by one, by `recordKey`. */
   records: ReadonlySet<string>;
-  /** The kinds of which all missing records are selected. */
-  kinds: ReadonlySet<string>;
+  notes: readonly string[];
   deletions: Deletions;
 };
 
@@ -39,24 +48,66 @@ export const recordKey = (kind: string, identity: string): string => `${kind}:${
 export const selectsAcls = (selections: readonly PlannedSelection[]): boolean =>
   selections.some((one) => "kind" in one && isAclKind(one.kind));
 
-/** Combines the selections, with each key once. @throws AppError `invalid_input` for an invalid key ID. */
-export function toChoice(selections: readonly Selection[]): Choice {
-  const all = toKeys(selections);
+/**
+ * Combines the selections, with each key once.
+ * @param losses the records of each loss that they name.
+ * @throws AppError `invalid_input` for an invalid key ID.
+ */
+export function toChoice(
+  selections: readonly Selection[],
+  losses: ReadonlyMap<string, LossRecords> = new Map(),
+): Choice {
+  const ofLoss = (id: string | undefined) => selections.filter(({ lossId }) => lossId === id);
+  const plain = toPart(ofLoss(undefined), allRecords);
+  const lost = [...losses].map(([id, loss]) => toPart(ofLoss(id), loss));
+  const parts = [plain, ...lost];
+  const keys = toKeys(selections);
+  return {
+    ...keys,
+    hasKeys: keys.prefixes.length + keys.keys.size > 0,
+    hasAcls: selectsAcls(selections),
+    wantsKey: (name) => parts.some(({ all, loss }) => all.wantsKey(name) && loss.hasKey(keyOfName(name))),
+    mayChange: plain.changing.wantsKey,
+    wantsRecord: (record) =>
+      parts.some(({ all, loss }) => all.wantsRecord(record.kind, record.identity) && isIn(loss, record)),
+    mayChangeRecord: plain.changing.wantsRecord,
+    isOnlyLost: (kind, identity) => !plain.all.wantsRecord(kind, identity),
+    wantsEntryItem: (identity, name) =>
+      parts.some(
+        ({ all, loss }) => all.wantsRecord("config-entry", identity) && loss.hasEntryItem(identity, name),
+      ),
+    mayAddEntryItem: (identity, name) =>
+      lost.some(
+        ({ changing, loss }) =>
+          changing.wantsRecord("config-entry", identity) && loss.hasEntryItem(identity, name),
+      ),
+    records: plain.all.records,
+    notes: [...new Set(lost.flatMap(({ loss }) => loss.notes))],
+    deletions: { keys: [], configEntries: [] },
+  };
+}
+
+const isIn = (loss: LossRecords, record: SelectedRecord): boolean =>
+  ownerOf(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);
+
+/** The selections of one loss, or those without a loss. */
+function toPart(selections: readonly Selection[], loss: LossRecords) {
   const changing = selections.filter(({ onlyMissing }) => onlyMissing !== true);
-  const [records, changingRecords] = [toRecords(selections), toRecords(changing)];
+  return { loss, all: toMatcher(selections), changing: toMatcher(changing) };
+}
+
+function toMatcher(selections: readonly Selection[]) {
+  const records = new Set(
+    selections.flatMap((one) => ("identity" in one ? recordKey(one.kind, one.identity) : [])),
+  );
   const kinds = new Set<string>(
-    selections.flatMap((one) => ("kind" in one && !("identity" in one) ? [one.kind] : [])),
+    selections.flatMap((one) => ("kind" in one && !("identity" in one) ? one.kind : [])),
   );
   return {
-    ...all,
-    hasKeys: all.prefixes.length + all.keys.size > 0,
-    hasAcls: selectsAcls(selections),
-    mayChange: toKeys(changing).wantsKey,
-    wantsRecord: (kind, identity) => kinds.has(kind) || records.has(recordKey(kind, identity)),
-    mayChangeRecord: (kind, identity) => changingRecords.has(recordKey(kind, identity)),
     records,
-    kinds,
-    deletions: { keys: [], configEntries: [] },
+    wantsKey: toKeys(selections).wantsKey,
+    wantsRecord: (kind: string, identity: string) =>
+      kinds.has(kind) || records.has(recordKey(kind, identity)),
   };
 }
 
@@ -64,9 +115,6 @@ export function toChoice(selections: readonly Selection[]): Choice {
 export function toBulkChoice(selections: readonly Selection[], deletions: Deletions): Choice {
   return { ...toChoice(selections), isNamed: () => false, records: new Set(), deletions };
 }
-
-const toRecords = (selections: readonly Selection[]): Set<string> =>
-  new Set(selections.flatMap((one) => ("identity" in one ? [recordKey(one.kind, one.identity)] : [])));
 
 function toKeys(
   selections: readonly Selection[],

@@ -30,7 +30,7 @@ export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Pr
     const answer = await askKeys(sender.reading, left);
     switch (answer.kind) {
       case "answered": {
-        const outcomes = lost ? await lookAtStale(sender.reading, answer.outcomes) : answer.outcomes;
+        const outcomes = await lookAtStale(sender.reading, answer.outcomes, lost);
         await sender.onOutcomes(outcomes);
         const settled = new Set(outcomes.map(({ change }) => change.n));
         left = left.filter((change) => !settled.has(change.n));
@@ -70,8 +70,12 @@ export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Pr
   return null;
 }
 
-/** After a lost response, our own write can be the reason for a stale change. */
-async function lookAtStale(reading: Reading, outcomes: ChangeOutcome[]): Promise<ChangeOutcome[]> {
+/** A stale key can have the wanted value: from someone else, or after a lost response from our own write. */
+async function lookAtStale(
+  reading: Reading,
+  outcomes: ChangeOutcome[],
+  wasLost: boolean,
+): Promise<ChangeOutcome[]> {
   const stale = outcomes.filter(({ kind }) => kind === "stale");
   if (stale.length === 0) return outcomes;
   const now = await readKeys(
@@ -85,10 +89,11 @@ async function lookAtStale(reading: Reading, outcomes: ChangeOutcome[]): Promise
   return outcomes.map((outcome) => {
     const at = stale.indexOf(outcome);
     if (at < 0) return outcome;
-    if (now === null)
+    if (now === null && wasLost)
       return toOutcome(outcome.change, "unknown", `Consul's response was lost. ${unreadable}`);
     const found = settled[at];
-    return found?.kind === "done" ? toOutcome(outcome.change, "done", "", found.index) : outcome;
+    if (found?.kind !== "done") return outcome;
+    return toOutcome(outcome.change, wasLost ? "done" : "matched", "", found.index);
   });
 }
 

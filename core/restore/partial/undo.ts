@@ -55,6 +55,7 @@ function toResult({ change, kind, text }: ChangeOutcome, journal: Journal): Item
   switch (kind) {
     case "done":
       return { n, result: "undone", index: 0, text };
+    case "matched":
     case "stale":
       return { n, result: "undo_conflict", index: 0, text: movedSinceText };
     case "refused": {

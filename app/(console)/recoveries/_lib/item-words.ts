@@ -14,6 +14,7 @@ export const actionWords = {
 
 export const resultStates = {
   applied: { state: "done", word: "Restored" },
+  matched: { state: "done", word: "Already done" },
   conflict: { state: "warning", word: "Skipped" },
   refused: { state: "failed", word: "Rejected" },
   unknown: { state: "unknown", word: "Unknown" },
@@ -44,6 +45,7 @@ export function filtersOf(counts: PartialRestoreCounts): Filter[] {
     { show: "unknown", word: "Unknown", count: counts.unknown },
     { show: "undo_conflict", word: "Not undone", count: counts.undoConflict },
     { show: "applied", word: counts.delete > 0 ? "Done" : "Restored", count: counts.applied },
+    { show: "matched", word: "Already done", count: counts.matched },
     { show: "undone", word: "Undone", count: counts.undone },
     { show: "create", word: "Create", count: counts.create },
     { show: "update", word: "Update", count: counts.update },

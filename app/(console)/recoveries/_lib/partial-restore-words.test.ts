@@ -1,7 +1,5 @@
 import { describe, expect, it } from "vitest";
 import {
-  consulsOwn,
-  isConsulsOwn,
   type PartialRestoreCounts,
   partialRestoreStates,
   type Selection,
@@ -29,6 +27,7 @@ const none: PartialRestoreCounts = {
   unknown: 0,
   undone: 0,
   undoConflict: 0,
+  matched: 0,
   delete: 0,
 };
 const prefix: Selection = { prefix: "checkout/" };
@@ -95,15 +94,10 @@ describe("the verdict", () => {
 });
 
 describe("selectable items", () => {
-  it("excludes records that Consul creates itself, named as in the contract", () => {
-    const own: [string, string][] = [
-      ...consulsOwn.configEntries.map((kind): [string, string] => ["config-entry", `${kind}/any`]),
-      ...consulsOwn.policies.map((id): [string, string] => ["acl-policy", id]),
-    ];
-    for (const [kind, identity] of own) {
-      expect(isRestorable(kind, identity)).toBe(false);
-      expect(isConsulsOwn(kind, identity)).toBe(true);
-    }
+  it("excludes records that Consul creates itself", () => {
+    expect(isRestorable("config-entry", "bound-api-gateway/any")).toBe(false);
+    expect(isRestorable("acl-policy", "00000000-0000-0000-0000-000000000001")).toBe(false);
+    expect(isRestorable("acl-policy", "00000000-0000-0000-0000-000000000002")).toBe(false);
     expect(isRestorable("config-entry", "api-gateway/any")).toBe(true);
     expect(isRestorable("acl-policy", "operators")).toBe(true);
     expect(isRestorable("session", "any")).toBe(false);

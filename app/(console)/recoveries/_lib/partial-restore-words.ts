@@ -117,12 +117,12 @@ function stateVerdict(row: Row): string {
       return `Restoring to ${datacenter}`;
     case "applied":
       if (counts.delete > 0)
-        return `${countOfSelected(row, counts.applied - counts.delete)} restored and ${formatNumber(counts.delete)} deleted in ${datacenter}`;
+        return `${countOfSelected(row, counts.create + counts.update)} restored and ${formatNumber(counts.delete)} deleted in ${datacenter}`;
       return countWrites(counts) === 0
         ? `Nothing to restore${counts.unchanged > 0 ? ": everything already matched" : ""}`
-        : `${countOfSelected(row, counts.applied)} restored in ${datacenter}`;
+        : `${countOfSelected(row, counts.applied + counts.matched)} restored in ${datacenter}`;
     case "partial":
-      return `Only ${countOfSelected(row, counts.applied)} ${counts.delete > 0 ? "restored or deleted" : "restored"}`;
+      return `Only ${countOfSelected(row, counts.applied + counts.matched)} ${counts.delete > 0 ? "restored or deleted" : "restored"}`;
     case "failed":
       return "Nothing was written";
     case "interrupted":
@@ -143,7 +143,7 @@ export function partialRestoreMeaning(row: Row): string {
   const todo = missingIn(row)?.todos.join(" ");
   if (todo === undefined) return stateMeaning(row);
   if (row.state === "planned") return `${planWords(row)}. Nothing is written yet. ${todo}`;
-  return `${row.counts.applied === 0 ? "Nothing was written" : stateVerdict(row)}. ${todo}`;
+  return `${row.counts.applied + row.counts.matched === 0 ? "Nothing was written" : stateVerdict(row)}. ${todo}`;
 }
 
 function stateMeaning({ state, counts, datacenter }: Row): string {
@@ -159,7 +159,9 @@ function stateMeaning({ state, counts, datacenter }: Row): string {
     case "applying":
       return "Anything that changed since the plan was made is skipped. You can close this page.";
     case "applied":
-      return "All planned changes were written.";
+      return counts.matched === 0
+        ? "All planned changes were written."
+        : `Someone else had already made ${formatNumber(counts.matched)} of the planned changes.`;
     case "partial":
       return "The rest was changed by someone else in the meantime, or rejected by Consul. See the list for details.";
     case "failed":
@@ -184,7 +186,8 @@ export function selectionWords(selection: PlannedSelection, keyText: (keyId: str
   if ("differences" in selection) return selection.differences;
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
   if ("keyId" in selection) return keyText(selection.keyId);
-  return `${kindWords[selection.kind]}${"identity" in selection ? ` ${selection.identity}` : ": all missing"}`;
+  if ("identity" in selection) return `${kindWords[selection.kind]} ${selection.identity}`;
+  return `${kindWords[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all of the loss"}`;
 }
 
 /** Decodes the name of a key from its ID. Invalid bytes are replaced. */

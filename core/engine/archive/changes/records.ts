@@ -2,6 +2,7 @@ import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { IndexedRecord } from "../contents-index/contract.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { decodeRecord } from "../contents-index/record-lines.ts";
+import { ownerOf } from "../records/owners.ts";
 import { type FieldValue, type RecordFields, type RecordKind, zeroTime } from "../records/visitor.ts";
 
 /** All records of a type, block by block. */
@@ -19,5 +20,5 @@ export const isLastingToken = ({ AuthMethod, ExpirationTime }: RecordFields): bo
 /** Whether a record stays until a user removes it. A prepared query with a session ends with that session. */
 export function isLasting({ kind, identity, fields }: IndexedRecord): boolean {
   if (kind === "acl-token") return isLastingToken(fields);
-  return kind === "prepared-query" ? !isSet(fields.Session) : !isDerivedRecord(kind, identity);
+  return ownerOf({ kind, identity, fields }) !== "session" && !isDerivedRecord(kind, identity);
 }

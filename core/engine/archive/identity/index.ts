@@ -1,5 +1,6 @@
+export { isIssuedToken } from "../records/owners.ts";
 export { lossesText } from "./by-consul.ts";
 export type * from "./contract.ts";
 export { compareIdentity } from "./identity.ts";
 export { readRestoreFacts } from "./read-facts.ts";
-export { idOfRecord, isIssuedToken, mayEnd, type RestoreFacts, type SampledKey } from "./restore-facts.ts";
+export { idOfRecord, mayEnd, type RestoreFacts, type SampledKey } from "./restore-facts.ts";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { VerifyReport } from "../contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
-import { textOf } from "../records/identity.ts";
+import { isIssuedToken } from "../records/owners.ts";
 import { type KvRecord, type OtherRecord, type RecordVisitor, zeroTime } from "../records/visitor.ts";
 import { createVaultFinder } from "../vault-storage.ts";
 
@@ -119,15 +119,6 @@ export function mayEnd(
     expires !== zeroTime &&
     Date.parse(expires) < endsBeforeMs
   );
-}
-
-/** How Nomad without workload identities, and Vault's secrets engine for Consul, describe the tokens that they create. */
-const issuedDescription = /^_nomad_si |^Vault .* \d{19}$/;
-
-/** Whether a token belongs to one run of a workload. A logout or a controller deletes it when that has ended. */
-export function isIssuedToken({ kind, fields }: Pick<OtherRecord, "kind" | "fields">): boolean {
-  if (kind !== "acl-token") return false;
-  return textOf(fields, "AuthMethod") !== "" || issuedDescription.test(textOf(fields, "Description"));
 }
 
 function createExternalNodes() {

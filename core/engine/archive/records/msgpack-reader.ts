@@ -265,7 +265,7 @@ function mismatch(found: string, shape: Shape): Undecodable {
   return new Undecodable(`${found} stands where ${wanted} should.`);
 }
 
-export function isFields(value: FieldValue | undefined): value is RecordFields {
+export function isFields(value: unknown): value is RecordFields {
   return (
     typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
   );

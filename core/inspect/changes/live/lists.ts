@@ -1,5 +1,6 @@
 import { createNameSet, type NameSet, recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { isFields } from "#core/engine/archive/index.ts";
 import { jsonItems, type ListedResource, readJsonTexts } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { namedRecords, presentNames, type RecordKind } from "../losses/record-names.ts";
@@ -95,7 +96,7 @@ export async function readRecordNames(
   // The services are one object with a field for each name.
   for await (const item of jsonItems(kind === "service" ? asList(body) : body, itemBytesMax)) {
     const fields: unknown = JSON.parse(item);
-    if (typeof fields !== "object" || fields === null) continue;
+    if (!isFields(fields)) continue;
     const found =
       kind === "service" ? Object.keys(fields).map((name) => name.toLowerCase()) : presentNames(kind, fields);
     for (const name of found) names.add(Buffer.from(name));

@@ -227,7 +227,7 @@ it("counts nodes, instances and issued tokens only by a large net fall, and Vaul
         Address: "127.0.0.1",
         Service: { Service: name },
       });
-      for (const Description of [`Vault app token ${at}`, "from a pipeline"])
+      for (const Description of [`Vault app token ${1798512000123456789n + BigInt(at)}`, "from a pipeline"])
         tokens.push((await call<{ AccessorID: string }>("PUT", "acl/token", { Description })).AccessorID);
     }
     return async () => {

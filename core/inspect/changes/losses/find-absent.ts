@@ -9,6 +9,7 @@ import {
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { ownerOf } from "#core/engine/archive/index.ts";
 import type { PathChange } from "../contract.ts";
 import { lossKinds } from "../names.ts";
 import { countOfParts } from "./loss.ts";
@@ -22,7 +23,7 @@ import {
   toNameSet,
 } from "./missing.ts";
 import { namesShown } from "./missing-parts.ts";
-import { boundId, isIssuedToken, itemsOf, namedRecords, type RecordKind } from "./record-names.ts";
+import { boundId, itemsOf, namedRecords, type RecordKind } from "./record-names.ts";
 import { type Sight, snapshotSight, turnoverKinds } from "./sight.ts";
 
 /** Everything that a snapshot has and a later sight lacks, routine or not. */
@@ -87,7 +88,7 @@ async function absentRecords(
   const absent: MissingRecord[] = [];
   let had = 0;
   for await (const { identity, names, fields } of namedRecords(index, kind)) {
-    if (kind === "acl-token" && isIssuedToken(fields)) continue;
+    if (ownerOf({ kind, identity, fields }) === "issuer") continue;
     had += 1;
     const [id = "", name = ""] = names;
     const items = kind === "config-entry" ? itemsOf(fields) : [];

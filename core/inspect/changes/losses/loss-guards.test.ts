@@ -59,7 +59,10 @@ it("finds exactly the stored keys that aren't back", () => {
 });
 
 const Kind = "service-intentions";
-const Sources = [{ Name: "web" }, { Name: "web", Peer: "eu" }];
+const Sources = [
+  { Name: "web", Peer: "" },
+  { Name: "web", Peer: "eu" },
+];
 
 it.each([
   ["Consul lists all sources", { Kind, Name: "db", Sources }, []],

@@ -47,7 +47,7 @@ it("shows a folder that was deleted after the snapshot, until its plan is applie
       missingIn: null,
       snapshot: { snapshotId },
       firstSeenAt: "2027-03-01T14:02:00.000Z",
-      selections: [{ prefix: "payments/routes/", onlyMissing: true }],
+      selections: [{ prefix: "payments/routes/", onlyMissing: true, lossId: expect.any(String) }],
     },
   ]);
   await check(2 * minuteMs);

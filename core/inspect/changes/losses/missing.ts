@@ -65,7 +65,7 @@ const missingSet = recordSet.extend({
 export type Missing = z.infer<typeof missingSet>;
 
 /** A plan takes 200 selections, and the other types need some of them. */
-const entriesMax = 100;
+const entriesMax = 20;
 
 const toStored = ({ keys, watchedKeys, back, ...rest }: Missing): object => ({
   keys: keys.toString("base64"),
@@ -221,8 +221,10 @@ function recordPart(
   const names = [...records.flatMap((one) => one.names.slice(-1)), ...shortfalls.flatMap((one) => one.names)];
   const selections: MissingPart["selections"] =
     kind === "acl-token" && shortfalls.length > 0 ? [{ kind, onlyMissing: true }] : selectionsOf(kind, whole);
-  for (const identity of entries.slice(0, entriesMax))
-    selections.push({ kind: "config-entry", identity, onlyMissing: false });
+  const items = { kind: "config-entry", onlyMissing: false } as const;
+  selections.push(
+    ...(entries.length > entriesMax ? [items] : entries.map((identity) => ({ ...items, identity }))),
+  );
   return {
     kind,
     place: null,

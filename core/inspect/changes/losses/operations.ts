@@ -2,6 +2,7 @@ import { operation } from "#core/engine/db/index.ts";
 import { touches } from "#core/platform/access/contract.ts";
 import { lossesAnswer, lossesInput, removalsInput, removalsPage } from "../contract.ts";
 import type { LossReports } from "./reports.ts";
+import { withOnlyMissing } from "./views.ts";
 
 export function createLossOperations({ losses }: { losses: Pick<LossReports, "all" | "removals"> }) {
   return {
@@ -14,12 +15,14 @@ export function createLossOperations({ losses }: { losses: Pick<LossReports, "al
       auditAction: "loss.list",
       target: () => ({ kind: "loss", id: null, label: "losses" }),
       run: async ({ reach }, { clusterId, datacenter }) => ({
-        datacenters: (await losses.all()).filter(
-          (one) =>
-            one.clusterId === (clusterId ?? one.clusterId) &&
-            one.datacenter === (datacenter ?? one.datacenter) &&
-            touches(reach, one),
-        ),
+        datacenters: (await losses.all())
+          .filter(
+            (one) =>
+              one.clusterId === (clusterId ?? one.clusterId) &&
+              one.datacenter === (datacenter ?? one.datacenter) &&
+              touches(reach, one),
+          )
+          .map((one) => ({ ...one, losses: one.losses.map(withOnlyMissing) })),
       }),
     }),
     "removals.list": operation({

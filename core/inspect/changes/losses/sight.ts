@@ -1,4 +1,5 @@
 // The live check and a snapshot are two ways to see a datacenter. The judge gets both in the same form.
+
 import {
   countKeyGrowth,
   keyNamesIn,
@@ -8,10 +9,11 @@ import {
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { ownerOf } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { LossKind } from "../names.ts";
-import { isIssuedToken, linkedIdsIn, namedRecords, recordNamesIn } from "./record-names.ts";
+import { linkedIdsIn, namedRecords, recordNamesIn } from "./record-names.ts";
 
 export type IndexDeps = { contents: Pick<ContentsService, "openWhole"> };
 
@@ -55,7 +57,7 @@ export function snapshotSight(index: ContentsIndex): Sight {
     turnover: remembered(async (kind) => {
       if (kind !== "acl-token") return countIn(index, kind);
       let issued = 0;
-      for await (const { fields } of namedRecords(index, kind)) if (isIssuedToken(fields)) issued += 1;
+      for await (const record of namedRecords(index, kind)) if (ownerOf(record) === "issuer") issued += 1;
       return issued;
     }),
     linkedIds: () => linkedIds(index),

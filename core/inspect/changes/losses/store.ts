@@ -96,6 +96,18 @@ export function createLossStore(db: Database) {
       const row = await tx.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] }, ...listed });
       return row && toLoss(row);
     },
+    /** What the plan of a partial restore needs. `missing` is null if the exact records aren't known. */
+    async recordsOf(id: string) {
+      const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] } });
+      if (row === null) return null;
+      const { clusterId, datacenter, endedAt, missingJson } = row;
+      return {
+        clusterId,
+        datacenter,
+        hasEnded: endedAt !== null,
+        missing: storedMissing.readOr(missingJson, null),
+      };
+    },
     /** The key of an alert ends with the ID of its loss, unless the loss has kept an earlier key. */
     async ofAlert(alertKey: string): Promise<StoredLoss | null> {
       const id = alertKey.slice(alertKey.lastIndexOf("/") + 1);

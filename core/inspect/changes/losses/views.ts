@@ -1,6 +1,6 @@
 // The API shows a loss in three forms: in `/losses`, in `/removals`, and in the health of its datacenter.
 import type { RemovalFacts } from "#core/platform/clusters/contract.ts";
-import type { Loss, Removal } from "../contract.ts";
+import type { Loss, MissingPart, Removal } from "../contract.ts";
 import { removalKinds } from "../names.ts";
 import { fewerLeast } from "../rule.ts";
 import {
@@ -28,13 +28,27 @@ export function toLosses(newestFirst: readonly ShownLoss[], nowMs: number): Loss
     .sort((a, b) => rankOf(b.severity) - rankOf(a.severity) || Number(b.leads) - Number(a.leads));
 }
 
+const withSelections = (
+  parts: readonly MissingPart[],
+  change: { lossId: string } | { onlyMissing: true },
+): MissingPart[] =>
+  parts.map((part) => ({ ...part, selections: part.selections.map((one) => ({ ...one, ...change })) }));
+
+/** `GET /losses` promises that its selections change nothing that exists, not even by adding to a config entry. */
+export function withOnlyMissing(loss: Loss): Loss {
+  const parts = withSelections(loss.parts, { onlyMissing: true });
+  return { ...loss, parts, selections: parts.flatMap(({ selections }) => selections) };
+}
+
 function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
-  const { parts, level, startedAt } = loss;
+  const { level, startedAt } = loss;
+  const id = loss.formerId ?? loss.id;
+  const parts = withSelections(loss.parts, { lossId: id });
   const snapshot = heldBy(loss.snapshotId, loss.snapshotAt);
   if (snapshot === null || parts.length === 0) return null;
   const count = countOfParts(parts);
   return {
-    id: loss.formerId ?? loss.id,
+    id,
     clusterId: loss.clusterId,
     datacenter: loss.datacenter,
     count,

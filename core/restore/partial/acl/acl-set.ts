@@ -1,4 +1,4 @@
-import { allowsAclWrite, globalManagementId } from "#core/engine/archive/index.ts";
+import { allowsAclWrite, globalManagementId, ownerOf, recordName } from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { WantedRecord } from "../plan-archive.ts";
@@ -6,14 +6,11 @@ import { type PlainFields, textIn } from "../records/kind.ts";
 
 export type AclSet = ReturnType<typeof toAclSet>;
 
-/** Records of another namespace or partition start with brackets. */
-export const isEnterprise = ({ identity }: WantedRecord): boolean => identity.startsWith("[");
-
 export const nameOf = ({ fields }: { fields: PlainFields }): string => textIn(fields, "Name");
 
 /** Looks up the ACL records of a snapshot. */
 export function toAclSet(records: readonly WantedRecord[]) {
-  const own = records.filter((one) => !isEnterprise(one));
+  const own = records.filter((one) => ownerOf(one) !== "elsewhere");
   const byKind = groupBy(own, ({ kind }) => kind);
   const of = (kind: RestorableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
   const linkable = [...of("acl-policy"), ...of("acl-role")];
@@ -29,6 +26,9 @@ export function toAclSet(records: readonly WantedRecord[]) {
     names: new Map(linkable.map((one) => [one.identity, nameOf(one)])),
     get: (kind: RestorableKind, identity: string) => byId.get(`${kind}:${identity}`),
     named: (kind: RestorableKind, name: string) => byName.get(`${kind}:${name}`),
+    /** Its counterpart of a record from another time: by the ID, and then by the name. */
+    same: ({ kind, identity, fields }: WantedRecord) =>
+      byId.get(`${kind}:${identity}`) ?? byName.get(`${kind}:${recordName(kind, fields)}`),
   };
 }
 

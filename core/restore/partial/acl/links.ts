@@ -49,7 +49,7 @@ export function planLinks(holders: readonly WantedRecord[], linking: Linking, no
       ]);
     const label = `Link ${added.map(nameOf).join(", ")} to ${labelOf(holder).replace(/^ACL /, "")}`;
     const live = { body: before, index: indexOf(fields), ref: identity };
-    return [{ holder, kind, identity, label, parts, live, wanted: { body, ref: identity } }];
+    return [{ holder, kind, identity, label, parts, live, wanted: { body, ref: identity }, dropped: [] }];
   });
 }
 
@@ -70,11 +70,7 @@ export function unlinkedNotes(
   linking: Linking,
 ): string[] {
   const unlinked = holders.flatMap((holder) => {
-    const old =
-      holder.kind === "acl-role"
-        ? snapshot.named(holder.kind, nameOf(holder))
-        : snapshot.get(holder.kind, holder.identity);
-    return linkIds(old?.fields ?? {})
+    return linkIds(snapshot.same(holder)?.fields ?? {})
       .flatMap((id) => linking.targets.get(id) ?? [])
       .filter(
         (target) =>

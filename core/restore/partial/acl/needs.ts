@@ -2,7 +2,7 @@ import type { RestorableKind } from "../contract.ts";
 import type { WantedRecord } from "../plan-archive.ts";
 import { linkIds, linkNames } from "../records/acl.ts";
 import { type PlainFields, textIn } from "../records/kind.ts";
-import { type AclSet, nameOf } from "./acl-set.ts";
+import type { AclSet } from "./acl-set.ts";
 import type { LiveAcls } from "./live-acls.ts";
 
 /** The records of the snapshot without which this one doesn't work. */
@@ -34,7 +34,7 @@ export function needsOf(kind: RestorableKind, body: PlainFields, snapshot: AclSe
 
 /** The policies that a role of the snapshot still exists without, because they were deleted. */
 export function lostPoliciesOf(role: WantedRecord, snapshot: AclSet, live: LiveAcls | null): WantedRecord[] {
-  const now = role.kind === "acl-role" ? live?.named(role.kind, nameOf(role)) : undefined;
+  const now = role.kind === "acl-role" ? live?.same(role) : undefined;
   const dead = now === undefined ? [] : (live?.deadLinksOf(now).flat() ?? []);
   return linkIds(role.fields).flatMap((id) => (dead.includes(id) && snapshot.get("acl-policy", id)) || []);
 }

@@ -1,3 +1,4 @@
+import { ownerOf, recordName } from "#core/engine/archive/index.ts";
 import { readDatacenters } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
@@ -5,14 +6,14 @@ import type { Wanted, WantedRecord } from "../plan-archive.ts";
 import type { NewItem } from "../plan-item.ts";
 import { because, type Compared, isWritten, type LeftOut } from "../plan-record.ts";
 import type { Reading } from "../read-keys.ts";
-import { effectOf } from "../records/acl-binding-rule.ts";
 import { expiryMsOf } from "../records/acl-token.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { localAgentOf, noLocalAgentText } from "../records/local-agent.ts";
 import { type Choice, recordKey } from "../selection.ts";
-import { isEnterprise, nameOf, toAclSet } from "./acl-set.ts";
+import { nameOf, toAclSet } from "./acl-set.ts";
 import { losingLinks, planLinks, unlinkedNotes } from "./links.ts";
 import type { LiveAcls } from "./live-acls.ts";
+import { findRenames } from "./renames.ts";
 import { isManagement, permissionWords, whyNotToken } from "./tokens.ts";
 
 export type AclSources = { reading: Reading; nowMs: number; readLiveAcls: () => Promise<LiveAcls> };
@@ -37,18 +38,17 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     : null;
   const live = typeof read === "string" ? null : read;
   const sets = live === null ? [snapshot] : [snapshot, live];
-  // A policy or role that was renamed keeps its links.
-  const names = new Map(snapshot.names);
-  for (const [id, name] of live?.names ?? [])
-    if (names.has(id) && !["acl-policy", "acl-role"].some((kind) => choice.mayChangeRecord(kind, id)))
-      names.set(id, name);
+  const { names, liveNames, renameLinks } = findRenames(snapshot, live, choice);
   const hasAgent = !sets.some((set) => set.holders.some(isLocal)) || (await localAgentOf(reading)) !== null;
   const effects = new Set<string>();
 
   function whyNot(record: WantedRecord, body: PlainFields): string | null {
     const { kind, identity } = record;
-    if (isEnterprise(record)) return "it is in an Enterprise namespace or partition";
-    if (kind === "acl-binding-rule" && effects.size === effects.add(effectOf(body)).size) return sameRule;
+    const namesake = snapshot.get(kind, live?.same(record)?.identity ?? identity);
+    if (namesake !== undefined && namesake.identity !== identity)
+      return `${nameOf(namesake)} was renamed and now has its name. Restore that one first`;
+    if (kind === "acl-binding-rule" && effects.size === effects.add(recordName(kind, body)).size)
+      return sameRule;
     if (kind !== "acl-token") return null;
     if (live === null) return `the live tokens can't be read: ${read}`;
     if (isLocal(record) && !hasAgent) return noLocalAgentText(reading);
@@ -65,17 +65,12 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     /** Why the live records can't be read, or null. */
     problem: typeof read === "string" ? read : null,
     names,
+    renameLinks,
 
     /** null: only Consul's API knows. Snapshots of some versions lack auth methods, and rules have no names. */
-    exists({ kind, identity, fields }: WantedRecord): boolean | null {
-      if (live === null || (kind !== "acl-token" && !isLinkable({ kind }))) return null;
-      const hasId = live.get(kind, identity) !== undefined;
-      if (kind === "acl-token") return hasId;
-      // A renamed one isn't missing. Selected individually, it comes back under its old name.
-      return (
-        live.named(kind, nameOf({ fields })) !== undefined ||
-        (hasId && !choice.mayChangeRecord(kind, identity))
-      );
+    exists(record: WantedRecord): boolean | null {
+      if (live === null || (record.kind !== "acl-token" && !isLinkable(record))) return null;
+      return live.same(record) !== undefined;
     },
 
     leftOut(record: WantedRecord, body: PlainFields): LeftOut | null {
@@ -109,10 +104,13 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       const targets = records.filter(
         (one) =>
           isLinkable(one) &&
-          !isEnterprise(one) &&
+          ownerOf(one) !== "elsewhere" &&
           (created.has(one.identity) || live.named(one.kind, nameOf(one)) !== undefined),
       );
-      const linking = { live, targets: new Map(targets.map((one) => [one.identity, one])) };
+      const linking = {
+        live: { ...live, names: liveNames },
+        targets: new Map(targets.map((one) => [one.identity, one])),
+      };
       // Each token and role is written once. A selected one gets the links that it has in the snapshot.
       const reset = new Set(written.flatMap(({ kind, live: now }) => (now && live.get(kind, now.ref)) ?? []));
       const holders = live.holders.filter((one) => !reset.has(one) && (!isSecondary || isLocal(one)));

@@ -1,8 +1,9 @@
 import { consulSays, sendAuthMethod } from "#core/engine/consul/index.ts";
-import { aclRights, getIfExists, unknownFields } from "./acl.ts";
-import { rulesOf } from "./acl-binding-rule.ts";
-import { indexOf, send } from "./ask.ts";
+import { aclRights, getIfExists } from "./acl.ts";
+import { rulesPathOf } from "./acl-binding-rule.ts";
+import { getList, indexOf, send } from "./ask.ts";
 import { accepted, isFields, type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
+import { unknownFields } from "./unknown-fields.ts";
 
 const own = ["Name", "Type", "DisplayName", "Description", "MaxTokenTTL", "TokenLocality", "TokenNameFormat"];
 /** The versions that have this field fill it in, and the others reject it. */
@@ -36,7 +37,7 @@ export const aclAuthMethod: KindEndpoint = {
   },
   put: (reading, body, live) => sendAuthMethod(reading.client, reading, { ...live?.unknown, ...body }),
   remove: async (reading, live) =>
-    (await rulesOf(reading, live.ref)).length === 0
+    (await getList(reading, rulesPathOf(live.ref))).length === 0
       ? send(reading, "DELETE", pathOf(live.ref))
       : { status: 409, text: "It still has binding rules, which Consul would delete with it." },
   newIdText: "",

@@ -1,10 +1,10 @@
-import type { Reading } from "../read-keys.ts";
-import { aclRights, toVariables, unknownFields } from "./acl.ts";
-import { getList, indexOf, nobodysId, send } from "./ask.ts";
+import { aclRights, toVariables } from "./acl.ts";
+import { indexOf, nobodysId, send } from "./ask.ts";
+import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
+import { unknownFields } from "./unknown-fields.ts";
 
-const effect = ["AuthMethod", "Selector", "BindType", "BindName"];
-const own = [...effect, "Description"];
+const own = ["AuthMethod", "Selector", "BindType", "BindName", "Description"];
 
 const toBody = (fields: PlainFields): PlainFields => ({
   ...pick(fields, own),
@@ -12,12 +12,8 @@ const toBody = (fields: PlainFields): PlainFields => ({
 });
 const pathOf = (id: string): string => `/v1/acl/binding-rule/${encodeURIComponent(id)}`;
 
-/** The same for two rules that do the same. */
-export const effectOf = (fields: PlainFields): string =>
-  JSON.stringify([pick(fields, effect), toVariables(fields, "BindVars")]);
-
-export const rulesOf = (reading: Reading, method: string): Promise<PlainFields[]> =>
-  getList(reading, `/v1/acl/binding-rules?authmethod=${encodeURIComponent(method)}`);
+export const rulesPathOf = (method: string): string =>
+  `/v1/acl/binding-rules?authmethod=${encodeURIComponent(method)}`;
 
 /** Binding rules, by ID and then by their effect: a recreated one has a new ID, and Consul accepts duplicates. */
 export const aclBindingRule: KindEndpoint = {
@@ -27,9 +23,8 @@ export const aclBindingRule: KindEndpoint = {
     `Binding rule of ${textIn(body, "AuthMethod")} for ${textIn(body, "BindType")} ${textIn(body, "BindName")}`,
   rights: aclRights,
   find: async (reading, body, ref) => {
-    const all = await rulesOf(reading, textIn(body, "AuthMethod"));
-    const found =
-      all.find((one) => textIn(one, "ID") === ref) ?? all.find((one) => effectOf(one) === effectOf(body));
+    const path = rulesPathOf(textIn(body, "AuthMethod"));
+    const found = await findSame(reading, path, { kind: "acl-binding-rule", body, ref });
     if (found === undefined) return null;
     const unknown = unknownFields(found, [...own, "BindVars"]);
     return { body: toBody(found), index: indexOf(found), ref: textIn(found, "ID"), unknown };

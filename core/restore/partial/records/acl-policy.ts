@@ -1,28 +1,25 @@
 import { aclRights } from "./acl.ts";
-import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
+import { unknownFields } from "./unknown-fields.ts";
 
-const toBody = (fields: PlainFields): PlainFields =>
-  pick(fields, ["Name", "Description", "Rules", "Datacenters"]);
+const own = ["Name", "Description", "Rules", "Datacenters"];
+const toBody = (fields: PlainFields): PlainFields => pick(fields, own);
 
-/**
- * ACL policies, identified by name. Their ID comes from the list, because a request by name gives the same error for a
- * missing policy and for a missing permission.
- */
+/** A policy is looked up in the list, because a request for it gives the same error if it or the permission is missing. */
 export const aclPolicy: KindEndpoint = {
   kind: "acl-policy",
   toBody,
   label: (body) => `ACL policy ${textIn(body, "Name")}`,
   rights: aclRights,
-  find: async (reading, body) => {
-    const [listed = {}] = await getList(reading, "/v1/acl/policies", ({ Name }) => Name === body.Name);
+  find: async (reading, body, ref) => {
+    const listed = await findSame(reading, "/v1/acl/policies", { kind: "acl-policy", body, ref });
+    if (listed === undefined) return null;
     const id = textIn(listed, "ID");
-    if (id === "") return null;
     const found = await getOne(reading, `/v1/acl/policy/${encodeURIComponent(id)}`);
-    return { body: toBody(found), index: indexOf(found), ref: id };
+    return { body: toBody(found), index: indexOf(found), ref: id, unknown: unknownFields(found, own) };
   },
-  hasId: async (reading, id) =>
-    (await getList(reading, "/v1/acl/policies", ({ ID }) => ID === id)).length > 0,
   tryOut: (reading, body) => {
     const ID = nobodysId();
     return send(reading, "PUT", `/v1/acl/policy/${ID}`, { ...body, ID });
@@ -30,7 +27,11 @@ export const aclPolicy: KindEndpoint = {
   put: (reading, body, live) =>
     live === null
       ? send(reading, "PUT", "/v1/acl/policy", body)
-      : send(reading, "PUT", `/v1/acl/policy/${encodeURIComponent(live.ref)}`, { ...body, ID: live.ref }),
+      : send(reading, "PUT", `/v1/acl/policy/${encodeURIComponent(live.ref)}`, {
+          ...live.unknown,
+          ...body,
+          ID: live.ref,
+        }),
   remove: (reading, live) => send(reading, "DELETE", `/v1/acl/policy/${encodeURIComponent(live.ref)}`),
   newIdText: "Update programs that store the old ID.",
 };

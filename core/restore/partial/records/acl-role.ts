@@ -1,6 +1,8 @@
-import { aclRights, permissionFields, toPermissions, unknownFields } from "./acl.ts";
-import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { aclRights, permissionFields, toPermissions } from "./acl.ts";
+import { getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
+import { unknownFields } from "./unknown-fields.ts";
 
 const own = ["Name", "Description"];
 
@@ -9,21 +11,19 @@ const toBody = (fields: PlainFields, names?: ReadonlyMap<string, string>): Plain
   ...toPermissions(fields, names),
 });
 
-/** ACL roles, by name. */
 export const aclRole: KindEndpoint = {
   kind: "acl-role",
   toBody,
   label: (body) => `ACL role ${textIn(body, "Name")}`,
   rights: aclRights,
-  find: async (reading, body) => {
-    const [listed = {}] = await getList(reading, "/v1/acl/roles", ({ Name }) => Name === body.Name);
+  find: async (reading, body, ref) => {
+    const listed = await findSame(reading, "/v1/acl/roles", { kind: "acl-role", body, ref });
+    if (listed === undefined) return null;
     const id = textIn(listed, "ID");
-    if (id === "") return null;
     const found = await getOne(reading, `/v1/acl/role/${encodeURIComponent(id)}`);
     const unknown = unknownFields(found, [...own, ...permissionFields]);
     return { body: toBody(found), index: indexOf(found), ref: id, unknown };
   },
-  hasId: async (reading, id) => (await getList(reading, "/v1/acl/roles", ({ ID }) => ID === id)).length > 0,
   tryOut: (reading, body) => {
     const ID = nobodysId();
     return send(reading, "PUT", `/v1/acl/role/${ID}`, { ...body, ID });

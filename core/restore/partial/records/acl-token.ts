@@ -2,10 +2,11 @@ import { consulSays } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { withoutSecrets } from "#core/kernel/foreign-text.ts";
 import type { Reading } from "../read-keys.ts";
-import { aclRights, getIfExists, permissionFields, toPermissions, unknownFields } from "./acl.ts";
+import { aclRights, getIfExists, permissionFields, toPermissions } from "./acl.ts";
 import { indexOf, nobodysId, send } from "./ask.ts";
 import { accepted, type KindEndpoint, type PlainFields, pick, type Said, textIn } from "./kind.ts";
 import { localAgentOf, noLocalAgentText } from "./local-agent.ts";
+import { unknownFields } from "./unknown-fields.ts";
 
 const own = ["AccessorID", "Name", "Description", "Local"];
 /** Consul keeps them if a change leaves them out. */
@@ -51,7 +52,13 @@ export const aclToken: KindEndpoint = {
     const found = await getIfExists(reading, pathOf(body));
     if (found === null) return null;
     const unknown = unknownFields(found, [...own, ...constant, ...permissionFields]);
-    return { body: toBody(found), index: indexOf(found), ref: textIn(found, "AccessorID"), unknown };
+    return {
+      body: toBody(found),
+      index: indexOf(found),
+      ref: textIn(found, "AccessorID"),
+      unknown,
+      atCreation: pick(found, ["SecretID"]),
+    };
   },
   // Consul checks the fields and the expiry before the links, and creates no token with a link to a missing policy.
   tryOut: async (reading, body) => {

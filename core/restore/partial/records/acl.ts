@@ -3,7 +3,7 @@ import { consulSays, type Right } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../read-keys.ts";
 import { getOne } from "./ask.ts";
-import { isFields, listIn, type PlainFields, pick, textIn, without } from "./kind.ts";
+import { isFields, listIn, type PlainFields, pick, textIn } from "./kind.ts";
 
 // What the endpoints of ACL records have in common.
 
@@ -48,11 +48,6 @@ function toTemplated(fields: PlainFields): PlainFields {
   const { TemplateVariables: _, ...rest } = pick(fields, Object.keys(fields));
   return { ...rest, ...toVariables(fields, "TemplateVariables") };
 }
-
-const ofConsul = ["ID", "Hash", "CreateTime", "CreateIndex", "ModifyIndex"];
-
-export const unknownFields = (found: PlainFields, known: readonly string[]): PlainFields =>
-  without(found, new Set([...known, ...ofConsul]));
 
 /**
  * Reads one record, or returns null if it doesn't exist. Consul has the same words for a missing record and for a

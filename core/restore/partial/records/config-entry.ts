@@ -3,7 +3,6 @@ import type { Reading } from "../read-keys.ts";
 import { getOne, indexOf, send } from "./ask.ts";
 import {
   isFields,
-  isZero,
   type Json,
   type KindEndpoint,
   listIn,
@@ -14,31 +13,29 @@ import {
   without,
   withoutNulls,
 } from "./kind.ts";
+import { oldApiFacts, putOldIntentions, usesOldApi, withoutOldApi, writableEntry } from "./old-intentions.ts";
 
 /** Set by Consul, and refused or pointless when sent. */
 const ofConsul = new Set(["CreateIndex", "ModifyIndex", "RaftIndex", "EnterpriseMeta", "Hash", "Status"]);
 /** Embedded in structures of Consul, which its API doesn't show. */
 const inside = new Set(["EnterpriseMeta", "RaftIndex"]);
-const ofConsulInSources = new Set([
-  "LegacyID",
-  "LegacyMeta",
-  "LegacyCreateTime",
-  "LegacyUpdateTime",
-  "Precedence",
-]);
+const ofConsulInSources = new Set(["LegacyID", "LegacyCreateTime", "LegacyUpdateTime", "Precedence"]);
+
+function toSource(fields: PlainFields): PlainFields {
+  const { LegacyMeta, ...source } = without(fields, ofConsulInSources);
+  return isFields(LegacyMeta) && Object.keys(LegacyMeta).length > 0 ? { ...source, LegacyMeta } : source;
+}
+
+/** A snapshot wraps the entry. */
+export const entryIn = (fields: PlainFields): PlainFields => ({
+  ...(isFields(fields.Entry) ? fields.Entry : {}),
+  Kind: textIn(fields, "Kind"),
+});
 
 function toEntry(kind: string, fields: PlainFields): PlainFields {
   const entry = withoutNulls(without(fields, ofConsul), inside);
   const body: PlainFields = isFields(entry) ? { ...entry, Kind: kind } : { Kind: kind };
-  if (kind === "service-intentions") {
-    const sources = listIn(body, "Sources");
-    body.Sources = sources.map((source) => without(source, ofConsulInSources));
-    // An intention of the old API has its own Meta, which only that API can write. Usually there is one per entry.
-    const [legacy = {}, ...others] = sources.flatMap(({ LegacyMeta }) =>
-      isFields(LegacyMeta) ? [LegacyMeta] : [],
-    );
-    if (isZero(body.Meta ?? null) && others.length === 0) body.Meta = legacy;
-  }
+  if (kind === "service-intentions") body.Sources = listIn(body, "Sources").map(toSource);
   if (kind === "mesh") body.Name = "mesh";
   // Consul reads it from Config, and its API doesn't accept it.
   if (kind === "proxy-defaults") delete body.Protocol;
@@ -52,7 +49,7 @@ const highestIndex = "18446744073709551615";
 
 function put(reading: Reading, body: PlainFields, cas: string): Promise<Said> {
   // The `mesh` entry is sent without its name, which Consul rejects.
-  const sent = textIn(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : body;
+  const sent = textIn(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : withoutOldApi(body);
   return send(reading, "PUT", `/v1/config?cas=${cas}`, sent);
 }
 
@@ -76,14 +73,15 @@ function rights(body: PlainFields): Right[] {
 /** Config entries, identified by kind and name. They support check-and-set. */
 export const configEntry: KindEndpoint = {
   kind: "config-entry",
-  toBody: (fields) => toEntry(textIn(fields, "Kind"), isFields(fields.Entry) ? fields.Entry : {}),
+  toBody: (fields) => toEntry(textIn(fields, "Kind"), entryIn(fields)),
+  atCreation: (fields) => oldApiFacts(entryIn(fields)).atCreation ?? {},
   label: (body) => `Config entry ${textIn(body, "Kind")}/${textIn(body, "Name")}`,
   rights,
   find: async (reading, body) => {
     try {
       const found = await getOne(reading, pathOf(body));
       const entry = toEntry(textIn(body, "Kind"), found);
-      const live = { body: entry, index: indexOf(found), ref: pathOf(body) };
+      const live = { body: entry, index: indexOf(found), ref: pathOf(body), ...oldApiFacts(found) };
       // Consul updates the status of gateways and routes whenever another one changes.
       return "Status" in found ? { ...live, mark: markOf(entry) } : live;
     } catch (error) {
@@ -91,8 +89,12 @@ export const configEntry: KindEndpoint = {
       throw error;
     }
   },
+  writable: async (_, body, live) => writableEntry(body, live),
   tryOut: (reading, body) => put(reading, body, highestIndex),
-  put: (reading, body, live) => put(reading, body, String(live?.index ?? 0)),
+  put: (reading, body, live) =>
+    usesOldApi(body, live)
+      ? putOldIntentions(reading, body, live)
+      : put(reading, body, String(live?.index ?? 0)),
   // Consul supports check-and-set for deletions since 1.12. Older versions ignore the parameter.
   remove: (reading, live) => send(reading, "DELETE", `${live.ref}?cas=${live.index}`),
   newIdText: "",

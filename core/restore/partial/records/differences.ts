@@ -1,45 +1,55 @@
-import { isFields, isZero, type Json, type PlainFields } from "./kind.ts";
+import { canonicalField } from "#core/engine/archive/compare/index.ts";
+import { entryItemName } from "#core/engine/archive/index.ts";
+import { isFields, type Json, listIn, type PlainFields } from "./kind.ts";
 
-/** Maps whose keys are chosen by users. An empty entry there still counts. */
-const maps = new Set(["Config", "Failover", "Meta", "NodeMeta", "ServiceMeta", "Subsets", "Add", "Set"]);
-
-/**
- * The names of the fields that differ between two records. Go either writes zero values or leaves them out, so an
- * intentional zero equals a missing field.
- */
+/** The names of the fields that differ between two records, by the rules of every comparison of snapshots. */
 export function differingFields(a: PlainFields, b: PlainFields): string[] {
-  return differing(a, b, false);
-}
-
-function differing(a: PlainFields, b: PlainFields, isMap: boolean): string[] {
-  const names = new Set([...Object.keys(a), ...Object.keys(b)]);
-  return [...names]
-    .filter((name) => {
-      if (isMap && name in a !== name in b) return true;
-      return !isSame(a[name] ?? null, b[name] ?? null, maps.has(name) && !isOfQuery(name, a, b));
-    })
+  const [one, other] = [withSortedSources(a), withSortedSources(b)];
+  const meaningOf = (name: string, own: PlainFields, compared: PlainFields): string =>
+    canonicalField(
+      asStored(name, own[name] ?? null, compared[name]),
+      { path: ["Entry", name], names: "fields" },
+      null,
+    );
+  return Object.keys({ ...one, ...other })
+    .filter((name) => meaningOf(name, one, other) !== meaningOf(name, other, one))
     .sort();
 }
 
-/**
- * A resolver has one failover setting per subset, a prepared query a single one whose fields differ between versions.
- */
-function isOfQuery(name: string, a: PlainFields, b: PlainFields): boolean {
-  const inner = [a[name], b[name]].flatMap((one) => (isFields(one) ? Object.values(one) : []));
-  return name === "Failover" && !inner.every(isFields);
+/** Consul applies intentions by their precedence, so their order only shows which one was written first. */
+function withSortedSources(body: PlainFields): PlainFields {
+  const Sources = listIn(body, "Sources").sort((a, b) =>
+    entryItemName(body, a) < entryItemName(body, b) ? -1 : 1,
+  );
+  return { ...body, Sources };
 }
 
-/** A snapshot contains durations in nanoseconds, the API uses text: "1m30s". */
-function isSame(a: Json, b: Json, isMap: boolean): boolean {
-  if (isMap && (isFields(a) || isFields(b)))
-    return differing(isFields(a) ? a : {}, isFields(b) ? b : {}, true).length === 0;
-  if (isZero(a) || isZero(b)) return isZero(a) && isZero(b);
-  if (typeof a === "number" && typeof b === "string") return a === toNanoseconds(b);
-  if (typeof a === "string" && typeof b === "number") return b === toNanoseconds(a);
-  if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((one, at) => isSame(one, b[at] ?? null, false));
-  if (isFields(a) && isFields(b)) return differing(a, b, false).length === 0;
-  return a === b;
+/** Snapshots have these zeros and the API doesn't, in a block where all other zeros count. */
+const zerosOfHealthChecks = { Interval: 0, MaxFailures: 0 };
+/** Consul stores what users write there as it is. */
+const opaque = new Set(["Config", "Arguments"]);
+
+/**
+ * A value as a snapshot has it, where Consul's API writes it in another way.
+ * @param compared the other record's value, which shows whether a text is a duration.
+ */
+function asStored(name: string, value: Json, compared: Json | undefined): Json {
+  if (opaque.has(name)) return value;
+  if (typeof value === "string" && typeof compared === "number") return toNanoseconds(value) ?? value;
+  // The weight of a split has 32 bits.
+  if (typeof value === "number" && name === "Weight" && !Number.isInteger(value)) return Math.fround(value);
+  if (Array.isArray(value))
+    return value.map((one, at) => asStored("", one, Array.isArray(compared) ? compared[at] : undefined));
+  if (!isFields(value)) return value;
+  const fields = Object.entries(name === "PassiveHealthCheck" ? { ...zerosOfHealthChecks, ...value } : value);
+  // The API leaves out unset fields. A structure that has only those still exists.
+  if (fields.length === 0) return { Unset: null };
+  return Object.fromEntries(
+    fields.map(([field, inner]) => [
+      field,
+      asStored(field, inner, isFields(compared) ? compared[field] : undefined),
+    ]),
+  );
 }
 
 const unitsNs: Record<string, number> = { ns: 1, us: 1e3, µs: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };

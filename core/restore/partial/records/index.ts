@@ -5,6 +5,7 @@ import { aclPolicy } from "./acl-policy.ts";
 import { aclRole } from "./acl-role.ts";
 import { aclToken } from "./acl-token.ts";
 import { configEntry } from "./config-entry.ts";
+import { entryItem } from "./entry-item.ts";
 import { intention } from "./intention.ts";
 import type { KindEndpoint } from "./kind.ts";
 import { preparedQuery } from "./prepared-query.ts";
@@ -23,7 +24,8 @@ const endpoints: readonly KindEndpoint[] = [
 
 const kindsFirst = ["proxy-defaults", "service-defaults", "service-resolver"];
 
-export function endpointOf(kind: RestorableKind): KindEndpoint {
+export function endpointOf(kind: RestorableKind, isEntryItem = false): KindEndpoint {
+  if (isEntryItem) return entryItem;
   const found = endpoints.find((one) => one.kind === kind);
   if (found === undefined) throw new Error(`No endpoint for ${kind}.`);
   return found;

@@ -3,9 +3,24 @@ import { isHidden, type Reading } from "../read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
 import { type KindEndpoint, markOf, type PlainFields, pick, textIn } from "./kind.ts";
 
-const endpointFields = ["SourceNS", "SourceName", "DestinationNS", "DestinationName", "SourceType"];
+const endpointFields = [
+  "SourceNS",
+  "SourceName",
+  "DestinationNS",
+  "DestinationName",
+  "SourceType",
+  "SourcePeer",
+];
 const toBody = (fields: PlainFields): PlainFields => ({
-  ...pick(fields, [...endpointFields, "Description", "Action", "Permissions", "Meta"]),
+  ...pick(fields, [
+    ...endpointFields,
+    "Description",
+    "Action",
+    "Permissions",
+    "Meta",
+    "DefaultAddr",
+    "DefaultPort",
+  ]),
 });
 const toEndpoints = (fields: PlainFields): string =>
   endpointFields.map((name) => textIn(fields, name) || (name.endsWith("NS") ? "default" : "")).join("\n");

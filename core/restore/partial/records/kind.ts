@@ -17,9 +17,18 @@ export type LiveRecord = {
   ref: string;
   /** Its fields that Snapkeep doesn't know. A write replaces the whole record, so they are sent back. */
   unknown?: PlainFields;
+  /** What only its creation has set. */
+  atCreation?: PlainFields;
+  /** For a config entry whose intentions are from the old API: their IDs by source. */
+  intentionIds?: ReadonlyMap<string, string>;
 };
+/** `dropped`: whole sentences. */
+export type Writable = { body: PlainFields; dropped: string[] };
 export type Said = { status: number; text: string };
 export const accepted: Said = { status: 200, text: "" };
+export const casFailed: Said = { status: 200, text: "false" };
+export const isCasFailure = ({ status, text }: Said): boolean => status === 200 && text.trim() === "false";
+export const casAttemptsMax = 5;
 
 /** How to find and write one kind of record. These endpoints don't support transactions. */
 export type KindEndpoint = {
@@ -39,8 +48,8 @@ export type KindEndpoint = {
    * @param ref its probable ID.
    */
   find: (reading: Reading, body: PlainFields, ref: string) => Promise<LiveRecord | null>;
-  /** For kinds that are found by name: whether the record exists under any name. */
-  hasId?: (reading: Reading, id: string) => Promise<boolean>;
+  /** Takes out what this write can't keep, and says what the record loses. */
+  writable?: (reading: Reading, body: PlainFields, live: LiveRecord | null) => Promise<Writable>;
   /**
    * Tests whether Consul would accept the record, with a change that can't happen: for an unused ID or an impossible
    * index.

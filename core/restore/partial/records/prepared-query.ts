@@ -2,7 +2,9 @@ import { consulSays } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
+import { unknownFields } from "./unknown-fields.ts";
 
 const names = ["Name", "Session", "Token", "Template", "Service", "DNS"];
 const toBody = (fields: PlainFields): PlainFields => pick(fields, names);
@@ -14,12 +16,9 @@ export const preparedQuery: KindEndpoint = {
   label: (body) => `Prepared query ${textIn(body, "Name") || "without a name"}`,
   rights: (body) => [{ Resource: "query", Segment: textIn(body, "Name"), Access: "write" }],
   find: async (reading, body, ref) => {
-    const name = textIn(body, "Name");
-    const isSame = ({ ID, Name }: PlainFields) => ID === ref || (name !== "" && Name === name);
-    const same = await getList(reading, "/v1/query", isSame);
-    const found = same.find(({ ID }) => ID === ref) ?? same[0];
+    const found = await findSame(reading, "/v1/query", { kind: "prepared-query", body, ref });
     if (found === undefined) {
-      await assertNotHidden(reading, [ref, name]);
+      await assertNotHidden(reading, [ref, textIn(body, "Name")]);
       return null;
     }
     // Writing back the redacted text when undoing would destroy the query's token.
@@ -27,7 +26,12 @@ export const preparedQuery: KindEndpoint = {
       const userMessage = "Only a management token can read the token of a prepared query.";
       throw new AppError({ code: "consul_denied", userMessage });
     }
-    return { body: toBody(found), index: indexOf(found), ref: textIn(found, "ID") };
+    return {
+      body: toBody(found),
+      index: indexOf(found),
+      ref: textIn(found, "ID"),
+      unknown: unknownFields(found, names),
+    };
   },
   tryOut: async (reading, body) => {
     const session = textIn(body, "Session");
@@ -44,7 +48,7 @@ export const preparedQuery: KindEndpoint = {
   put: (reading, body, live) =>
     live === null
       ? send(reading, "POST", "/v1/query", body)
-      : send(reading, "PUT", `/v1/query/${encodeURIComponent(live.ref)}`, body),
+      : send(reading, "PUT", `/v1/query/${encodeURIComponent(live.ref)}`, { ...live.unknown, ...body }),
   remove: (reading, live) => send(reading, "DELETE", `/v1/query/${encodeURIComponent(live.ref)}`),
   newIdText: "Update clients that run the query by its old ID, or use its name.",
 };

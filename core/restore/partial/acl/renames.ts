@@ -1,0 +1,36 @@
+import { linkFields, linkNames, toLinks } from "../records/acl.ts";
+import type { PlainFields } from "../records/kind.ts";
+import type { Choice } from "../selection.ts";
+import { type AclSet, nameOf } from "./acl-set.ts";
+
+const linkedKinds = { Policies: "acl-policy", Roles: "acl-role" } as const;
+
+/**
+ * Links are written by name, and a renamed policy or role only gets its old name back if it is selected. Tokens and roles
+ * are written after that and undone before it, so both use the names from then.
+ */
+export function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choice) {
+  const names = new Map(snapshot.names);
+  const liveNames = new Map(live?.names);
+  for (const record of Object.values(linkedKinds).flatMap(snapshot.of)) {
+    const { kind, identity } = record;
+    const liveName = liveNames.get(identity);
+    if (liveName === undefined) continue;
+    if (choice.mayChangeRecord(kind, identity)) liveNames.set(identity, nameOf(record));
+    else names.set(identity, liveName);
+  }
+  return {
+    /** The names for the links in the snapshot, and for the live ones, by ID. */
+    names,
+    liveNames,
+    /** Gives a live token or role these names. */
+    renameLinks(body: PlainFields): PlainFields {
+      const renamed = { ...body };
+      for (const field of linkFields.filter((one) => one in body)) {
+        const idOf = (name: string) => live?.named(linkedKinds[field], name)?.identity ?? "";
+        renamed[field] = toLinks(linkNames(body, field).map((name) => liveNames.get(idOf(name)) ?? name));
+      }
+      return renamed;
+    },
+  };
+}

@@ -1,0 +1,86 @@
+import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { Selection } from "./contract.ts";
+
+type ExactRecords = {
+  /** The hashes of the keys' names. */
+  keys: Buffer;
+  /** An item has the identity of its config entry, and its own name last. */
+  records: readonly { kind: string; identity: string; names: readonly string[]; isItem?: true }[];
+  /** The types of which only the number is known. */
+  shortfalls: readonly { kind: string }[];
+};
+/** `missing` is null if the exact records aren't known. */
+export type StoredLossRecords = Datacenter & { hasEnded: boolean; missing: ExactRecords | null };
+export type FindLoss = (id: string) => Promise<StoredLossRecords | null>;
+
+/** Which of the selected records a plan may add for a loss. */
+export type LossRecords = {
+  hasKey: (key: Uint8Array) => boolean;
+  hasRecord: (kind: string, identity: string) => boolean;
+  hasEntryItem: (identity: string, name: string) => boolean;
+  /** It counts issued tokens, but can't tell them from those that their issuer has revoked. */
+  hasIssuedTokens: boolean;
+  /** What the plan says about it. */
+  notes: string[];
+};
+
+const withOneAnswer = (answer: boolean, ...notes: string[]): LossRecords => ({
+  hasKey: () => answer,
+  hasRecord: () => answer,
+  hasEntryItem: () => answer,
+  hasIssuedTokens: answer,
+  notes,
+});
+export const allRecords = withOneAnswer(true);
+
+const endedNote = "This loss has ended, because its records are back or a user has marked it as intended.";
+const inexactNote =
+  "Snapkeep doesn't know the exact records of this loss, so the plan has everything that is missing in the selection. Check that nothing in it was deleted on purpose.";
+
+function toLossRecords({ hasEnded, missing }: StoredLossRecords): LossRecords {
+  if (hasEnded) return withOneAnswer(false, endedNote);
+  if (missing === null) return withOneAnswer(true, inexactNote);
+  const keys = createNameSet();
+  keys.addHashes(missing.keys);
+  const records = groupBy(
+    missing.records,
+    ({ kind, identity, isItem }) => `${isItem ? "config-entry" : kind}:${identity}`,
+  );
+  return {
+    hasKey: (key) => hasKey(keys, key),
+    hasRecord: (kind, identity) => records.has(`${kind}:${identity}`),
+    hasEntryItem(identity, name) {
+      const lost = records.get(`config-entry:${identity}`);
+      if (lost === undefined) return false;
+      // A loss doesn't list the items of a very large entry.
+      return lost.every(({ isItem }) => !isItem) || lost.some(({ names }) => names.at(-1) === name);
+    },
+    hasIssuedTokens: missing.shortfalls.some(({ kind }) => kind === "acl-token"),
+    notes: [],
+  };
+}
+
+/**
+ * Reads the losses that selections name.
+ * @param datacenters those of the snapshot and the target. The caller may have no access to others.
+ * @throws AppError `not_found`
+ */
+export async function readLosses(
+  selections: readonly Selection[],
+  datacenters: readonly Parameters<typeof keyOf>[0][],
+  findLoss: FindLoss,
+): Promise<Map<string, LossRecords>> {
+  const losses = new Map<string, LossRecords>();
+  for (const id of new Set(selections.flatMap(({ lossId }) => lossId ?? []))) {
+    const loss = await findLoss(id);
+    if (loss === null || !datacenters.map(keyOf).includes(keyOf(loss))) {
+      const userMessage = "The selected loss doesn't exist in this datacenter. Load its losses again.";
+      throw new AppError({ code: "not_found", userMessage });
+    }
+    losses.set(id, toLossRecords(loss));
+  }
+  return losses;
+}

@@ -1,0 +1,104 @@
+import { entryItemKind, entryItemNames } from "#core/engine/archive/index.ts";
+import type { WantedRecord } from "../plan-archive.ts";
+import type { Reading } from "../read-keys.ts";
+import { configEntry, entryIn } from "./config-entry.ts";
+import { filterItems, onlyItem, withItems } from "./entry-items.ts";
+import {
+  casAttemptsMax,
+  casFailed,
+  isCasFailure,
+  type KindEndpoint,
+  type LiveRecord,
+  listIn,
+  markOf,
+  type PlainFields,
+  type Said,
+  without,
+} from "./kind.ts";
+import { usesOldApi, writableEntry } from "./old-intentions.ts";
+
+const nameOf = (body: PlainFields): string => entryItemNames(body)[0] ?? "";
+const findEntry = (reading: Reading, body: PlainFields) => configEntry.find(reading, body, "");
+
+/** One item of a snapshot's config entry as a record of its own. */
+export const toEntryItem = ({ identity, fields }: WantedRecord, name: string): WantedRecord => ({
+  kind: entryItemKind(fields),
+  identity: `${identity}/${name}`,
+  fields: { ...fields, Entry: filterItems(entryIn(fields), (one) => one === name) },
+  isEntryItem: true,
+});
+
+function itemIn(entry: LiveRecord | null, name: string): LiveRecord | null {
+  if (entry === null || !entryItemNames(entry.body).includes(name)) return null;
+  const body = onlyItem(entry.body, name);
+  return { body, index: entry.index, mark: markOf(body), ref: entry.ref };
+}
+
+/** A listener that is gone, too, needs its settings again. */
+function withListenerSettings(planned: PlainFields): PlainFields {
+  const settings = listIn(planned, "ListenerSettings");
+  const body = without(planned, new Set(["ListenerSettings"]));
+  const Listeners = listIn(body, "Listeners").map((one, at) => ({ ...settings[at], ...one }));
+  return Listeners.length === 0 ? body : { ...body, Listeners };
+}
+
+const erasesIds: Said = {
+  status: 409,
+  text: "the other intentions of its destination are from the old API, and would lose their IDs. Select the whole config entry",
+};
+
+/** Tries or writes the live entry with the item. */
+function add(
+  entry: LiveRecord,
+  body: PlainFields,
+  write: (merged: PlainFields) => Promise<Said>,
+): Promise<Said> {
+  const merged = withItems(entry.body, withListenerSettings(body));
+  return entry.intentionIds !== undefined && !usesOldApi(merged, entry)
+    ? Promise.resolve(erasesIds)
+    : write(merged);
+}
+
+/** Repeats a check-and-set of the entry for as long as others only write its other items. */
+async function change(
+  reading: Reading,
+  body: PlainFields,
+  expected: LiveRecord | null,
+  write: (entry: LiveRecord) => Promise<Said>,
+): Promise<Said> {
+  for (let attempt = 0; attempt < casAttemptsMax; attempt += 1) {
+    const entry = await findEntry(reading, body);
+    if (entry === null || itemIn(entry, nameOf(body))?.mark !== expected?.mark) break;
+    const said = await write(entry);
+    if (!isCasFailure(said)) return said;
+  }
+  return casFailed;
+}
+
+/** One source or service that an existing config entry has lost. Its body is an entry with only this item. */
+export const entryItem: KindEndpoint = {
+  kind: "config-entry",
+  toBody: (fields, names) => onlyItem(configEntry.toBody(fields, names), nameOf(fields)),
+  atCreation: (fields) => ({ ListenerSettings: listIn(configEntry.toBody(fields, new Map()), "Listeners") }),
+  label: (body) => `${entryItemKind(body) === "intention" ? "Intention" : "Service"} ${nameOf(body)}`,
+  rights: configEntry.rights,
+  find: async (reading, body) => itemIn(await findEntry(reading, body), nameOf(body)),
+  writable: async (reading, body) => writableEntry(body, await findEntry(reading, body)),
+  tryOut: async (reading, body) => {
+    // Consul names an unknown field by its position, so the item is tried alone first.
+    const alone = await configEntry.tryOut(reading, withListenerSettings(body));
+    const entry = alone.status === 200 ? await findEntry(reading, body) : null;
+    return entry === null ? alone : add(entry, body, (merged) => configEntry.tryOut(reading, merged));
+  },
+  put: (reading, body) =>
+    change(reading, body, null, (entry) =>
+      add(entry, body, (merged) => configEntry.put(reading, merged, entry)),
+    ),
+  remove: (reading, live) =>
+    change(reading, live.body, live, (entry) => {
+      const rest = filterItems(entry.body, (name) => name !== nameOf(live.body));
+      const isLastSource = entryItemKind(rest) === "intention" && entryItemNames(rest).length === 0;
+      return isLastSource ? configEntry.remove(reading, entry) : configEntry.put(reading, rest, entry);
+    }),
+  newIdText: "",
+};

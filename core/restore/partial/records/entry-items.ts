@@ -1,0 +1,67 @@
+// Takes config entries apart by their items: the sources of intentions, and the services of gateways and exports.
+import { entryItemName, entryItemNames } from "#core/engine/archive/index.ts";
+import { someOf } from "#core/kernel/words.ts";
+import { differingFields } from "./differences.ts";
+import { listIn, type PlainFields, pick } from "./kind.ts";
+
+const itemLists = ["Sources", "Services"];
+const namesMax = 50;
+
+const hasServices = (listener: PlainFields): boolean => listIn(listener, "Services").length > 0;
+
+/** The entry with only some of its items. A listener goes with its last service, because Consul rejects an empty one. */
+export function filterItems(entry: PlainFields, isKept: (name: string) => boolean): PlainFields {
+  function filtered(holder: PlainFields): PlainFields {
+    const result = { ...holder };
+    for (const list of itemLists.filter((name) => name in holder))
+      result[list] = listIn(holder, list).filter((item) => isKept(entryItemName(entry, item)));
+    return result;
+  }
+  if (!("Listeners" in entry)) return filtered(entry);
+  const Listeners = listIn(entry, "Listeners").flatMap((one) =>
+    hasServices(one) ? [filtered(one)].filter(hasServices) : one,
+  );
+  return { ...entry, Listeners };
+}
+
+/** An entry with nothing but one item, and without the settings that it shares with others. */
+export function onlyItem(entry: PlainFields, name: string): PlainFields {
+  const own = filterItems(entry, (one) => one === name);
+  const Listeners = listIn(own, "Listeners").map((one) => pick(one, ["Port", "Services"]));
+  return pick({ ...own, Listeners }, ["Kind", "Name", "Listeners", ...itemLists]);
+}
+
+/** Adds the items of another entry. An existing listener keeps its settings. */
+export function withItems(entry: PlainFields, added: PlainFields): PlainFields {
+  const result = { ...entry };
+  for (const list of itemLists.filter((name) => name in added))
+    result[list] = [...listIn(entry, list), ...listIn(added, list)];
+  if (!("Listeners" in added)) return result;
+  const listeners = new Map(listIn(entry, "Listeners").map((one) => [one.Port, one]));
+  for (const one of listIn(added, "Listeners")) {
+    const existing = listeners.get(one.Port);
+    listeners.set(one.Port, existing === undefined ? one : withItems(existing, one));
+  }
+  return { ...result, Listeners: [...listeners.values()] };
+}
+
+/** The items that writing a whole entry over the live one deletes. */
+export function deletedItemNames(wanted: PlainFields, live: PlainFields): string[] {
+  const kept = new Set(entryItemNames(wanted));
+  return entryItemNames(live).filter((name) => !kept.has(name));
+}
+
+/** `Adds web to db. Deletes billing to db.` */
+export function itemChangeWords(wanted: PlainFields, live: PlainFields): string {
+  const existing = new Set(entryItemNames(live));
+  const isChanged = (name: string) =>
+    differingFields(onlyItem(wanted, name), onlyItem(live, name)).length > 0;
+  const changes = {
+    Adds: deletedItemNames(live, wanted),
+    Changes: entryItemNames(wanted).filter((name) => existing.has(name) && isChanged(name)),
+    Deletes: deletedItemNames(wanted, live),
+  };
+  return Object.entries(changes)
+    .flatMap(([verb, names]) => (names.length === 0 ? [] : `${verb} ${someOf(names, namesMax)}.`))
+    .join(" ");
+}

@@ -1,0 +1,24 @@
+import { recordName } from "#core/engine/archive/index.ts";
+import type { RestorableKind } from "../contract.ts";
+import type { Reading } from "../read-keys.ts";
+import { getList } from "./ask.ts";
+import { differingFields } from "./differences.ts";
+import { type PlainFields, pick, textIn } from "./kind.ts";
+
+export function hasSameName(kind: RestorableKind, a: PlainFields, b: PlainFields): boolean {
+  if (recordName(kind, a) !== recordName(kind, b)) return false;
+  // Several teams can have a query without a name for one service, and none must overwrite another.
+  const settingsOf = (query: PlainFields) => pick(query, ["Token", "Template", "Service", "DNS"]);
+  const isUnnamed = kind === "prepared-query" && textIn(a, "Name") === "";
+  return !isUnnamed || differingFields(settingsOf(a), settingsOf(b)).length === 0;
+}
+
+/** Finds a record in one of Consul's lists: by its ID, and then by its name. */
+export async function findSame(
+  reading: Reading,
+  path: string,
+  { kind, body, ref }: { kind: RestorableKind; body: PlainFields; ref: string },
+): Promise<PlainFields | undefined> {
+  const found = await getList(reading, path, (one) => one.ID === ref || hasSameName(kind, one, body));
+  return found.find(({ ID }) => ID === ref) ?? found[0];
+}

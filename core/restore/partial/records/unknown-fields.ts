@@ -1,0 +1,41 @@
+import { differingFields } from "./differences.ts";
+import { isZero, type LiveRecord, type PlainFields, without } from "./kind.ts";
+
+/** Consul sets them itself with every write. */
+const ofConsul = [
+  "ID",
+  "Hash",
+  "CreateTime",
+  "CreatedAt",
+  "UpdatedAt",
+  "CreateIndex",
+  "ModifyIndex",
+  "RaftIndex",
+  "Precedence",
+  "Syntax",
+];
+
+export const unknownFields = (found: PlainFields, known: readonly string[]): PlainFields =>
+  without(found, new Set([...known, ...ofConsul]));
+
+/** Only a default, a link to a deleted record or a value that can't change keeps these out of a request. */
+const handled = [
+  "EnterpriseMeta",
+  "Namespace",
+  "Partition",
+  "SourcePartition",
+  "DestinationPartition",
+  "Policies",
+  "Roles",
+  "SecretID",
+  "ExpirationTime",
+  "ExpirationTTL",
+  "Type",
+  "TokenNameFormat",
+];
+
+/** The fields of a snapshot's record that Snapkeep doesn't know, and that the record therefore wouldn't get back. */
+export function unwrittenFields(stored: PlainFields, body: PlainFields, live: LiveRecord | null): string[] {
+  const unknown = unknownFields(stored, [...Object.keys(body), ...handled]);
+  return differingFields(unknown, live?.unknown ?? {}).filter((name) => !isZero(unknown[name] ?? null));
+}
