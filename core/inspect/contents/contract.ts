@@ -124,6 +124,8 @@ export const keyHistory = z.object({
   /** How many snapshots were searched, and how many more could not be read. */
   snapshots: z.number(),
   unread: z.number(),
+  /** In how many snapshots of a very large folder a write that keeps the value's length wouldn't be found. */
+  unchecked: z.number(),
 });
 export type KeyHistory = z.infer<typeof keyHistory>;
 

@@ -2,6 +2,7 @@ import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
+import { writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;
@@ -87,4 +88,19 @@ it("keys and folders can be searched exactly, too", async () => {
   expect(rows.map(({ name }) => name)).toEqual(["limits", "url"]);
   const { value } = await snapkeep.execute("contents.value", { id, key: "payments/gateway/url" });
   expect(value).toMatchObject({ state: "open", base64: Buffer.from("https://two").toString("base64") });
+});
+
+it.each([3, 600])("shows a write that keeps the value's length in a folder of %i keys", async (count) => {
+  const folder = `hosts-${count}/`;
+  const keys = Array.from({ length: count }, (_, n) => ({ key: `${folder}${n}`, value: "10.0.0.5" }));
+  await writeKeys(consul.target(), keys);
+  const first = (await take()) - 1;
+  await take();
+  await writeKey(consul.target(), `${folder}1`, "10.9.0.5");
+  await take();
+  await take();
+  expect(await stepsOf(folder)).toEqual([
+    ["changed", first + 2, count],
+    ["added", first, count],
+  ]);
 });

@@ -1,6 +1,7 @@
 import { findMissingKeys } from "#core/engine/archive/changes/index.ts";
 import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import type { HistoryStep, KeyHistory } from "./contract.ts";
+import { type FolderState, findWrites, smallFolderKeys, sumOfIndexes } from "./folder-writes.ts";
 
 const stepsMax = 200;
 /** How many indexes are opened at once: enough to use the disk fully. */
@@ -19,6 +20,9 @@ type Held = {
   /** One entry per partition and namespace of Enterprise. */
   keys: readonly { modifyIndex: number; createIndex: number; valueBytes: number }[];
   below: { keys: number; valueBytes: number };
+  /** The sum of the indexes below it. null: it wasn't read, because the folder is large. */
+  sum: number | null;
+  readSum: FolderState["readSum"];
 };
 
 /**
@@ -33,10 +37,11 @@ export async function historyOf(name: string, snapshots: readonly Looked[]): Pro
   const all = found.filter((one) => one !== null);
   const isKey = !name.endsWith("/") && all.some(({ keys }) => keys.length > 0);
   const measures = all.map(isKey ? measureKey : measureFolder);
+  const { written, unchecked } = await findWrites(isKey ? [] : all.map(toFolderState));
   const steps: HistoryStep[] = [];
   for (const [at, { snapshot }] of all.entries()) {
     const [before, now] = [measures[at - 1], measures[at]];
-    const change = changeOf(before, now);
+    const change = written.has(at) ? "changed" : changeOf(before, now);
     if (change === null || now === undefined) continue;
     const { keys, valueBytes, modifyIndex } = now;
     steps.push({ ...snapshot, change, before: all[at - 1]?.snapshot ?? null, keys, valueBytes, modifyIndex });
@@ -54,6 +59,7 @@ export async function historyOf(name: string, snapshots: readonly Looked[]): Pro
       isKey || last === undefined || !isNewest ? null : await lossOf(name, newestFirst, snapshots, last),
     snapshots: all.length,
     unread: found.length - all.length,
+    unchecked,
   };
 }
 
@@ -86,10 +92,13 @@ async function look(name: string, { id, takenAt, open }: Looked): Promise<Held |
   const index = await open();
   if (index === null) return null;
   const keys = name.endsWith("/") ? [] : await index.kv.findAll(name);
+  const below = await index.kv.stats(name);
   return {
     snapshot: { snapshotId: id, takenAt: takenAt.toISOString() },
     keys,
-    below: await index.kv.stats(name),
+    below,
+    sum: below.keys > smallFolderKeys ? null : await sumOfIndexes(index, name),
+    readSum: () => open().then((again) => again && sumOfIndexes(again, name)),
   };
 }
 
@@ -101,10 +110,15 @@ const measureKey = ({ keys }: Held): Measure => ({
   modifyIndex: keys.length === 1 ? (keys[0]?.modifyIndex ?? null) : null,
   isSame: keys.map(({ createIndex, modifyIndex }) => `${createIndex} ${modifyIndex}`).join(),
 });
-const measureFolder = ({ below }: Held): Measure => ({
+const measureFolder = ({ below, sum }: Held): Measure => ({
   ...below,
   modifyIndex: null,
-  isSame: `${below.keys} ${below.valueBytes}`,
+  isSame: `${below.keys} ${below.valueBytes} ${sum}`,
+});
+const toFolderState = (held: Held): FolderState => ({
+  keys: held.below.keys,
+  totals: measureFolder(held).isSame,
+  readSum: held.readSum,
 });
 
 function changeOf(before: Measure | undefined, now: Measure | undefined): HistoryStep["change"] | null {

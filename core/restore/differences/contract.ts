@@ -2,13 +2,15 @@ import { z } from "zod";
 import { comparisonRef } from "#core/inspect/comparisons/contract.ts";
 import { planInput, restorableKinds } from "#core/restore/partial/contract.ts";
 
-/** The differences in one folder or of one record type. IDs are only valid for their comparison. */
+/** The differences in one folder or of one record type. IDs are only valid for their comparison and focus. */
 const differenceGroup = z.object({
   id: z.number(),
   /** A plan restores what was removed or changed, and deletes what was added. */
   action: z.enum(["restore", "delete"]),
   kind: z.enum(["kv", ...restorableKinds]),
   title: z.string(),
+  /** Whether it is in the focus. A folder has a second group for its other differences. */
+  isPreselected: z.boolean(),
   removed: z.number(),
   changed: z.number(),
   added: z.number(),
@@ -30,9 +32,19 @@ export const differenceList = z.object({
 export type DifferenceList = z.infer<typeof differenceList>;
 export type LeftOutReason = DifferenceList["leftOut"][number]["reason"];
 
+/** What the user has pointed at. The rows of a timeline have these values. */
+export const differenceFocus = z.object({
+  /** Folders, keys and record types with commas: `prefix:ID`, `key:ID` and `kind:TYPE`. IDs are in base64url. */
+  within: z.string().max(100_000).optional(),
+  /** The first snapshot with a change. What no longer equals it isn't in the focus. */
+  changedIn: z.string().min(1).max(60).optional(),
+});
+export type DifferenceFocus = z.infer<typeof differenceFocus>;
+export const differenceListInput = comparisonRef.extend(differenceFocus.shape);
+
 const ids = z.array(z.number().int().min(0)).max(10_000);
 export const planDifferencesInput = planInput.omit({ snapshotId: true, selections: true }).extend({
-  ...comparisonRef.shape,
+  ...differenceListInput.shape,
   /** Without `groups` and `items`, the plan has all groups whose action is `restore`. */
   groups: ids.optional(),
   /** Single items of other groups. */

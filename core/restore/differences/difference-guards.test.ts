@@ -1,8 +1,11 @@
 import { expect, it } from "vitest";
+import { ownerOf, type RecordFields } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
+import { isPreselected, parseWithin, toWithin } from "./focus.ts";
 import { createFolders } from "./folders.ts";
 import { whyLeftOut } from "./left-out.ts";
+import type { RecordFacts } from "./record-facts.ts";
 import { selectFrom } from "./select.ts";
 
 const side = { offset: 0, bytes: 1, modifyIndex: 1 };
@@ -18,9 +21,8 @@ const changedKey: DifferenceLine = {
   before: side,
   after: side,
 };
-const owners = { vaults: ["safe/"], issuedTokens: new Set(["issued"]), sessionQueries: new Set(["bound"]) };
 
-it.each<[string, LeftOutReason | null, Partial<DifferenceLine>]>([
+it.each<[string, LeftOutReason | null, Partial<DifferenceLine> & { fields?: RecordFields }]>([
   ["a changed key", null, {}],
   ["a key that was locked", "locks", { before: { ...side, session: "s" } }],
   ["a key that is locked", "locks", { after: { ...side, session: "s" } }],
@@ -31,17 +33,60 @@ it.each<[string, LeftOutReason | null, Partial<DifferenceLine>]>([
   ["a key of another namespace", "unsupported", { ns: "default/team" }],
   ["a service", "catalog", { kind: "service" }],
   ["a token", null, { kind: "acl-token" }],
-  ["an issued token", "issuedTokens", { kind: "acl-token", id: "issued" }],
+  [
+    "an issued token",
+    "issuedTokens",
+    { kind: "acl-token", fields: { Description: "Vault app token 1798512000123456789" } },
+  ],
+  ["a token of a login", "issuedTokens", { kind: "acl-token", fields: { AuthMethod: "k8s" } }],
+  ["the token of a Vault server", null, { kind: "acl-token", fields: { Description: "Vault server 1" } }],
   ["an added token", "added", { kind: "acl-token", change: "added" }],
-  ["a query of a session", "locks", { kind: "prepared-query", id: "bound" }],
+  ["a query of a session", "locks", { kind: "prepared-query", fields: { Session: "s" } }],
   ["an added config entry", null, { kind: "config-entry", change: "added" }],
   ["an entry of another namespace", "unsupported", { kind: "config-entry", id: "[team] mesh/mesh" }],
   ["Consul's own entry", "unsupported", { kind: "config-entry", id: "bound-api-gateway/a" }],
   ["a migrated entry", "unsupported", { kind: "config-entry", byConsul: { act: "migrated", text: "" } }],
   ["the primary's entry", "replicated", { kind: "config-entry", byConsul: { act: "replicated", text: "" } }],
   ["a CA root", "unsupported", { kind: "ca-root" }],
-])("the reason to leave out %s is %s", (_, reason, more) => {
-  expect(whyLeftOut({ ...changedKey, ...more }, owners)).toBe(reason);
+])("the reason to leave out %s is %s", (_, reason, { fields = {}, ...more }) => {
+  const line = { ...changedKey, ...more };
+  const owner = line.kind === "kv" ? null : ownerOf({ kind: line.kind, identity: line.id, fields });
+  expect(whyLeftOut(line, { vaults: ["safe/"], owner })).toBe(reason);
+});
+
+const within = toWithin(
+  [
+    { keyId: keyId("app/"), isFolder: true },
+    { keyId: keyId("motd"), isFolder: false },
+  ],
+  ["kv", "config-entry", "prepared-query", "acl-policy"],
+);
+const later = [keyId("app/password"), "newer-query"];
+
+it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
+  ["a changed key of the folder", true, {}],
+  ["a removed key of the folder", true, { change: "removed" }],
+  ["an added key of the folder", false, { change: "added" }],
+  ["a key that has changed again", false, { id: keyId("app/password") }],
+  ["a key of another folder", false, { id: keyId("apps/url") }],
+  ["a named key", true, { id: keyId("motd") }],
+  ["a key that only starts with that name", false, { id: keyId("motd2") }],
+  ["a config entry", true, { kind: "config-entry" }],
+  ["a config entry with a newer source", false, { kind: "config-entry", deletesItems: true }],
+  ["a query that was created again later", false, { kind: "prepared-query", identityNow: "newer-query" }],
+  ["a record of another type", false, { kind: "intention" }],
+  ["a changed policy", false, { kind: "acl-policy" }],
+  ["a removed policy", false, { kind: "acl-policy", change: "removed" }],
+])("%s is preselected: %s", (_, expected, more) => {
+  const one = { ...changedKey, identityNow: null, deletesItems: false, ...more };
+  const hasChangedSince = (_kind: string, id: string) => later.includes(id);
+  expect(isPreselected(one, one, { isWithin: parseWithin(within), hasChangedSince })).toBe(expected);
+  expect(isPreselected(one, one, { isWithin: parseWithin(), hasChangedSince })).toBe(false);
+});
+
+it("says how to name a folder, instead of selecting something else", () => {
+  for (const text of ["app/", "prefix:app/", "PREFIX:"]) expect(() => parseWithin(text)).toThrow("base64url");
+  expect(parseWithin(` prefix:${keyId("app/")} , `)("kv", keyId("app/url"))).toBe(true);
 });
 
 const group = (id: number, action: DifferenceGroup["action"], items: number[]): DifferenceGroup => ({
@@ -49,6 +94,7 @@ const group = (id: number, action: DifferenceGroup["action"], items: number[]): 
   action,
   kind: "kv",
   title: "app/",
+  isPreselected: false,
   removed: 0,
   changed: 0,
   added: 0,

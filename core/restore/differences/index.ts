@@ -1,2 +1,3 @@
+export { toWithin } from "./focus.ts";
 export { createDifferenceOperations } from "./operations.ts";
 export { createDifferenceService } from "./service.ts";

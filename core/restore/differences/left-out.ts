@@ -1,4 +1,4 @@
-import { isConsulsOwn } from "#core/engine/archive/names.ts";
+import type { RecordOwner } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { isElsewhere } from "#core/inspect/contents/contract.ts";
 import { restorableKinds } from "#core/restore/partial/contract.ts";
@@ -9,12 +9,15 @@ import type { DifferenceGroup, LeftOutReason } from "./contract.ts";
 export type Ownership = {
   /** The paths of Vault's storages on both sides. */
   vaults: readonly string[];
-  /** The identities of tokens from logins, Nomad and Vault. */
-  issuedTokens: ReadonlySet<string>;
-  /** The identities of prepared queries that end with a session. */
-  sessionQueries: ReadonlySet<string>;
+  owner: RecordOwner | null;
 };
 
+const ownerReasons: Record<RecordOwner, LeftOutReason> = {
+  issuer: "issuedTokens",
+  session: "locks",
+  consul: "unsupported",
+  elsewhere: "unsupported",
+};
 const catalogKinds: readonly string[] = ["node", "service", "check", "service-virtual-ip", "free-virtual-ip"];
 
 export const keyTextOf = ({ id }: DifferenceLine): string => Buffer.from(id, "base64url").toString("utf8");
@@ -24,15 +27,13 @@ export const restorableKindOf = ({ kind }: DifferenceLine): DifferenceGroup["kin
 
 /** Running programs own much of what differs, and its old state would harm them. Returns null for all other data. */
 export function whyLeftOut(line: DifferenceLine, owners: Ownership): LeftOutReason | null {
-  const { kind, id, change, byConsul } = line;
+  const { kind, change, byConsul } = line;
   if (kind === "kv") return whyKeyIsLeftOut(line, owners);
   if (catalogKinds.includes(kind)) return "catalog";
-  if (kind === "session" || owners.sessionQueries.has(id)) return "locks";
-  if (owners.issuedTokens.has(id)) return "issuedTokens";
+  if (kind === "session") return "locks";
+  if (owners.owner !== null) return ownerReasons[owners.owner];
   if (byConsul?.act === "replicated") return "replicated";
-  // Identities in Enterprise's namespaces and partitions start with a bracket.
-  if (byConsul?.act === "migrated" || isConsulsOwn(kind, id) || id.startsWith("[")) return "unsupported";
-  if (restorableKindOf(line) === undefined) return "unsupported";
+  if (byConsul?.act === "migrated" || restorableKindOf(line) === undefined) return "unsupported";
   // Other records would get a new ID in an undo, and lose their links.
   return change === "added" && kind !== "config-entry" ? "added" : null;
 }

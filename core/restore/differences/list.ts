@@ -1,11 +1,13 @@
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
+import { recordKey } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList, LeftOutReason } from "./contract.ts";
+import { type Focus, isPreselected } from "./focus.ts";
 import { keyTextOf, restorableKindOf, whyLeftOut } from "./left-out.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
-type GroupHead = Pick<DifferenceGroup, "id" | "action" | "kind" | "title">;
+type GroupHead = Pick<DifferenceGroup, "id" | "action" | "kind" | "title" | "isPreselected">;
 export type SortedDifference =
   | { reason: LeftOutReason }
   | { id: number; line: DifferenceLine; group: GroupHead };
@@ -18,11 +20,15 @@ const itemsMax = 3_000;
 export async function* sortDifferences(
   lines: AsyncIterable<DifferenceLine>,
   survey: DifferenceSurvey,
+  focus: Focus,
 ): AsyncGenerator<SortedDifference> {
   const groups = new Map<string, GroupHead>();
   let id = 0;
-  for await (const line of lines) {
-    const reason = whyLeftOut(line, survey);
+  for await (const compared of lines) {
+    const facts = survey.records.get(recordKey(compared.kind, compared.id));
+    if (facts?.isListed === false) continue;
+    const line: DifferenceLine = facts?.identityNow ? { ...compared, change: "changed" } : compared;
+    const reason = whyLeftOut(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
     const kind = restorableKindOf(line);
     if (reason !== null || kind === undefined) {
       yield { reason: reason ?? "unsupported" };
@@ -31,11 +37,13 @@ export async function* sortDifferences(
     const action = line.change === "added" ? "delete" : "restore";
     const title =
       kind === "kv" ? survey.folders.titleOf(keyTextOf(line)) : kindWords(kind, line.typeName).title;
-    const name = `${action} ${title}`;
+    const isMeant = isPreselected(line, facts, focus);
+    const name = `${action} ${isMeant} ${title}`;
     const group = groups.get(name) ?? {
       id: groups.size,
       action,
       kind,
+      isPreselected: isMeant,
       title: cleanText(title, labelCharsMax),
     };
     groups.set(name, group);
@@ -46,7 +54,7 @@ export async function* sortDifferences(
 
 export async function toDifferenceList(
   sorted: AsyncIterable<SortedDifference>,
-  { names }: DifferenceSurvey,
+  { records }: DifferenceSurvey,
 ): Promise<DifferenceList> {
   const groups: DifferenceGroup[] = [];
   const leftOut = new Map<LeftOutReason, number>();
@@ -66,7 +74,8 @@ export async function toDifferenceList(
     groups[group.id] = group;
     group[line.change === "touched" ? "changed" : line.change] += 1;
     if (group.items.length === itemsPerGroupMax) continue;
-    const label = line.kind === "kv" ? keyTextOf(line) : (names.get(line.id) ?? line.id);
+    const label =
+      line.kind === "kv" ? keyTextOf(line) : (records.get(recordKey(line.kind, line.id))?.label ?? line.id);
     group.items.push({ id, label: cleanText(label, labelCharsMax) });
   }
   const share = Math.ceil(itemsMax / groups.length);

@@ -1,6 +1,5 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
-import { comparisonRef } from "#core/inspect/comparisons/contract.ts";
 import { type ComparisonService, comparisonTarget } from "#core/inspect/comparisons/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
@@ -8,7 +7,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
 import { partialRestoreRef } from "#core/restore/partial/contract.ts";
 import { labelOf, type PartialRestoreService } from "#core/restore/partial/index.ts";
-import { differenceList, planDifferencesInput } from "./contract.ts";
+import { differenceList, differenceListInput, planDifferencesInput } from "./contract.ts";
 import type { DifferenceService } from "./service.ts";
 
 export function createDifferenceOperations(deps: {
@@ -34,14 +33,14 @@ export function createDifferenceOperations(deps: {
     "comparisons.restorable": operation({
       api: ["GET /comparisons/{id}/restorable", "List what differs, by folder and record type"],
       uses: "contents",
-      input: comparisonRef,
+      input: differenceListInput,
       output: differenceList,
       permission: "snapshot.read",
       audit: "none",
       auditAction: "snapshot.compare",
       seenWith: "snapshot.read",
       target: (_, input) => comparisonTarget(comparisons.get(input.id)),
-      run: (_, input) => differences.list(input.id),
+      run: (_, input) => differences.list(input),
     }),
     "recoveries.planDifferences": operation({
       api: [
@@ -66,13 +65,13 @@ export function createDifferenceOperations(deps: {
         // The plan also reveals what side B contains.
         return { ...target, scopes: [...target.scopes, ...compared.scopes] };
       },
-      before: async ({ id }) => {
-        await snapshots.checkArchive(snapshotOf(id));
+      before: async (input) => {
+        await snapshots.checkArchive(snapshotOf(input.id));
         // Creating the list inside the transaction would block other writers.
-        await differences.list(id);
+        await differences.list(input);
       },
       run: async (context, input) => {
-        const selected = await differences.select(input.id, input);
+        const selected = await differences.select(input);
         const request = { ...input, ...selected, snapshotId: snapshotOf(input.id) };
         return beginAfterCommit(
           context,

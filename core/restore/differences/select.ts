@@ -33,7 +33,10 @@ export function selectFrom(list: DifferenceList, input: DifferenceSelection, isO
       "To delete what was added, both sides of the comparison must be from the target datacenter.",
     );
   const isSelected: IsSelected = (group, item) => (groups.has(group) || items.has(item)) && !except.has(item);
-  return { selections: selected.map(toPlannedSelection), isSelected };
+  const selections = new Map(
+    selected.map((group) => [`${group.action} ${group.title}`, toPlannedSelection(group)]),
+  );
+  return { selections: [...selections.values()], isSelected };
 }
 
 function toPlannedSelection({ action, kind, title }: DifferenceGroup): PlannedSelection {

@@ -1,39 +1,71 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import { noSuch } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { DifferenceList, DifferenceSelection } from "./contract.ts";
+import type { DifferenceFocus, DifferenceList, DifferenceSelection } from "./contract.ts";
+import { type Focus, parseWithin } from "./focus.ts";
+import { findLaterChanges } from "./later-changes.ts";
 import { sortDifferences, toDifferenceList } from "./list.ts";
 import { collectChoice, selectFrom } from "./select.ts";
 import { type DifferenceSurvey, surveyDifferences } from "./survey.ts";
 
 export type DifferenceService = ReturnType<typeof createDifferenceService>;
-type Deps = { comparisons: ComparisonService; contents: ContentsService };
+type Deps = { comparisons: ComparisonService; contents: ContentsService; snapshots: SnapshotService };
+type ListRequest = DifferenceFocus & { id: string };
+type Listed = { focus: Focus; list: DifferenceList };
+
+/** Several users can share a comparison, each with another focus. */
+const listsKept = 8;
 
 /** Turns a comparison into a list to select from, and a selection into the input of a plan. */
-export function createDifferenceService({ comparisons, contents }: Deps) {
-  /** The key is the comparison's pair of archives, so a list ends with its comparison. */
-  const lists = new WeakMap<object, { survey: DifferenceSurvey; list: DifferenceList }>();
+export function createDifferenceService({ comparisons, contents, snapshots }: Deps) {
+  /** The key is the comparison's pair of archives, so its lists end with it. */
+  const known = new WeakMap<object, { survey: DifferenceSurvey; lists: Map<string, Listed> }>();
 
-  async function read(id: string) {
+  async function surveyOf(id: string) {
     const archives = comparisons.archives(id);
-    const known = lists.get(archives);
-    if (known !== undefined) return known;
-    const survey = await surveyDifferences(comparisons.lines(id), await contents.indexOf(archives[0]));
-    const list = await toDifferenceList(sortDifferences(comparisons.lines(id), survey), survey);
-    lists.set(archives, { survey, list });
-    return { survey, list };
+    const [a, b] = archives;
+    const found = known.get(archives) ?? {
+      survey: await surveyDifferences(comparisons.lines(id), await contents.indexOf(a), () =>
+        contents.indexOf(b),
+      ),
+      lists: new Map<string, Listed>(),
+    };
+    known.set(archives, found);
+    return found;
+  }
+
+  async function focusOf({ id, within, changedIn }: ListRequest): Promise<Focus> {
+    const isWithin = parseWithin(within);
+    if (changedIn === undefined) return { isWithin, hasChangedSince: () => false };
+    // The caller's permission was only checked for the sides of the comparison.
+    if (keyOf(await snapshots.scopeOf(changedIn)) !== keyOf(comparisons.get(id).a)) throw noSuch("snapshot");
+    const [, now] = comparisons.archives(id);
+    return { isWithin, hasChangedSince: await findLaterChanges(await snapshots.stored(changedIn), now) };
+  }
+
+  async function read(request: ListRequest) {
+    const { id, within, changedIn } = request;
+    const { survey, lists } = await surveyOf(id);
+    const key = JSON.stringify([within, changedIn]);
+    const focus = lists.get(key)?.focus ?? (await focusOf(request));
+    const sorted = () => sortDifferences(comparisons.lines(id), survey, focus);
+    const list = lists.get(key)?.list ?? (await toDifferenceList(sorted(), survey));
+    lists.set(key, { focus, list });
+    for (const old of [...lists.keys()].slice(0, -listsKept)) lists.delete(old);
+    return { list, sorted };
   }
 
   return {
-    list: async (id: string): Promise<DifferenceList> => (await read(id)).list,
+    list: async (request: ListRequest): Promise<DifferenceList> => (await read(request)).list,
 
-    async select(id: string, input: DifferenceSelection & Datacenter) {
-      const { survey, list } = await read(id);
-      const { a, b } = comparisons.get(id);
+    async select(input: ListRequest & DifferenceSelection & Datacenter) {
+      const { list, sorted } = await read(input);
+      const { a, b } = comparisons.get(input.id);
       const isOwnDatacenter = [a, b].every((side) => keyOf(side) === keyOf(input));
       const { selections, isSelected } = selectFrom(list, input, isOwnDatacenter);
-      const choose = () => collectChoice(sortDifferences(comparisons.lines(id), survey), isSelected);
-      return { selections, choose };
+      return { selections, choose: () => collectChoice(sorted(), isSelected) };
     },
   };
 }

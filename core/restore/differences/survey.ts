@@ -1,21 +1,27 @@
-import { isLasting, recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { type RecordKind, vaultStorageOf } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { createFolders } from "./folders.ts";
 import { keyTextOf, restorableKindOf } from "./left-out.ts";
+import { readRecordFacts } from "./record-facts.ts";
 
 export type DifferenceSurvey = Awaited<ReturnType<typeof surveyDifferences>>;
 
 /**
  * The first pass over the differences finds their folders, names and owners.
- * @param index that of side A. What only side B has is among the differences.
+ * @param index that of side A. The index of a live side B is only made if it has records that differ.
  */
-export async function surveyDifferences(lines: AsyncIterable<DifferenceLine>, index: ContentsIndex) {
+export async function surveyDifferences(
+  lines: AsyncIterable<DifferenceLine>,
+  index: ContentsIndex,
+  openB: () => Promise<ContentsIndex>,
+) {
   const folders = createFolders();
   const vaults = await vaultsIn(index);
-  const records = new Map<RecordKind, Set<string>>();
+  const identities = {
+    before: new Map<RecordKind, Set<string>>(),
+    after: new Map<RecordKind, Set<string>>(),
+  };
   for await (const line of lines) {
     if (line.kind === "kv") {
       const key = keyTextOf(line);
@@ -23,9 +29,17 @@ export async function surveyDifferences(lines: AsyncIterable<DifferenceLine>, in
       const vault = vaultStorageOf(key);
       if (vault !== null) vaults.add(vault);
     } else if (restorableKindOf(line) !== undefined)
-      records.set(line.kind, (records.get(line.kind) ?? new Set<string>()).add(line.id));
+      for (const side of ["before", "after"] as const) {
+        const known = identities[side];
+        if (line[side] !== null)
+          known.set(line.kind, (known.get(line.kind) ?? new Set<string>()).add(line.id));
+      }
   }
-  return { folders, vaults: [...vaults], ...(await readRecords(index, records)) };
+  const records = await readRecordFacts(
+    { identities: identities.before, open: async () => index },
+    { identities: identities.after, open: openB },
+  );
+  return { folders, vaults: [...vaults], records };
 }
 
 async function vaultsIn({ kv }: ContentsIndex): Promise<Set<string>> {
@@ -37,23 +51,4 @@ async function vaultsIn({ kv }: ContentsIndex): Promise<Set<string>> {
     after = page.next ?? undefined;
   } while (after !== undefined);
   return paths;
-}
-
-async function readRecords(index: ContentsIndex, wanted: ReadonlyMap<RecordKind, ReadonlySet<string>>) {
-  const names = new Map<string, string>();
-  const issuedTokens = new Set<string>();
-  const sessionQueries = new Set<string>();
-  for (const [kind, identities] of wanted)
-    for await (const record of recordsOf(index, kind)) {
-      const { identity, fields } = record;
-      if (!identities.has(identity)) continue;
-      if (isIssuedToken(record)) issuedTokens.add(identity);
-      if (kind === "prepared-query" && !isLasting(record)) sessionQueries.add(identity);
-      const name =
-        kind === "intention"
-          ? `${fields.SourceName} to ${fields.DestinationName}`
-          : fields.Name || fields.Description;
-      if (kind !== "config-entry" && typeof name === "string" && name !== "") names.set(identity, name);
-    }
-  return { names, issuedTokens, sessionQueries };
 }

@@ -114,7 +114,11 @@ export async function readWanted(
 }
 
 /** Returns null for the kinds that can't be restored. */
-export function toWantedRecord({ kind, identity, fields }: OtherRecord): WantedRecord | null {
+export function toWantedRecord({
+  kind,
+  identity,
+  fields,
+}: Pick<OtherRecord, "kind" | "identity" | "fields">): WantedRecord | null {
   const known = restorableKinds.find((one) => one === kind);
   return known === undefined ? null : { kind: known, identity, fields: toPlainFields(fields) };
 }

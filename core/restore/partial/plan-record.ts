@@ -56,7 +56,7 @@ export async function compareRecord(
   live &&= { ...live, body: how.renameLinks(live.body) };
   const label = endpoint.label(full);
   const atCreation = (live === null && endpoint.atCreation?.(fields)) || {};
-  const unwritten = "Entry" in fields ? [] : unwrittenFields(fields, full, live);
+  const unwritten = unwrittenFields(fields, full, live?.unknown ?? {});
   const dropped = unwritten.map(
     (name) => `${label} doesn't get its ${name} back, because Snapkeep doesn't know this field.`,
   );

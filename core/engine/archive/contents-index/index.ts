@@ -4,6 +4,7 @@ export { ContentsIndexError, ContentsQueryError } from "./errors.ts";
 export { parseGlob } from "./glob.ts";
 export { keyBytesOfId, sharedFolder, toKeyName, toShortName } from "./key-bytes.ts";
 export { isSameNamespace, keyIdIn, parseKeyId, type WantedKey } from "./key-namespaces.ts";
+export { keysBelow } from "./kv-reader.ts";
 export { pageKeyBytesFull } from "./limits.ts";
 export { type ContentsIndex, openContentsIndex } from "./open.ts";
 export { isCutValue } from "./record-json.ts";

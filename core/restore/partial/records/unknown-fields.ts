@@ -1,5 +1,5 @@
 import { differingFields } from "./differences.ts";
-import { isZero, type LiveRecord, type PlainFields, without } from "./kind.ts";
+import { isZero, type PlainFields, without } from "./kind.ts";
 
 /** Consul sets them itself with every write. */
 const ofConsul = [
@@ -35,7 +35,9 @@ const handled = [
 ];
 
 /** The fields of a snapshot's record that Snapkeep doesn't know, and that the record therefore wouldn't get back. */
-export function unwrittenFields(stored: PlainFields, body: PlainFields, live: LiveRecord | null): string[] {
+export function unwrittenFields(stored: PlainFields, body: PlainFields, live: PlainFields): string[] {
+  // A config entry is written with all its fields.
+  if ("Entry" in stored) return [];
   const unknown = unknownFields(stored, [...Object.keys(body), ...handled]);
-  return differingFields(unknown, live?.unknown ?? {}).filter((name) => !isZero(unknown[name] ?? null));
+  return differingFields(unknown, live).filter((name) => !isZero(unknown[name] ?? null));
 }

@@ -1,0 +1,114 @@
+// A comparison pairs records by their IDs, and compares all that Consul stores. The list needs the view of a plan, in
+// which a record that came back with a new ID is the same one.
+import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import {
+  ownerOf,
+  type RecordKind,
+  type RecordOwner,
+  recordName,
+  textOf,
+  toPlainFields,
+} from "#core/engine/archive/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { isAclKind } from "#core/restore/partial/contract.ts";
+import {
+  compareStored,
+  hasSameName,
+  type LinkNames,
+  linkIds,
+  recordKey,
+  toWantedRecord,
+  type WantedRecord,
+} from "#core/restore/partial/index.ts";
+
+export type RecordFacts = {
+  label: string;
+  owner: RecordOwner | null;
+  /** Its identity on side B, or null if that lacks it. */
+  identityNow: string | null;
+  /** False: a plan would write nothing, or it is listed under its identity on side A. */
+  isListed: boolean;
+  /** Restoring this config entry deletes newer sources or services. */
+  deletesItems: boolean;
+};
+/** One side of the comparison, with the identities of its records that differ. */
+export type Side = {
+  identities: ReadonlyMap<RecordKind, ReadonlySet<string>>;
+  open: () => Promise<ContentsIndex>;
+};
+type Links = { names: LinkNames; idsNow: ReadonlySet<string> };
+
+const noLinks: Links = { names: { before: new Map(), after: new Map() }, idsNow: new Set() };
+const keyOf = ({ kind, identity }: WantedRecord): string => recordKey(kind, identity);
+const nameKeyOf = ({ kind, fields }: WantedRecord): string => recordKey(kind, recordName(kind, fields));
+
+/** The facts of each record other than a key, by `recordKey`. */
+export async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFacts>> {
+  const facts = new Map<string, RecordFacts>();
+  const [before, after] = [await readSide(a, facts), await readSide(b, facts)];
+  const links = [...after.values()].some(({ kind }) => isAclKind(kind)) ? await readLinks(a, b) : noLinks;
+  const added = groupBy(
+    [...after.values()].filter((one) => !before.has(keyOf(one))),
+    nameKeyOf,
+  );
+  for (const [key, record] of before) {
+    const { kind, identity, fields } = record;
+    const now =
+      after.get(key) ?? added.get(nameKeyOf(record))?.find((one) => hasSameName(kind, fields, one.fields));
+    if (now === undefined) continue;
+    const { isEqual, deletesItems } = compareStored(record, now.fields, links.names);
+    // An index leaves out very large fields.
+    const isUnknown = JSON.stringify([fields, now.fields]).includes('{"cut":true');
+    const lacksLinks = now.identity !== identity && links.idsNow.has(identity);
+    facts.set(keyOf(now), { ...factsOf(now), isListed: false });
+    facts.set(key, {
+      ...factsOf(record),
+      identityNow: now.identity,
+      isListed: !isEqual || isUnknown || lacksLinks,
+      deletesItems: deletesItems || isUnknown,
+    });
+  }
+  return facts;
+}
+
+function factsOf(record: WantedRecord): RecordFacts {
+  const { kind, fields } = record;
+  const description = kind === "acl-token" ? textOf(fields, "Name") || textOf(fields, "Description") : "";
+  const label = description || recordName(kind, fields);
+  return { label, owner: ownerOf(record), identityNow: null, isListed: true, deletesItems: false };
+}
+
+/** Notes the facts that a record shows alone, and returns the records of users. */
+async function readSide({ identities, open }: Side, facts: Map<string, RecordFacts>) {
+  const records = new Map<string, WantedRecord>();
+  for (const [kind, wanted] of identities)
+    for await (const found of recordsOf(await open(), kind)) {
+      const record = wanted.has(found.identity) ? toWantedRecord(found) : null;
+      if (record === null) continue;
+      const own = factsOf(record);
+      if (own.owner === null) records.set(keyOf(record), record);
+      // A record has an owner if it has one on either side.
+      if (own.owner !== null || !facts.has(keyOf(record))) facts.set(keyOf(record), own);
+    }
+  return records;
+}
+
+async function readLinks(a: Side, b: Side): Promise<Links> {
+  const index = await b.open();
+  const [before, after] = [await linkableNames(await a.open()), await linkableNames(index)];
+  const idsNow = new Set<string>();
+  for (const kind of ["acl-token", "acl-role"] as const)
+    for await (const { fields } of recordsOf(index, kind))
+      for (const id of linkIds(toPlainFields(fields))) idsNow.add(id);
+  // A link to a renamed record hasn't changed.
+  return { names: { before: new Map([...before, ...after]), after }, idsNow };
+}
+
+async function linkableNames(index: ContentsIndex): Promise<Map<string, string>> {
+  const names = new Map<string, string>();
+  for (const kind of ["acl-policy", "acl-role"] as const)
+    for await (const { identity, fields } of recordsOf(index, kind))
+      names.set(identity, recordName(kind, fields));
+  return names;
+}
