@@ -29,7 +29,7 @@ test.afterAll(async () => {
   await consul?.stop();
 });
 
-test("a bad deploy is reverted with five clicks and a reason, and what was added stays", async () => {
+test("a bad deploy is undone with five clicks and a reason, and later writes stay", async () => {
   const deploy = async (value: string, Protocol: string) => {
     for (let n = 0; n < 260; n++) await writeKey(consul.target(), `web/config/${n}`, value);
     for (let n = 0; n < 20; n++)
@@ -40,39 +40,48 @@ test("a bad deploy is reverted with five clicks and a reason, and what was added
       });
   };
   await deploy("good", "http");
+  await writeKey(consul.target(), "billing/password", "old");
   const before = await takeCompared(page, "before the deploy");
   await deploy("bad", "tcp");
   await writeKey(consul.target(), "orders/1", "new");
   await takeCompared(page, "after the deploy");
+  await writeKey(consul.target(), "billing/password", "rotated");
+  await writeKey(consul.target(), "web/config/99", "hotfix");
   let clicks = 0;
   await page.exposeFunction("countClick", () => clicks++);
   await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
 
   await page.goto("/");
-  await parts.timeline.getByRole("radio", { name: /before the deploy/ }).click();
+  await parts.timeline.getByRole("button", { name: /keys (added or )?changed in web.config/ }).click();
   await expect(parts.picked.getByRole("link", { name: "Details" })).toHaveAttribute(
     "href",
     `/snapshots/${before}`,
   );
   await parts.picked.getByRole("button", { name: "Compare with now" }).click();
   await expect(parts.picked.getByRole("listitem")).toHaveText([
-    /web.config.260 changed/,
+    /web.config.259 changed/,
     /Config entries20 changed/,
+    /billing.1 changed/,
+    /web.config.1 changed/,
     /orders.1 added/,
   ]);
   await expect(parts.picked).toContainText(
     "leaves out locks, Vault's storage, the catalog and issued tokens",
   );
   await expectGoodLooks(page, "the list of what differs");
-  await parts.picked.getByRole("button", { name: "Review 280 changes" }).click();
+  await parts.picked.getByRole("button", { name: "Review 279 changes" }).click();
   await page.getByLabel("Reason").click();
   await page.keyboard.insertText("bad deploy");
-  await page.getByRole("button", { name: "Restore 280 keys and records in dc1" }).click();
-  await expect(page.getByRole("heading", { name: "280 keys and records restored in dc1" })).toBeVisible();
+  await page.getByRole("button", { name: "Restore 279 keys and records in dc1" }).click();
+  await expect(page.getByRole("heading", { name: "279 keys and records restored in dc1" })).toBeVisible();
 
   expect(clicks).toBe(5);
   const read = (path: string) => callConsul(consul.target(), "GET", path);
-  expect(await read("/v1/kv/web/?recurse")).toMatchObject(Array(260).fill({ Value: btoa("good") }));
+  expect(await read("/v1/kv/web/?recurse")).toMatchObject([
+    ...Array(259).fill({ Value: btoa("good") }),
+    { Value: btoa("hotfix") },
+  ]);
+  expect(await readKey(consul.target(), "billing/password")).toBe("rotated");
   expect(await read("/v1/config/service-defaults")).toMatchObject(Array(20).fill({ Protocol: "http" }));
   expect(await readKey(consul.target(), "orders/1")).toBe("new");
 });

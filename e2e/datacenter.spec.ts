@@ -107,14 +107,17 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
 
 test("overwritten values are compared on request, and come back from the history of their key", async () => {
   await page.goto("/");
-  await parts.picked.getByRole("link", { name: "Compare values" }).click();
+  await parts.picked.getByRole("button", { name: "Compare with now" }).click();
+  await expect(parts.picked.getByRole("button", { name: "Review 0 changes" })).toBeVisible();
+  await parts.picked.getByRole("link", { name: "Show the values" }).click();
   await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
 
   await takeCompared(page, "overwritten");
   await page.goto("/keys?name=shop/items/0");
-  await parts.timeline.getByRole("button", { name: /^Present/ }).click();
-  await parts.picked.getByRole("checkbox").check();
-  await parts.picked.getByRole("button", { name: "Restore part…" }).click();
+  await parts.timeline.getByRole("button", { name: /^Changed/ }).click();
+  await expect(parts.picked).toContainText("selects what undoes this change");
+  await parts.picked.getByRole("button", { name: "Compare with now" }).click();
+  await parts.picked.getByRole("button", { name: "Review 1 change" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
 });
 

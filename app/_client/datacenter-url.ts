@@ -7,9 +7,19 @@ import { withQuery } from "./with-query.ts";
 export const periods = ["24h", "7d", "30d"] as const;
 export type Period = (typeof periods)[number];
 
-/** The state of a datacenter's page: the period, the key whose history is shown, and the picked snapshot. */
-export const datacenterParams = { since: oneOf(periods), key: fieldParam, snapshot: textParam };
-export type DatacenterUrl = { since: Period | null; key: string; snapshot: string | null };
+/** The state of a datacenter's page: the period, the key whose history is shown, and the picked snapshot and row. */
+export const datacenterParams = {
+  since: oneOf(periods),
+  key: fieldParam,
+  snapshot: textParam,
+  row: textParam,
+};
+export type DatacenterUrl = {
+  since: Period | null;
+  key: string;
+  snapshot: string | null;
+  row: string | null;
+};
 
 export const timelineHref = (dc: Datacenter, url: Partial<DatacenterUrl>): string =>
   withQuery(datacenterHref(dc), url);

@@ -9,7 +9,7 @@ import type {
   RecordDifference,
   ValueDifference,
 } from "#core/inspect/comparisons/contract.ts";
-import type { DifferenceList } from "#core/restore/differences/contract.ts";
+import type { DifferenceFocus, DifferenceList } from "#core/restore/differences/contract.ts";
 
 const watchMs = 500;
 const keepMs = 5 * 60_000;
@@ -39,8 +39,11 @@ export const differencesQuery = ({ id, ...input }: DifferencesInput) => ({
   ...neverRefetch,
 });
 
-export const restorableQuery = (id: string) => ({
-  ...apiQuery<DifferenceList>("comparisons", apiPath`/comparisons/${id}/restorable`, { every: false }),
+export const restorableQuery = (id: string, focus: DifferenceFocus) => ({
+  ...apiQuery<DifferenceList>("comparisons", apiPath`/comparisons/${id}/restorable`, {
+    input: focus,
+    every: false,
+  }),
   ...neverRefetch,
 });
 

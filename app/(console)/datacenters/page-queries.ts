@@ -11,5 +11,5 @@ import { pickQuery, timelineQuery } from "./queries.ts";
 export async function datacenterQueries(dc: Datacenter, url: DatacenterUrl) {
   const [page, timeline] = [datacenterPageQuery(dc), timelineQuery(dc, url)];
   const id = pickedIdOf(url, ...(await Promise.all([prefetched(page), prefetchedPage(timeline)])));
-  return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(dc, id, url.key)])];
+  return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(dc, id, url)])];
 }

@@ -9,7 +9,7 @@ import type { PickedSnapshot, Timeline } from "#core/monitoring/datacenters/cont
 /** @param cursor of a folded row, for its snapshots */
 export const timelineQuery = (
   dc: Datacenter,
-  { since, key }: Omit<DatacenterUrl, "snapshot">,
+  { since, key }: Pick<DatacenterUrl, "since" | "key">,
   cursor?: string,
 ) =>
   infiniteQueryOptions({
@@ -23,7 +23,7 @@ export const timelineQuery = (
     placeholderData: keepPreviousData,
   });
 
-export const pickQuery = (dc: Datacenter, snapshotId: string, key: string) =>
+export const pickQuery = (dc: Datacenter, snapshotId: string, { key, row }: DatacenterUrl) =>
   apiListQuery<PickedSnapshot>("verdicts", `${datacenterPath(dc)}${apiPath`/snapshots/${snapshotId}`}`, {
-    input: { key },
+    input: { key, rowId: row ?? undefined },
   });

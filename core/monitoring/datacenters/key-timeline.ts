@@ -5,6 +5,7 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { utcShort, utcTime } from "#core/kernel/time-words.ts";
 import { bytesText, countOf, formatCount } from "#core/kernel/words.ts";
+import { toWithin } from "#core/restore/differences/index.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { existsNowOf, type Presence, presenceOf } from "./key-presence.ts";
 import { named, say, sentences, textOf } from "./phrase.ts";
@@ -27,11 +28,14 @@ function spanWords(from: string, to: string, nowMs: number): string {
   return `between ${utcShort(from, nowMs, timeOf)} and ${utcShort(to, nowMs, timeOf)}`;
 }
 
-function stepRow(step: HistoryStep, { kind, keyId }: KeyHistory, nowMs: number): TimelineRow {
+const withinOf = ({ kind, keyId }: KeyHistory): string => toWithin([{ keyId, isFolder: kind === "folder" }]);
+
+function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): TimelineRow {
+  const { kind, keyId } = history;
   const { change, keys, valueBytes, modifyIndex, before, takenAt } = step;
   const word = { first: "Present", added: "Added", changed: "Changed", removed: "Removed" }[change];
-  // For a removed key, the last snapshot that has it.
-  const snapshotId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
+  // The link shows a removed key in the last snapshot that has it.
+  const shownId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
   const facts = [
     ...(kind === "folder" && keys > 0 ? [countOf(keys, "key")] : []),
     ...(keys > 0 ? [bytesText(valueBytes)] : []),
@@ -41,12 +45,13 @@ function stepRow(step: HistoryStep, { kind, keyId }: KeyHistory, nowMs: number):
     id: `${change}:${step.snapshotId}`,
     kind: change === "first" ? "added" : change,
     at: takenAt,
-    snapshotId,
+    snapshotId: (before ?? step).snapshotId,
+    ...(before !== null && { focus: { changedIn: step.snapshotId, within: withinOf(history) } }),
     title: say(
       `${word} ${before === null ? "in the oldest snapshot" : spanWords(before.takenAt, takenAt, nowMs)}`,
     ),
     detail: facts.join(", "),
-    href: `/snapshots/${snapshotId}?${new URLSearchParams(kind === "key" ? { key: keyId } : { prefix: keyId })}`,
+    href: `/snapshots/${shownId}?${new URLSearchParams(kind === "key" ? { key: keyId } : { prefix: keyId })}`,
   });
 }
 
@@ -70,6 +75,14 @@ function heldText({ kind, last, snapshots, missing }: KeyHistory, nowMs: number)
     : `It was last in the snapshot of ${utcShort(last.takenAt, nowMs)}${keys}.`;
 }
 
+const skippedText = ({ unread, unchecked }: KeyHistory): string =>
+  sentences(
+    unread === 0 ? "" : `${countOf(unread, "snapshot")} could not be searched.`,
+    unchecked === 0
+      ? ""
+      : `For ${countOf(unchecked, "snapshot")}, only the size of this large folder was compared. Search a subfolder to see every write.`,
+  );
+
 /** The timeline of one key or folder: when it was added, changed and removed. */
 export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
   return async function keyTimeline(
@@ -88,8 +101,6 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
     // The live check can only be asked for whole keys, so a folder that no snapshot has is unknown.
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
     const existsNow = presence === null ? byName : existsNowOf(presence);
-    const skipped =
-      history.unread === 0 ? "" : `${countOf(history.unread, "snapshot")} could not be searched.`;
     const nowMs = clock.nowMs();
     return {
       rows: history.steps.map((step) => stepRow(step, history, nowMs)),
@@ -98,8 +109,13 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
       snapshots: history.snapshots,
       key: {
         existsNow,
-        text: sentences(nowText(textOf(named(name)), presence, existsNow), heldText(history, nowMs), skipped),
+        text: sentences(
+          nowText(textOf(named(name)), presence, existsNow),
+          heldText(history, nowMs),
+          skippedText(history),
+        ),
         snapshotId,
+        focus: { within: withinOf(history) },
         similar: similar.map(({ text }) => text),
       },
     };

@@ -98,6 +98,34 @@ describe("with a live check", () => {
     expect((await timeline("app/gone")).rows[0]).toMatchObject({ kind: "removed", snapshotId: ids.full });
   });
 
+  it("the row of a change picks the snapshot before it, and names the one after it", async () => {
+    const [row] = (await timeline("team-1/")).rows;
+    expect(row).toMatchObject({ kind: "changed", snapshotId: ids.full, focus: { changedIn: ids.latest } });
+  });
+
+  it("a key that is missing isn't overwritten if an application writes it first", async () => {
+    expect((await pick("full", "app/gone")).comesBack).toMatchObject([
+      { selections: [{ onlyMissing: true }] },
+    ]);
+  });
+
+  it.each([
+    ["no row", "", true],
+    ["the loss", "", true],
+    ["a change", "", false],
+    ["a change", "app/", false],
+  ])("with %s picked and the search %j, the lost key is preselected: %s", async (row, key, isPreselected) => {
+    const kind = { "the loss": "loss", "a change": "changed" }[row];
+    const rowId = (await timeline(key)).rows.find((one) => one.kind === kind)?.id;
+    const { comesBack } = await snapkeep.execute("datacenters.pick", {
+      ...dc,
+      snapshotId: ids.full,
+      key,
+      rowId,
+    });
+    expect(comesBack).toMatchObject([{ count: 1, isPreselected }]);
+  });
+
   it("a folder that no readable snapshot has isn't called missing", async () => {
     const text = expect.stringContaining("1 snapshot could not be searched");
     expect((await timeline("other/")).key).toMatchObject({ existsNow: null, text });

@@ -22,6 +22,8 @@ type Deps = {
   clock: Clock;
 };
 type ChangedData = ChangedKeys & { configEntries: string[] };
+type PickInput = z.output<typeof pickInput>;
+type Pointed = Datacenter & Pick<PickInput, "rowId">;
 type Lists = Pick<PickedSnapshot, "comesBack" | "reverted" | "note">;
 
 const revertedMax = 20;
@@ -53,7 +55,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
   }
 
   async function listsOf(
-    dc: Datacenter,
+    { rowId, ...dc }: Pointed,
     takenAt: string,
     back: ComingBack | null,
     changed: ChangedData | null,
@@ -72,11 +74,12 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       unlisted > 0 ? `Keys have changed in more than ${revertedMax} folders.` : "",
       "Compare with now to see everything that was overwritten.",
     );
-    return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs)), reverted, note };
+    const groups = missingGroups(back, routineAmong(history, takenAt, nowMs));
+    return { comesBack: withOneLoss(groups, rowId), reverted, note };
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
-  async function listsOfKey(dc: Datacenter, id: string, name: string): Promise<Lists> {
+  async function listsOfKey({ rowId, ...dc }: Pointed, id: string, name: string): Promise<Lists> {
     const index = await open(id);
     if (index === null) return unreadable;
     const {
@@ -97,8 +100,9 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       note: "",
       selections: [selection],
     };
-    if (missing === count) return { comesBack: [whole], reverted: [], note: "" };
-    const note = "The plan shows which values differ.";
+    const selections = [{ ...selection, onlyMissing: true }];
+    if (missing === count) return { comesBack: [{ ...whole, selections }], reverted: [], note: "" };
+    const note = "Compare with now to see which values differ.";
     if (missing === 0) return { comesBack: [], reverted: [whole], note };
     const onlyMissing: PickGroup = {
       ...whole,
@@ -106,17 +110,19 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       title: say("Missing keys in ", named(name)),
       count: missing,
       countText: `${present + missing < count ? "at least " : ""}${countOf(missing, "key")}`,
-      selections: [{ ...selection, onlyMissing: true }],
+      // Only a comparison tells the keys of a picked change from those that were deleted later.
+      isPreselected: rowId === undefined,
+      selections,
     };
     return { comesBack: [onlyMissing], reverted: [{ ...whole, isPreselected: false }], note };
   }
 
   /** @param latest the latest good snapshot */
   return async function pick(
-    input: z.output<typeof pickInput>,
+    input: PickInput,
     latest: { id: string; takenAt: string } | null,
   ): Promise<PickedSnapshot> {
-    const { clusterId, datacenter, snapshotId: id, key = "" } = input;
+    const { clusterId, datacenter, snapshotId: id, key = "", rowId } = input;
     const snapshot = await snapshots.get(id);
     if (keyOf(snapshot) !== keyOf(input)) throw noSuch("snapshot");
     const isOlder = latest !== null && latest.takenAt > snapshot.takenAt;
@@ -124,11 +130,23 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const dc = { clusterId, datacenter };
     const back = key === "" ? await losses.comingBack(dc, id) : null;
     const lists =
-      key === "" ? await listsOf(dc, snapshot.takenAt, back, changed) : await listsOfKey(dc, id, key);
+      key === ""
+        ? await listsOf({ ...dc, rowId }, snapshot.takenAt, back, changed)
+        : await listsOfKey({ ...dc, rowId }, id, key);
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
     const everythingText = `Reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes${removesWords(back, changed)}`;
     return { snapshot, ...lists, everythingText };
   };
+}
+
+/** Other losses may be other teams' intended deletions. */
+function withOneLoss(groups: readonly PickGroup[], rowId: string | undefined): PickGroup[] {
+  const lossOf = ({ selections }: PickGroup) => selections[0]?.lossId;
+  const lossId = rowId ?? groups.map(lossOf).find((id) => id !== undefined);
+  return groups.map((group) => ({
+    ...group,
+    isPreselected: lossId !== undefined && lossOf(group) === lossId,
+  }));
 }
 
 /** Only the live check knows how many newer keys there are now. */

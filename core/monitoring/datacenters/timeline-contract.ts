@@ -2,6 +2,7 @@ import { z } from "zod";
 import { snapshotRow } from "#core/backup/snapshots/contract.ts";
 import { changesInput } from "#core/inspect/changes/contract.ts";
 import { datacenterRef } from "#core/platform/clusters/contract.ts";
+import { differenceFocus } from "#core/restore/differences/contract.ts";
 import { selection } from "#core/restore/partial/contract.ts";
 import { timelineRowsMax, tones } from "./names.ts";
 import { datacenterAction, phrase } from "./verdict-contract.ts";
@@ -43,6 +44,8 @@ export const timelineRow = z.object({
   href: z.string().nullable(),
   /** The snapshot that a click picks. For a change, the one before it. */
   snapshotId: z.string().nullable(),
+  /** Only for a change: what undoes it in the list of differences between that snapshot and now. */
+  focus: differenceFocus.optional(),
   /** Only for a snapshot. `keys` is null until it has been compared. */
   snapshot: snapshotRow
     .pick({ state: true, mode: true, leader: true, knownLeader: true, lastContactMs: true, maxStaleMs: true })
@@ -71,6 +74,8 @@ export const timeline = z.object({
       text: z.string(),
       /** The latest snapshot with all of it. */
       snapshotId: z.string().nullable(),
+      /** Selects it in a list of differences. */
+      focus: differenceFocus,
       similar: z.array(z.string()),
     })
     .nullable(),
@@ -81,6 +86,8 @@ export const pickInput = datacenterRef.extend({
   snapshotId: z.string().min(1).max(60),
   /** Only this key or folder, which is then preselected. */
   key: z.string().max(2_000).optional(),
+  /** The picked loss or change of the timeline. Without it, the most urgent loss of this snapshot is preselected. */
+  rowId: z.string().max(200).optional(),
 });
 
 /** A folder, a key, or records of one type. */
@@ -104,6 +111,7 @@ export const pickedSnapshot = z.object({
   snapshot: snapshotRow,
   /** Losses first. Routine removals are one group at the end. */
   comesBack: z.array(pickGroup),
+  /** For programs. Pages show overwritten values in the list of differences. */
   reverted: z.array(pickGroup),
   /** What the lists don't cover, or that they are empty. */
   note: z.string(),

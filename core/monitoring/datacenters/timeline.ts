@@ -10,6 +10,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { toWithin } from "#core/restore/differences/index.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { firstRows, fold, type Position, readCursor, toCursor } from "./fold.ts";
 import type { DatacenterStore, Period, SnapshotEntry } from "./store.ts";
@@ -68,9 +69,16 @@ function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly
   const [lost, written] = [routine.lostIn(change), routine.writtenIn(change)];
   const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
   const { kind, verb } = writtenWords(written, change);
+  const focusOn = ({ keyPaths, kinds }: Unusual) => ({
+    changedIn: id,
+    within: toWithin(
+      keyPaths,
+      kinds.map((one) => one.kind),
+    ),
+  });
   return [
-    ...(lost.count > 0 && !isOpen ? [changeRow("removed", lost, between)] : []),
-    ...(written.leads ? [changeRow(kind, written, between, verb)] : []),
+    ...(lost.count > 0 && !isOpen ? [{ ...changeRow("removed", lost, between), focus: focusOn(lost) }] : []),
+    ...(written.leads ? [{ ...changeRow(kind, written, between, verb), focus: focusOn(written) }] : []),
   ];
 }
 

@@ -1,6 +1,8 @@
 // A comparison pairs records by their IDs, and compares all that Consul stores. The list needs the view of a plan, in
 // which a record that came back with a new ID is the same one.
+
 import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import type { DifferenceChange } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   ownerOf,
@@ -11,7 +13,7 @@ import {
   toPlainFields,
 } from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import { isAclKind } from "#core/restore/partial/contract.ts";
+import { isAclKind, restorableKinds } from "#core/restore/partial/contract.ts";
 import {
   compareStored,
   hasSameName,
@@ -23,9 +25,10 @@ import {
 } from "#core/restore/partial/index.ts";
 
 export type RecordFacts = {
+  kind: RecordKind;
   label: string;
   owner: RecordOwner | null;
-  /** Its identity on side B, or null if that lacks it. */
+  /** Its identity on side B, or null if only one side has it. */
   identityNow: string | null;
   /** False: a plan would write nothing, or it is listed under its identity on side A. */
   isListed: boolean;
@@ -33,7 +36,7 @@ export type RecordFacts = {
   deletesItems: boolean;
 };
 /** One side of the comparison, with the identities of its records that differ. */
-export type Side = {
+type Side = {
   identities: ReadonlyMap<RecordKind, ReadonlySet<string>>;
   open: () => Promise<ContentsIndex>;
 };
@@ -43,8 +46,20 @@ const noLinks: Links = { names: { before: new Map(), after: new Map() }, idsNow:
 const keyOf = ({ kind, identity }: WantedRecord): string => recordKey(kind, identity);
 const nameKeyOf = ({ kind, fields }: WantedRecord): string => recordKey(kind, recordName(kind, fields));
 
-/** The facts of each record other than a key, by `recordKey`. */
-export async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFacts>> {
+/** Collects the differences of a comparison, and then reads the facts of each restorable record, by `recordKey`. */
+export function createRecordSurvey(openA: Side["open"], openB: Side["open"]) {
+  const [before, after] = [new Map<RecordKind, Set<string>>(), new Map<RecordKind, Set<string>>()];
+  return {
+    take(kind: RecordKind, identity: string, change: DifferenceChange): void {
+      if (!restorableKinds.some((one) => one === kind)) return;
+      const sides = change === "added" ? [after] : change === "removed" ? [before] : [before, after];
+      for (const side of sides) side.set(kind, (side.get(kind) ?? new Set<string>()).add(identity));
+    },
+    read: () => readRecordFacts({ identities: before, open: openA }, { identities: after, open: openB }),
+  };
+}
+
+async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFacts>> {
   const facts = new Map<string, RecordFacts>();
   const [before, after] = [await readSide(a, facts), await readSide(b, facts)];
   const links = [...after.values()].some(({ kind }) => isAclKind(kind)) ? await readLinks(a, b) : noLinks;
@@ -76,7 +91,7 @@ function factsOf(record: WantedRecord): RecordFacts {
   const { kind, fields } = record;
   const description = kind === "acl-token" ? textOf(fields, "Name") || textOf(fields, "Description") : "";
   const label = description || recordName(kind, fields);
-  return { label, owner: ownerOf(record), identityNow: null, isListed: true, deletesItems: false };
+  return { kind, label, owner: ownerOf(record), identityNow: null, isListed: true, deletesItems: false };
 }
 
 /** Notes the facts that a record shows alone, and returns the records of users. */

@@ -42,7 +42,10 @@ export function createDifferenceService({ comparisons, contents, snapshots }: De
     // The caller's permission was only checked for the sides of the comparison.
     if (keyOf(await snapshots.scopeOf(changedIn)) !== keyOf(comparisons.get(id).a)) throw noSuch("snapshot");
     const [, now] = comparisons.archives(id);
-    return { isWithin, hasChangedSince: await findLaterChanges(await snapshots.stored(changedIn), now) };
+    return {
+      isWithin,
+      hasChangedSince: await findLaterChanges(contents, await snapshots.stored(changedIn), now),
+    };
   }
 
   async function read(request: ListRequest) {

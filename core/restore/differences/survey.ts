@@ -1,9 +1,9 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { type RecordKind, vaultStorageOf } from "#core/engine/archive/index.ts";
+import { vaultStorageOf } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { createFolders } from "./folders.ts";
-import { keyTextOf, restorableKindOf } from "./left-out.ts";
-import { readRecordFacts } from "./record-facts.ts";
+import { keyTextOf } from "./left-out.ts";
+import { createRecordSurvey } from "./record-facts.ts";
 
 export type DifferenceSurvey = Awaited<ReturnType<typeof surveyDifferences>>;
 
@@ -18,28 +18,16 @@ export async function surveyDifferences(
 ) {
   const folders = createFolders();
   const vaults = await vaultsIn(index);
-  const identities = {
-    before: new Map<RecordKind, Set<string>>(),
-    after: new Map<RecordKind, Set<string>>(),
-  };
+  const records = createRecordSurvey(async () => index, openB);
   for await (const line of lines) {
     if (line.kind === "kv") {
       const key = keyTextOf(line);
       folders.take(key);
       const vault = vaultStorageOf(key);
       if (vault !== null) vaults.add(vault);
-    } else if (restorableKindOf(line) !== undefined)
-      for (const side of ["before", "after"] as const) {
-        const known = identities[side];
-        if (line[side] !== null)
-          known.set(line.kind, (known.get(line.kind) ?? new Set<string>()).add(line.id));
-      }
+    } else records.take(line.kind, line.id, line.change);
   }
-  const records = await readRecordFacts(
-    { identities: identities.before, open: async () => index },
-    { identities: identities.after, open: openB },
-  );
-  return { folders, vaults: [...vaults], records };
+  return { folders, vaults: [...vaults], records: await records.read() };
 }
 
 async function vaultsIn({ kv }: ContentsIndex): Promise<Set<string>> {

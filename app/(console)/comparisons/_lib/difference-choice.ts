@@ -3,7 +3,10 @@ import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 /** The selected groups, and the items whose checkbox is the opposite of their group's. */
 export type DifferenceChoice = { groups: ReadonlySet<number>; exceptions: ReadonlySet<number> };
 
-export const nothingChosen: DifferenceChoice = { groups: new Set(), exceptions: new Set() };
+export const firstChoice = (groups: readonly DifferenceGroup[]): DifferenceChoice => ({
+  groups: new Set(groups.filter(({ isPreselected }) => isPreselected).map(({ id }) => id)),
+  exceptions: new Set(),
+});
 
 export const sizeOf = (groups: readonly DifferenceGroup[]): number =>
   groups.reduce((sum, { removed, changed, added }) => sum + removed + changed + added, 0);

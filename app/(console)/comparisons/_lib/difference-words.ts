@@ -1,6 +1,11 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
-import type { DifferenceGroup, DifferenceList, LeftOutReason } from "#core/restore/differences/contract.ts";
+import type {
+  DifferenceFocus,
+  DifferenceGroup,
+  DifferenceList,
+  LeftOutReason,
+} from "#core/restore/differences/contract.ts";
 
 const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> = {
   locks: ["lock or session", "locks and sessions"],
@@ -24,3 +29,33 @@ export const changeWords = (group: DifferenceGroup): string =>
     .filter((change) => group[change] > 0)
     .map((change) => `${formatNumber(group[change])} ${change}`)
     .join(", ");
+
+const focusWords = {
+  change: {
+    title: "Undo this change",
+    emptyText:
+      "Nothing is selected. Only you can select deletions, ACL records and what has changed again since.",
+  },
+  search: {
+    title: "Restore what you searched for",
+    emptyText: "Nothing that this list covers was removed or changed in what you searched for.",
+  },
+  none: { title: "", emptyText: "" },
+};
+
+/** The parts of the list, each with one checkbox for all its groups, and why nothing is selected. */
+export function toSections(groups: readonly DifferenceGroup[], { within, changedIn }: DifferenceFocus) {
+  const words = focusWords[within === undefined ? "none" : changedIn === undefined ? "search" : "change"];
+  const meant = groups.filter(({ isPreselected }) => isPreselected);
+  const others = groups.filter(({ action, isPreselected }) => action === "restore" && !isPreselected);
+  const sections = [
+    { title: words.title, groups: meant },
+    { title: `Select all ${meant.length > 0 ? "else " : ""}that was removed or changed`, groups: others },
+    { title: "Delete all that was added", groups: groups.filter(({ action }) => action === "delete") },
+  ];
+  if (meant.length > 0) return { sections, emptyText: "" };
+  return {
+    sections,
+    emptyText: others.length > 0 ? words.emptyText : "Nothing that this list covers was removed or changed.",
+  };
+}

@@ -16,8 +16,8 @@ import split from "./split.module.css";
 
 type Props = { picked: PickedSnapshot; dc: Datacenter; onChoose: () => void };
 
-/** What Snapkeep knows without a comparison: the missing names, or the key that the user has searched. */
-export function KnownParts({ picked: { snapshot, comesBack, reverted, note }, dc, onChoose }: Props) {
+/** What Snapkeep knows without a comparison: the missing names. */
+export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose }: Props) {
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [token, setToken] = useState("");
   const plan = usePlan();
@@ -26,14 +26,13 @@ export function KnownParts({ picked: { snapshot, comesBack, reverted, note }, dc
     setChoices(new Map(choices).set(group.id, !isChosen(group)));
     onChoose();
   };
-  const selections = [...comesBack, ...reverted].filter(isChosen).flatMap((group) => group.selections);
+  const selections = comesBack.filter(isChosen).flatMap((group) => group.selections);
   const unusable = whyNotRestorable(snapshot);
   return (
     <>
       <Groups title="Would come back" groups={comesBack} isChosen={isChosen} onToggle={toggle} />
-      <Groups title="Old values" groups={reverted} isChosen={isChosen} onToggle={toggle} />
       {note !== "" && <p className={split.note}>{note}</p>}
-      {comesBack.length + reverted.length > 0 && (
+      {comesBack.length > 0 && (
         <div className={css.way}>
           <p>Writes only what is selected. You see a plan first, and can undo it.</p>
           <GuardedButton

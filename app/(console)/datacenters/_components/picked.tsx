@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -15,6 +15,7 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { serverName } from "#core/platform/clusters/names.ts";
+import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { pickQuery } from "../queries.ts";
 import { looks } from "./action-button.tsx";
 import css from "./picked.module.css";
@@ -25,8 +26,8 @@ type Props = {
   health: DatacenterHealth;
   dc: Datacenter;
   id: string;
-  /** The searched key, or empty. */
-  keyName: string;
+  url: DatacenterUrl;
+  focus: DifferenceFocus;
   /** Keeps this snapshot picked, even if a newer one arrives. */
   onKeep: () => void;
   /** Goes back to the steps for a lost leader, if there are any. */
@@ -34,25 +35,16 @@ type Props = {
 };
 
 /** What a restore of the picked snapshot would do. */
-export function Picked({ health, dc, id, keyName, onKeep, onSteps }: Props) {
+export function Picked({ health, dc, id, url, focus, onKeep, onSteps }: Props) {
   const now = useNow(60_000);
-  const { data, error, isPlaceholderData } = useQuery(pickQuery(dc, id, keyName));
+  const { data, error, isPlaceholderData } = useQuery(pickQuery(dc, id, url));
   const row = data?.snapshot;
   return (
     // While another snapshot loads, the buttons would still restore the previous one.
     <section aria-label="Picked snapshot" className={css.picked} inert={isPlaceholderData}>
       <header className={split.tools}>
         <h2>{row === undefined ? "Snapshot" : `Snapshot of ${utcShort(row.takenAt, now, utcTime)}`}</h2>
-        {onSteps === null ? (
-          <GuardedButton
-            {...looks.link}
-            permission="snapshot.take"
-            scopes={[dc]}
-            href={`/comparisons?a=${encodeURIComponent(id)}&b=live`}
-          >
-            Compare values
-          </GuardedButton>
-        ) : (
+        {onSteps !== null && (
           <Button {...looks.link} onClick={onSteps}>
             Next steps
           </Button>
@@ -67,10 +59,10 @@ export function Picked({ health, dc, id, keyName, onKeep, onSteps }: Props) {
         <>
           <About row={data.snapshot} health={health} />
           <RestoreChoices
-            key={`${data.snapshot.id} ${keyName}`}
+            key={`${data.snapshot.id} ${url.key} ${url.row}`}
             picked={data}
             dc={dc}
-            isKeySearch={keyName !== ""}
+            focus={focus}
             onChoose={onKeep}
           />
         </>

@@ -10,14 +10,22 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { DifferencesFromNow } from "#app/(console)/comparisons/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { PickedSnapshot } from "#core/monitoring/datacenters/contract.ts";
+import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { compareWithNow } from "../actions.ts";
 import { KnownParts } from "./known-parts.tsx";
 import css from "./picked.module.css";
 
-type Props = { picked: PickedSnapshot; dc: Datacenter; isKeySearch: boolean; onChoose: () => void };
+type Props = { picked: PickedSnapshot; dc: Datacenter; focus: DifferenceFocus; onChoose: () => void };
+
+function compareWords({ within, changedIn }: DifferenceFocus): string {
+  if (changedIn !== undefined) return "Lists what differs, and selects what undoes this change.";
+  return within === undefined
+    ? "Lists what was removed or changed since this snapshot."
+    : "Lists what differs, and selects what you searched for.";
+}
 
 /** The ways to restore the picked snapshot. A comparison makes Consul take a snapshot, so only the user starts it. */
-export function RestoreChoices({ picked, dc, isKeySearch, onChoose }: Props) {
+export function RestoreChoices({ picked, dc, focus, onChoose }: Props) {
   const { snapshot, everythingText } = picked;
   const compare = useMutation({
     mutationFn: () => unwrapped(compareWithNow({ a: { snapshotId: snapshot.id }, b: dc })),
@@ -28,13 +36,13 @@ export function RestoreChoices({ picked, dc, isKeySearch, onChoose }: Props) {
     <>
       {compare.isSuccess ? (
         <Suspense>
-          <DifferencesFromNow key={compare.data.id} id={compare.data.id} dc={dc} />
+          <DifferencesFromNow key={compare.data.id} id={compare.data.id} dc={dc} focus={focus} />
         </Suspense>
       ) : (
-        <KnownParts picked={isKeySearch ? picked : { ...picked, reverted: [] }} dc={dc} onChoose={onChoose} />
+        <KnownParts picked={picked} dc={dc} onChoose={onChoose} />
       )}
       <div className={css.way}>
-        <p>Lists what was removed or changed since this snapshot.</p>
+        <p>{compareWords(focus)}</p>
         <GuardedButton
           permission="snapshot.take"
           scopes={[dc]}

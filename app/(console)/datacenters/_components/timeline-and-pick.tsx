@@ -7,6 +7,7 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import { BothSnapshots } from "#app/_ui/restores/both-snapshots.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
+import { focusOf } from "../_lib/picked-focus.ts";
 import { pickedIdOf } from "../_lib/picked-id.ts";
 import { timelineQuery } from "../queries.ts";
 import { NextSteps } from "./next-steps.tsx";
@@ -19,13 +20,14 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   const [url, setUrl] = useUrlState(datacenterParams);
   const list = useInfiniteQuery(timelineQuery(dc, url));
   const side = useRef<HTMLDivElement>(null);
-  const pickedId = pickedIdOf(url, page, list.isPlaceholderData ? undefined : list.data?.pages[0]);
+  const pages = list.isPlaceholderData ? [] : (list.data?.pages ?? []);
+  const pickedId = pickedIdOf(url, page, pages[0]);
   const hasSteps = page.steps.length > 0;
   const { toRestore } = page;
   const mustChoose = toRestore?.pick === "none" && url.key === "";
   const isUrgent = hasSteps || page.verdict.kind === "loss" || page.verdict.kind === "removal";
-  const pick = (snapshot: string, isPointer: boolean) => {
-    setUrl({ snapshot });
+  const pick = (snapshot: string, isPointer: boolean, row: string | null = null) => {
+    setUrl({ snapshot, row });
     // On a phone, the picked snapshot isn't beside the timeline. With the keyboard, the focus has to stay visible.
     if (isPointer) side.current?.scrollIntoView({ block: "nearest" });
   };
@@ -39,9 +41,10 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
               health={page.health}
               dc={dc}
               id={pickedId}
-              keyName={url.key}
+              url={url}
+              focus={focusOf(url, pages)}
               onKeep={() => setUrl({ snapshot: pickedId })}
-              onSteps={hasSteps ? () => setUrl({ snapshot: null, key: null }) : null}
+              onSteps={hasSteps ? () => setUrl({ snapshot: null, row: null, key: null }) : null}
             />
           )}
           {pickedId === toRestore?.complete?.id && (

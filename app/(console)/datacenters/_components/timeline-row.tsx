@@ -32,7 +32,7 @@ export type TimelineView = {
   url: DatacenterUrl;
   pickedId: string | null;
   /** @param isPointer false for the keyboard */
-  onPick: (snapshotId: string, isPointer: boolean) => void;
+  onPick: (snapshotId: string, isPointer: boolean, rowId?: string | null) => void;
 };
 
 type Props = { row: TimelineRow; view: TimelineView };
@@ -86,9 +86,11 @@ function EventRow({ row, view }: Props) {
   const { snapshotId, href, action } = row;
   const Picture = icons[row.kind] ?? IconX;
   const title = <PhraseText phrase={row.title} />;
-  // The history of a key has no rows of snapshots, so its changes show which one is picked.
-  const isPicked = view.url.key !== "" && snapshotId === view.pickedId;
-  const pick = (event: MouseEvent) => snapshotId !== null && view.onPick(snapshotId, event.detail > 0);
+  const rowId = row.kind === "loss" || row.focus !== undefined ? row.id : null;
+  // The history of a key has no rows of snapshots, so its oldest row stands for one.
+  const isPicked =
+    snapshotId === view.pickedId && rowId === view.url.row && (rowId !== null || view.url.key !== "");
+  const pick = (event: MouseEvent) => snapshotId !== null && view.onPick(snapshotId, event.detail > 0, rowId);
   return (
     <li className={css.row} data-tone={row.tone} data-picked={isPicked || undefined}>
       {row.hasTime ? <Utc at={row.at} as="minute" /> : <span />}

@@ -33,7 +33,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
   const since = url.since ?? periods[0];
   const pages = list.data?.pages ?? [];
   const [first] = pages;
-  const find = (key: string) => onUrl({ key, snapshot: null }, "push");
+  const find = (key: string) => onUrl({ key, snapshot: null, row: null }, "push");
   return (
     <section className={split.line} aria-label="Timeline">
       <header className={split.tools}>

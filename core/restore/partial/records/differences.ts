@@ -4,7 +4,7 @@ import { isFields, type Json, listIn, type PlainFields } from "./kind.ts";
 
 /** The names of the fields that differ between two records, by the rules of every comparison of snapshots. */
 export function differingFields(a: PlainFields, b: PlainFields): string[] {
-  const [one, other] = [withSortedSources(a), withSortedSources(b)];
+  const [one, other] = [withSortedItems(a), withSortedItems(b)];
   const meaningOf = (name: string, own: PlainFields, compared: PlainFields): string =>
     canonicalField(
       asStored(name, own[name] ?? null, compared[name]),
@@ -16,12 +16,15 @@ export function differingFields(a: PlainFields, b: PlainFields): string[] {
     .sort();
 }
 
-/** Consul applies intentions by their precedence, so their order only shows which one was written first. */
-function withSortedSources(body: PlainFields): PlainFields {
-  const Sources = listIn(body, "Sources").sort((a, b) =>
-    entryItemName(body, a) < entryItemName(body, b) ? -1 : 1,
-  );
-  return { ...body, Sources };
+/** The order of sources, services and listeners only shows which one was written first. */
+function withSortedItems(body: PlainFields): PlainFields {
+  const nameOf = (item: PlainFields) => `${item.Port} ${entryItemName(body, item)}`;
+  const sorted = { ...body };
+  for (const list of ["Sources", "Services", "Listeners"].filter((name) => Array.isArray(body[name])))
+    sorted[list] = listIn(body, list)
+      .map(withSortedItems)
+      .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+  return sorted;
 }
 
 /** Snapshots have these zeros and the API doesn't, in a block where all other zeros count. */

@@ -5,12 +5,21 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { utcTime } from "#app/_ui/text/format-time.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { comparisonQuery } from "../../queries.ts";
 import css from "./restore.module.css";
 import { RestoreList } from "./restore-list.tsx";
 
 /** Follows a comparison with the live datacenter, and then shows its list. */
-export function DifferencesFromNow({ id, dc }: { id: string; dc: Datacenter }) {
+export function DifferencesFromNow({
+  id,
+  dc,
+  focus,
+}: {
+  id: string;
+  dc: Datacenter;
+  focus: DifferenceFocus;
+}) {
   const { data, error } = useQuery(comparisonQuery(id));
   const failure = error ?? (data?.state === "failed" ? new Error(data.failureText ?? "") : null);
   if (failure !== null)
@@ -33,7 +42,7 @@ export function DifferencesFromNow({ id, dc }: { id: string; dc: Datacenter }) {
           Show the values
         </Link>
       </p>
-      <RestoreList comparison={data} target={dc} />
+      <RestoreList comparison={data} target={dc} focus={focus} />
     </>
   );
 }

@@ -12,19 +12,19 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
-import { countChosen, nothingChosen, toggleGroups, toSelection } from "../../_lib/difference-choice.ts";
-import { leftOutWords } from "../../_lib/difference-words.ts";
+import type { DifferenceFocus, DifferenceGroup } from "#core/restore/differences/contract.ts";
+import { countChosen, firstChoice, toSelection } from "../../_lib/difference-choice.ts";
+import { leftOutWords, toSections } from "../../_lib/difference-words.ts";
 import { planDifferences } from "../../actions.ts";
 import { restorableQuery } from "../../queries.ts";
 import { GroupList } from "./group-list.tsx";
 import css from "./restore.module.css";
 
-type Props = { comparison: Comparison; target: Datacenter | null };
+type Props = { comparison: Comparison; target: Datacenter | null; focus: DifferenceFocus };
 
 /** What differs, by folder and record type, and the button that makes one plan of the selection. */
 export function RestoreList(props: Props) {
-  const { data, error } = useQuery(restorableQuery(props.comparison.id));
+  const { data, error } = useQuery(restorableQuery(props.comparison.id, props.focus));
   if (error !== null)
     return (
       <div className={css.part}>
@@ -32,36 +32,40 @@ export function RestoreList(props: Props) {
       </div>
     );
   if (data === undefined) return <SkeletonList rows={3} height={36} />;
-  return <Choices {...props} groups={data.groups} note={leftOutWords(data)} />;
+  // With another focus, the same IDs stand for other groups.
+  return (
+    <Choices key={JSON.stringify(props.focus)} {...props} groups={data.groups} note={leftOutWords(data)} />
+  );
 }
 
 function Choices({
   comparison: { id, a, b },
   target,
+  focus,
   groups,
   note,
 }: Props & { groups: DifferenceGroup[]; note: string }) {
-  const restored = groups.filter(({ action }) => action === "restore");
-  const added = groups.filter(({ action }) => action === "delete");
-  const [choice, setChoice] = useState(() => toggleGroups(nothingChosen, restored));
+  const { sections, emptyText } = toSections(groups, focus);
+  const [choice, setChoice] = useState(() => firstChoice(groups));
   const [token, setToken] = useState("");
   const router = useRouter();
   const plan = useAction(planDifferences, (created) => router.push(`/recoveries/${created.id}`));
   const count = countChosen(choice, groups);
   const startPlan = ({ clusterId, datacenter }: Datacenter) =>
-    plan.mutate({ id, clusterId, datacenter, token: token || undefined, ...toSelection(choice, groups) });
+    plan.mutate({
+      id,
+      clusterId,
+      datacenter,
+      token: token || undefined,
+      ...focus,
+      ...toSelection(choice, groups),
+    });
   return (
     <>
-      {restored.length === 0 && (
-        <p className={css.part}>Nothing that this list covers was removed or changed.</p>
-      )}
-      <GroupList
-        title="Restore all that was removed or changed"
-        groups={restored}
-        choice={choice}
-        onChange={setChoice}
-      />
-      <GroupList title="Delete all that was added" groups={added} choice={choice} onChange={setChoice} />
+      {emptyText !== "" && <p className={css.part}>{emptyText}</p>}
+      {sections.map((section) => (
+        <GroupList key={section.title} {...section} choice={choice} onChange={setChoice} />
+      ))}
       <p className={css.note}>{note}</p>
       {groups.length > 0 && (
         <div className={css.footer}>

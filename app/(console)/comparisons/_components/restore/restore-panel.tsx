@@ -28,7 +28,7 @@ export function RestorePanel({ comparison, onClose }: { comparison: Comparison; 
       <div className={css.part}>
         <DatacenterSelect label="Target datacenter" value={target} onChange={setTarget} />
       </div>
-      <RestoreList comparison={comparison} target={target} />
+      <RestoreList comparison={comparison} target={target} focus={{}} />
     </Panel>
   );
 }

@@ -1,0 +1,76 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
+import { selectFrom } from "#core/restore/differences/select.ts";
+import {
+  countChosen,
+  type DifferenceChoice,
+  firstChoice,
+  toggleGroups,
+  toggleItem,
+  toSelection,
+} from "./difference-choice.ts";
+
+/** Each group has three differences. Its list may name fewer. */
+const idsOf = ({ id }: Pick<DifferenceGroup, "id">): number[] => [1, 2, 3].map((n) => 10 * id + n);
+const group = (id: number, named: number, more: Partial<DifferenceGroup> = {}): DifferenceGroup => ({
+  id,
+  action: "restore",
+  kind: "kv",
+  title: `folder-${id}/`,
+  isPreselected: false,
+  removed: 1,
+  changed: 2,
+  added: 0,
+  items: idsOf({ id })
+    .slice(0, named)
+    .map((item) => ({ id: item, label: "" })),
+  ...more,
+});
+const groups = [
+  group(0, 2, { isPreselected: true }),
+  group(1, 3),
+  group(2, 1),
+  group(3, 3, { action: "delete", removed: 0, changed: 0, added: 3 }),
+];
+
+/** What the server plans for a choice. */
+function planned(choice: DifferenceChoice): number[] {
+  const { isSelected } = selectFrom({ groups, leftOut: [] }, toSelection(choice, groups), true);
+  return groups.flatMap((one) => idsOf(one).filter((id) => isSelected(one.id, id)));
+}
+
+it("starts with what the user has pointed at", () => {
+  expect(planned(firstChoice(groups))).toEqual([1, 2, 3]);
+});
+
+it("plans nothing for an empty choice, although the API's default is everything", () => {
+  expect(planned(firstChoice([]))).toEqual([]);
+});
+
+it("doesn't name a group whose items are all cleared, because its type could need an approval", () => {
+  const all = toggleGroups(firstChoice([]), groups.slice(3));
+  expect(toSelection([31, 32, 33].reduce(toggleItem, all), groups)).toEqual({
+    groups: [],
+    items: [],
+    except: [],
+  });
+});
+
+it("plans and counts exactly what is ticked, after any clicks", () => {
+  const item = fc.constantFrom(...groups.flatMap(({ items }) => items.map(({ id }) => id)));
+  fc.assert(
+    fc.property(fc.array(fc.oneof(item, fc.subarray(groups, { minLength: 1 }))), (clicks) => {
+      let choice = firstChoice(groups);
+      let ticked = [1, 2, 3];
+      for (const click of clicks) {
+        choice = typeof click === "number" ? toggleItem(choice, click) : toggleGroups(choice, click);
+        const ids = typeof click === "number" ? [click] : click.flatMap(idsOf);
+        const rest = ticked.filter((id) => !ids.includes(id));
+        ticked = rest.length + ids.length === ticked.length ? rest : [...rest, ...ids];
+      }
+      expect(planned(choice)).toEqual(ticked.toSorted((a, b) => a - b));
+      expect(countChosen(choice, groups)).toBe(ticked.length);
+    }),
+  );
+});
