@@ -1,0 +1,199 @@
+// A partial restore changes what its button says, and nothing else: from a loss, from the list of differences, and from a
+// selection in the snapshot.
+import fc from "fast-check";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import type { RestorableKind, Selection } from "#core/restore/partial/contract.ts";
+import { type RecordState, readRecordState, tagsIn } from "#testing/consul/record-state.ts";
+import { type Datacenter, recordWriters, type Version } from "#testing/consul/record-writers.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { askConsul } from "#testing/consul-http.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import { differs, isPartOf, judgePlan, namesIn } from "#testing/fixtures/plan-judge.ts";
+import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { isSoaking } from "#testing/seed.ts";
+import { waitFor } from "#testing/wait-for.ts";
+import { toWithin } from "./focus.ts";
+
+const dc = { clusterId, datacenter: "dc1" };
+const names = [...recordWriters.keys()];
+let consul: SingleServer;
+let datacenter: Datacenter;
+
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true, acl: true });
+  const { status } = await askConsul(consul.target(), "GET", "/v1/config/service-intentions");
+  datacenter = { target: consul.target(), isModern: status === 200 };
+});
+afterAll(() => consul?.stop());
+
+/** A version for each record. undefined leaves it alone. */
+type Writes = (Version | undefined)[];
+const forEach = <One>(...choices: One[]) => fc.tuple(...names.map(() => fc.constantFrom(...choices)));
+const untouched = (times: number): undefined[] => Array(times).fill(undefined);
+const ofOtherTeams = forEach<Writes[number]>(...untouched(12), 0, 1, 2);
+const stories = fc.record({
+  start: forEach<Version>(null, 0, 0, 1, 1, 2, 2),
+  intended: fc.subarray(["app/a", "team/a", "service-intentions/api|jobs", "terminating-gateway/out|jobs"]),
+  earlier: ofOtherTeams,
+  accident: forEach<Writes[number]>(...untouched(4), null, null, null, null, 0, 1, 2),
+  later: ofOtherTeams,
+  ticks: forEach(false, true),
+});
+type Story = typeof stories extends fc.Arbitrary<infer One> ? One : never;
+type Scene = Awaited<ReturnType<typeof playStory>>;
+
+const read = async (): Promise<RecordState> => (await readRecordState(datacenter.target)).state;
+const isAcl = (name: string): boolean => tagsIn(name).length > 0 && !name.startsWith("query");
+const recordOf = (name: string): string =>
+  name.startsWith("service-intentions") && !datacenter.isModern ? name : (name.split("|")[0] ?? "");
+const has = (state: RecordState, record: string): boolean =>
+  Object.keys(state).some((name) => isPartOf(name, record));
+const unique = (all: readonly string[]): string[] => [...new Set(all)].sort();
+
+async function write(writes: Writes, mayWrite: (name: string) => boolean = () => true): Promise<void> {
+  for (const [at, name] of names.entries()) {
+    const version = writes[at];
+    if (version !== undefined && mayWrite(name)) await recordWriters.get(name)?.(datacenter, version);
+  }
+}
+
+async function playStory(snapkeep: TestRuntime, story: Story) {
+  async function take() {
+    const { id } = await snapkeep.take();
+    await snapkeep.runtime.summarize();
+    return { id, ...(await readRecordState(datacenter.target)) };
+  }
+  await write(names.map(() => null));
+  await write(story.start);
+  const good = await take();
+  await write(story.earlier);
+  // An entry keeps another item, so that only the intended one is marked.
+  const intended = story.intended.filter(
+    (name) => !name.includes("|") || name.replace("jobs", "web") in good.state,
+  );
+  await write(
+    names.map(() => null),
+    (name) => intended.includes(name),
+  );
+  await snapkeep.runtime.checkLive();
+  for (const { id } of (await snapkeep.execute("losses.list", dc)).datacenters[0]?.losses ?? [])
+    await snapkeep.execute("losses.markIntended", { id, reason: "no longer used" });
+  const earlier = await read();
+  await write(story.accident, (name) => !intended.includes(name));
+  const bad = await take();
+  // Other teams don't create lost ACL records again.
+  await write(story.later, (name) => !isAcl(name) || name in bad.state || !(name in good.state));
+  const now = await take();
+  const links = [good.state, earlier, bad.state, now.state]
+    .flatMap(Object.keys)
+    .filter((name) => isAcl(name) && name.includes("|"));
+  const restores = partialRestoreWords(() => snapkeep, good.id);
+  const planCase = { restores, read, wanted: good.state, links: new Set(links) };
+  return { snapkeep, good, bad, now, intended, planCase, isTicked: (at: number) => story.ticks[at] === true };
+}
+
+async function restoreLoss({ snapkeep, good, now, intended, planCase }: Scene): Promise<void> {
+  const wanted = Object.fromEntries(Object.entries(good.state).filter(([name]) => !intended.includes(name)));
+  const missing = names.filter((name) => name in wanted && !(name in now.state) && name !== "token-issued");
+  const lost = unique(missing.map((name) => (has(now.state, recordOf(name)) ? name : recordOf(name))));
+  const { comesBack } = await snapkeep.execute("datacenters.pick", { ...dc, snapshotId: good.id });
+  const groups = comesBack.filter(({ isPreselected }) => isPreselected);
+  const selections = groups.flatMap((group) => group.selections);
+  const { written, leftOut } =
+    selections.length === 0
+      ? { written: [], leftOut: [] }
+      : await judgePlan({ ...planCase, wanted }, await planCase.restores.beginPlan(selections), lost);
+  expect(written).not.toContain("token-management");
+  // Tokens that others have replaced are no loss.
+  expect(
+    lost.filter((name) => !name.startsWith("token") && !written.includes(name)),
+    "lost, but not restored",
+  ).toEqual([]);
+  // The button counts a gateway once, however many services it has lost.
+  const counted = unique(written.map((name) => (name.includes("gateway") ? recordOf(name) : name)));
+  expect(
+    groups.reduce((sum, { count }) => sum + count, 0),
+    "the button's number",
+  ).toBe(counted.length + leftOut.length);
+}
+
+async function restoreDifferences({ snapkeep, good, bad, now, planCase, isTicked }: Scene): Promise<void> {
+  const { id } = await snapkeep.execute("comparisons.start", { a: { snapshotId: good.id }, b: dc });
+  await waitFor("the comparison", async () => (await snapkeep.execute("comparisons.get", { id })).summary);
+  const folder = { keyId: Buffer.from("app/").toString("base64url"), isFolder: true };
+  const request = {
+    id,
+    changedIn: bad.id,
+    within: toWithin([folder], ["config-entry", "intention", "acl-policy"]),
+  };
+  const { groups } = await snapkeep.execute("comparisons.restorable", request);
+  const all = groups.flatMap(({ items, isPreselected }) => items.map((item) => ({ ...item, isPreselected })));
+  const namesOf = (items: typeof all) => items.flatMap(({ label }) => namesIn(label)).sort();
+
+  const undoesChange = (record: string): boolean =>
+    differs(good.state, bad.state, record) &&
+    !differs(bad.state, now.state, record) &&
+    Object.keys(now.state).every((name) => !isPartOf(name, record) || name in good.state);
+  const meant = unique(names.map(recordOf)).filter(
+    (record) => /^(?!team).+\//.test(record) && undoesChange(record),
+  );
+  expect(namesOf(all.filter(({ isPreselected }) => isPreselected)), "preselected").toEqual(meant);
+
+  const ticked = all.filter(({ isPreselected }, at) => isPreselected || isTicked(at));
+  const plan = await snapkeep.execute("recoveries.planDifferences", {
+    ...request,
+    ...dc,
+    items: ticked.map((item) => item.id),
+  });
+  const { written, leftOut } = await judgePlan(planCase, plan.id, namesOf(ticked));
+  expect([...written, ...leftOut].sort(), "the button's changes").toEqual(namesOf(ticked));
+  expect(leftOut).toEqual(namesOf(ticked).filter((name) => name === "token-management"));
+}
+
+const kinds: Record<string, RestorableKind> = {
+  policy: "acl-policy",
+  role: "acl-role",
+  token: "acl-token",
+  method: "acl-auth-method",
+  rule: "acl-binding-rule",
+  query: "prepared-query",
+};
+
+async function restoreSelection({ good, now, planCase, isTicked }: Scene): Promise<void> {
+  const chosen = names.filter(
+    (name, at) => name in good.state && (!isTicked(at) || name.startsWith("team/")),
+  );
+  const selected = unique([...chosen.map(recordOf), "proxy-defaults/global"]);
+  const selections = selected.map((name): Selection => {
+    if (name.startsWith("team/")) return { prefix: "team/" };
+    if (name.startsWith("app/")) return { keyId: Buffer.from(name).toString("base64url") };
+    const identity = good.ids.get(name);
+    if (identity === undefined) return { kind: "config-entry", identity: name };
+    return { kind: kinds[name.split("-")[0] ?? ""] ?? "intention", identity };
+  });
+  const { written } = await judgePlan(planCase, await planCase.restores.beginPlan(selections), selected);
+  expect(written.sort()).toEqual(selected.filter((name) => differs(good.state, now.state, name)));
+}
+
+// Starting Consul for each of a soak's seeds would take longer than its story, so each of them stands for twenty.
+const firstSeed = (fc.readConfigureGlobal().seed ?? 0) * 20;
+const seeds = Array.from({ length: isSoaking ? 20 : 4 }, (_, at) => firstSeed + at);
+
+it.each(seeds)(
+  "each way restores its selection, changes nothing else, and can be undone (seed %i)",
+  async (seed) => {
+    const property = fc.asyncProperty(stories, async (story) => {
+      const snapkeep = await startRuntime({
+        consulAddress: consul.server.httpAddress,
+        token: consul.target().token,
+      });
+      try {
+        const scene = await playStory(snapkeep, story);
+        for (const way of [restoreLoss, restoreDifferences, restoreSelection]) await way(scene);
+      } finally {
+        await snapkeep.remove();
+      }
+    });
+    await fc.assert(property, { seed, numRuns: 1, unbiased: true, endOnFailure: true });
+  },
+);
