@@ -25,13 +25,21 @@ test("a channel is added, tested, shown with its error, and removed", async ({ p
     await page.getByRole("option", { name: "Slack" }).click();
     await dialog.getByLabel("Name", { exact: true }).fill("on call");
     await dialog.getByLabel("URL").fill("no address");
-    await dialog.getByRole("button", { name: "Save" }).click();
+    const saveAndTest = dialog.getByRole("button", { name: "Save and test" });
+    await saveAndTest.click();
     await expect(dialog.getByText("Enter a URL that starts with https://")).toBeVisible();
     await dialog.getByLabel("URL").fill(url);
     await dialog.getByRole("button", { name: "Test", exact: true }).click();
     await expect(dialog.getByText("Test notification delivered.")).toBeVisible();
     expect(JSON.parse(received.pop() ?? "").text).toContain("Test notification for on call");
-    await dialog.getByRole("button", { name: "Save" }).click();
+    status = 404;
+    await saveAndTest.click();
+    await expect(dialog.getByText("The channel is saved, but its test failed.")).toBeVisible();
+    status = 200;
+    await saveAndTest.click();
+    await expect(page.getByText("The channel is saved, and its test has arrived.")).toBeVisible();
+    const saved = await stored<ChannelList>(page, "/api/v1/alerts/channels");
+    expect(saved.channels).toMatchObject([{ last: { state: "sent" } }]);
     const channels = page.getByRole("list", { name: "Notification channels" });
     await expect(channels).toContainText(new URL(url).host);
     await expect(channels).not.toContainText("/hook");
@@ -41,11 +49,10 @@ test("a channel is added, tested, shown with its error, and removed", async ({ p
       await page.getByRole("menuitem", { name: item }).click();
     };
     const test = channels.getByRole("button", { name: "Test on call" });
+    received.length = 0;
     await test.click();
     await expect(page.getByText("Test notification delivered.")).toBeVisible();
-    expect(JSON.parse(received[0] ?? "").text).toContain(
-      "Test notification for on call, sent by ops-primary.",
-    );
+    expect(received.join()).toContain("Test notification for on call, sent by ops-primary.");
     await expectGoodLooks(page, "alerts with a channel", everyWidth);
     await page.setViewportSize({ width: 1440, height: 900 });
     status = 404;

@@ -104,7 +104,7 @@ it("a failed delivery counts from its first attempt until a later one arrives", 
       ...made,
     },
   });
-  expect(await factOf("notified")).toMatchObject({ state: "ok", detail: "Slack" });
+  expect(await factOf("notified")).toMatchObject({ state: "ok", detail: "Slack (untested)" });
   const deliveries = [
     ["waiting", 1, "gap"],
     ["waiting", 0, "gap"],
@@ -116,7 +116,7 @@ it("a failed delivery counts from its first attempt until a later one arrives", 
     await fixture.prisma.delivery.create({
       data: { id: `${order}`, state, attempts, at: at(order), ...message },
     });
-    expect([order, (await factOf("notified"))?.state]).toEqual([order, expected]);
+    expect([order, await factOf("notified")]).toMatchObject([order, { state: expected, detail: "Slack" }]);
   }
 });
 

@@ -151,8 +151,8 @@ const kindWords: Partial<Record<ChannelKind, string>> = {
   pagerduty: "PagerDuty",
   webhook: "Webhook",
 };
-const kindsOf = (channels: readonly ChannelSettings[]): string =>
-  [...new Set(channels.map(({ kind }) => kindWords[kind] ?? kind))].join(", ");
+const kindsOf = (channels: readonly ChannelSettings[], note = ""): string =>
+  [...new Set(channels.map(({ kind }) => `${kindWords[kind] ?? kind}${note}`))].join(", ");
 const getAll = (channels: readonly ChannelSettings[]): boolean =>
   criticalAlerts.every((alert) => channels.some(({ alerts }) => alerts.has(alert)));
 
@@ -182,8 +182,12 @@ function notifiedFact({ channels }: Protection, { lastDeliveries }: State): Fact
     return { title: "Some critical alerts reach no channel", short: "Partly", detail: kindsOf(told), action };
   const broken = told.filter(({ id, recipient }) => recipient === null || lastDeliveries.get(id)?.hasFailed);
   const working = told.filter((one) => !broken.includes(one));
-  if (getAll(working))
-    return { title: "Someone is notified", short: kindsOf(working), detail: kindsOf(working) };
+  if (getAll(working)) {
+    const untested = working.filter(({ id }) => !lastDeliveries.has(id));
+    const tested = working.filter((one) => !untested.includes(one));
+    const detail = [kindsOf(tested), kindsOf(untested, " (untested)")].filter(Boolean).join(", ");
+    return { title: "Someone is notified", short: kindsOf(working), detail };
+  }
   const at = broken.map(({ id }) => lastDeliveries.get(id)).find((last) => last?.hasFailed)?.at;
   const title = at === undefined ? "A channel can't send notifications" : "The last notification failed";
   return { title, short: "Failing", detail: kindsOf(broken), at, action };

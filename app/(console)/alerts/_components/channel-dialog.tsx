@@ -1,11 +1,9 @@
 "use client";
-import { Checkbox, Select, Switch, TextInput } from "@mantine/core";
+import { Button, Checkbox, Select, Switch, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAction } from "#app/_client/use-action.ts";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import type {
   ChannelList,
@@ -16,7 +14,7 @@ import type {
 import { isChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
-import { saveChannel } from "../actions.ts";
+import { useSaveChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 import { ConfigFields } from "./config-fields.tsx";
@@ -42,32 +40,36 @@ export function ChannelDialog({ saved, ...common }: Props) {
   const isTyped = saved === null || isChanged(saved.settings, typed);
   const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isMissing(name, typed)) : [];
   const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
-  const save = useAction(
-    () =>
-      saveChannel({
-        // The form has no field for the repetition, which the API or a settings file may have set.
-        ...(saved === null ? {} : { id: saved.id, repeatHours: saved.repeatHours }),
-        name,
-        ...scope,
-        leastSeverity,
-        only: [...only],
-        enabled,
-        ...(isTyped ? { config: configOf(kind, typed) } : {}),
-      }),
-    (output) => {
-      sayIfWaiting(output);
-      common.onClose();
+  const { save, hasFailedTest } = useSaveChannel(
+    {
+      // The form has no field for the repetition, which the API or a settings file may have set.
+      ...(saved === null ? {} : { id: saved.id, repeatHours: saved.repeatHours }),
+      name,
+      ...scope,
+      leastSeverity,
+      only: [...only],
+      enabled,
+      ...(isTyped ? { config: configOf(kind, typed) } : {}),
     },
+    common.onClose,
   );
+  const tests = isTyped && enabled;
   return (
     <ActionDialog
       {...common}
       title={saved === null ? "Add notification channel" : `Edit ${saved.name}`}
       size={560}
       act={save}
-      onAct={save.mutate}
-      verb="Save"
-      failed="Could not save the channel."
+      onAct={() => save.mutate({ tests })}
+      verb={tests ? "Save and test" : "Save"}
+      hint={
+        tests && (
+          <Button disabled={save.isPending} onClick={() => save.mutate({ tests: false })}>
+            Save only
+          </Button>
+        )
+      }
+      failed={hasFailedTest ? "The channel is saved, but its test failed." : "Could not save the channel."}
       blocked={missing.length > 0 ? "Enter the saved secrets again." : null}
     >
       <div className={css.two}>
