@@ -108,7 +108,13 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     async leaveTo({ id, snapshotId }: Pick<CopyToDelete, "id" | "snapshotId">): Promise<boolean> {
       const location = readings.get(id);
       if (location === null || !(await store.leaveTo(id, location, new Date(clock.nowMs())))) return false;
-      await removeArchive(snapshotId, "archive");
+      try {
+        await removeArchive(snapshotId, "archive");
+      } catch (error) {
+        // Otherwise nothing would try again to remove the file.
+        if ((await archives.stat(snapshotId)) !== null) await store.markLocal(snapshotId);
+        throw error;
+      }
       return true;
     },
 

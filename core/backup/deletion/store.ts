@@ -54,6 +54,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
         location.sealedConfig,
         location.sealedKeys,
       ),
+    markLocal: (id: string) => prisma.snapshot.updateMany({ where: { id }, data: { awayAt: null } }),
 
     /** Marks a copy as deleted whose snapshot a user or a rule has deleted. */
     claimLeft: (copy: CopyToDelete): Promise<boolean> =>

@@ -89,3 +89,19 @@ it("an image waits for the check after a start, instead of blaming another progr
   writeFileSync(copy, await images.read((image) => image.read(0, image.bytes)));
   expect(countersIn(copy)).toEqual({ found: ["during the check"], check: "ok" });
 });
+
+it("a failed commit doesn't keep the next image from being read", async () => {
+  const file = path.join(folder, "failed-commit.db");
+  layFreshRecords(file);
+  const db = await openDatabase({ file, migrationsFolder });
+  const failing: typeof db = {
+    ...db,
+    transaction: (work) => db.transaction(work).then(() => Promise.reject(new Error("disk I/O error"))),
+  };
+  const images = createDatabaseImages(failing, file);
+  onTestFinished(() => db.close().then(images.close));
+  const readSize = () => images.read(async ({ bytes }) => bytes);
+  await expect(readSize()).rejects.toThrow("disk I/O error");
+  failing.transaction = db.transaction;
+  expect(await readSize()).toBeGreaterThan(0);
+});

@@ -44,6 +44,20 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
       return true;
     });
 
+  async function freezeSoon(): Promise<void> {
+    let attempts = 0;
+    while (!(await freeze())) {
+      attempts += 1;
+      if (attempts === attemptsMost)
+        throw new AppError({
+          code: "conflict",
+          userMessage: "Another program is reading Snapkeep's database without a pause.",
+          retryable: true,
+        });
+      await sleep(50 * attempts);
+    }
+  }
+
   async function damage(signal: AbortSignal): Promise<string | null> {
     const { fault, end } = checkDatabase(file, { isAwaited: true });
     signal.addEventListener("abort", end);
@@ -57,18 +71,8 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
     /** One at a time. @throws AppError `conflict` while an old reader is active. */
     async read<T>(work: (image: DatabaseImage) => Promise<T>, signal?: AbortSignal): Promise<T> {
       while (isChecking()) await sleep(100, undefined, signal && { signal });
-      let attempts = 0;
-      while (!(await freeze())) {
-        attempts += 1;
-        if (attempts === attemptsMost)
-          throw new AppError({
-            code: "conflict",
-            userMessage: "Another program is reading Snapkeep's database without a pause.",
-            retryable: true,
-          });
-        await sleep(50 * attempts);
-      }
       try {
+        await freezeSoon();
         return await work({
           bytes: fstatSync(handle).size,
           keyMark: keyMarkIn(reader),
@@ -85,7 +89,8 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
           },
         });
       } finally {
-        reader.exec("COMMIT");
+        // The reader has also begun if the transaction around it then failed.
+        if (reader.inTransaction) reader.exec("COMMIT");
       }
     },
     /** Call it after closing the database. */

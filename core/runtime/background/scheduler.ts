@@ -99,10 +99,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     copier,
     alertChecks,
     /** Once at start, after the snapshots were settled. */
-    async cleanUpAfterCrash(): Promise<void> {
-      await scheduleClock.cleanUpAfterCrash();
-      await copier.cleanUpAfterCrash();
-    },
+    cleanUpAfterCrash: scheduleClock.cleanUpAfterCrash,
     /** Runs retention now. It runs every ten minutes. */
     sweep: retentionSweep.runRound,
     /** Takes the snapshots that losses need now, if they are due. Runs every 15 seconds. */

@@ -151,6 +151,8 @@ export function createCopier(deps: CopierDeps) {
     }
     await listing.dropLost();
     for (const destination of await store.destinations()) {
+      // A crash or a failed write can leave a copy in progress that nothing works on.
+      if (!lanes.isBusy(destination.id)) await store.resumeInterrupted(destination.id);
       if (!destination.enabled) await store.holdIfUnread(destination, now());
       if (!destination.enabled || stopping.signal.aborted) continue;
       const warn = warnOf(destination);
@@ -182,7 +184,6 @@ export function createCopier(deps: CopierDeps) {
     runRound,
     /** Resolves when nothing is being copied. */
     idle: (): Promise<void> => lastRound.then(lanes.idle),
-    cleanUpAfterCrash: () => store.resumeInterrupted(),
     start: rounds.start,
     async stop(): Promise<void> {
       stopping.abort();

@@ -157,8 +157,8 @@ export function createCopyWriter(
     async copyOne(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
       const { id, snapshotId } = copy;
       destinationBySnapshot.set(snapshotId, destination.name);
-      await store.update(id, { state: "copying" });
       try {
+        await store.update(id, { state: "copying" });
         const verified = await readOrWrite(destination, driver, copy);
         if (verified === null) return true;
         // If the disk was unmounted since the last check, this copy went into the empty mount point.

@@ -63,9 +63,12 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
         orderBy: newestFirst,
         take: atOnce,
       }),
-    /** After an interruption, copies in progress start again. */
-    resumeInterrupted: () =>
-      prisma.copy.updateMany({ where: { state: "copying" }, data: { state: "waiting" } }),
+    /** Lets copies in progress start again. It reads first, because every write makes open pages reload. */
+    async resumeInterrupted(destinationId: string): Promise<void> {
+      const where = { destinationId, state: "copying" } as const;
+      if ((await prisma.copy.count({ where })) > 0)
+        await prisma.copy.updateMany({ where, data: { state: "waiting" } });
+    },
     /** The next copy to verify: a good one after its interval, or else a bad one that can't be replaced from here. */
     async longestUnread(destinationId: string, before: Date, now: Date) {
       const isDueSql = `("nextTryAt" <= ? OR "nextTryAt" > ?)`;
