@@ -1,4 +1,5 @@
 import type { Logger } from "./logger.ts";
+import { noteFailure, type RunRound, supervision } from "./round-state.ts";
 
 /** Everything that repeats in the background. A test fails until `core/runtime/background/workers.ts` starts each of them. */
 export const workerNames = [
@@ -22,12 +23,15 @@ export const workerNames = [
   "running time",
   "schedules",
   "second looks",
+  "snapshot cleanup",
   "summaries",
   "unused links",
+  "watchdog",
 ] as const;
+export type WorkerName = (typeof workerNames)[number];
 
 type Options = {
-  name: (typeof workerNames)[number];
+  name: WorkerName;
   everyMs: number;
   /** Adds a round soon after the start. With 0, it begins before `start` returns. */
   firstAfterMs?: number;
@@ -41,20 +45,19 @@ export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs,
   let interval: NodeJS.Timeout | undefined;
   let first: NodeJS.Timeout | undefined;
   let round: Promise<void> | null = null;
-  let hasRun = false;
+  let runRound: RunRound = (unsupervised) => unsupervised();
 
   async function run(): Promise<void> {
     try {
       await work();
-      if (!hasRun) log.debug({ worker: name }, "worker has finished its first round");
-      hasRun = true;
     } catch (error) {
+      noteFailure();
       log.warn({ err: error }, failure);
     }
   }
 
   function begin(): void {
-    round ??= run().finally(() => {
+    round ??= runRound(run).finally(() => {
       round = null;
     });
   }
@@ -63,6 +66,7 @@ export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs,
     isStarted: (): boolean => interval !== undefined,
     start(): void {
       if (interval !== undefined) return;
+      runRound = supervision.getStore()?.enroll?.(name) ?? runRound;
       interval = setInterval(begin, everyMs).unref();
       if (firstAfterMs === 0) begin();
       else if (firstAfterMs !== undefined) first = setTimeout(begin, firstAfterMs).unref();

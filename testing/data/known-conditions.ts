@@ -30,6 +30,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
   backups: async () => [],
   databaseUses: async () => [],
   managed: { doubt: () => null },
+  supervisor: { states: () => [] },
   proxyFault: async () => null,
   isChecked: () => true,
   unreadableValues: () => [],

@@ -8,11 +8,12 @@ import type { AlertText } from "#core/monitoring/channels/index.ts";
 type Behavior = "works" | "refuses" | "drops" | "is silent";
 export type WebhookReceiver = Awaited<ReturnType<typeof startWebhookReceiver>>;
 
-/** The other end of a webhook channel. `received` has one entry for each alert of each message. */
+/** The other end of a webhook or a heartbeat. `received` has one entry for each alert of each message. */
 export async function startWebhookReceiver() {
   const received: (AlertText & { kind: string })[] = [];
   let behavior: Behavior = "works";
   const server = createServer(async (request, response) => {
+    if (request.method === "GET") return void response.end();
     const { type, data } = (await json(request)) as { type: string; data: { alarms: AlertText[] } };
     if (behavior === "refuses") return void response.writeHead(404).end();
     received.push(...data.alarms.map((alert) => ({ ...alert, kind: type.replace("alarm.", "") })));

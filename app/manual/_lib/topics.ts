@@ -22,6 +22,7 @@ const alert: Record<AlertView["condition"], string> = {
   store: "/manual/troubleshooting#snapshots-fail",
   records: "/manual/troubleshooting#snapkeeps-database",
   backup: "/manual/disaster-recovery#snapkeep-from-a-destination",
+  workers: "/manual/troubleshooting#background-work",
   "audit-feed": "/manual/audit-log#send-entries-to-a-siem",
   exposure: "/manual/destinations#what-a-destination-contains",
   certificate: "/manual/connections#renewed-tokens-and-certificates",

@@ -5,6 +5,7 @@ import { newRetentionRunId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { systemRequest } from "#core/platform/audit/index.ts";
 import { type Hold, type HoldDeps, heldWords, holdsOf } from "./holds.ts";
@@ -107,6 +108,7 @@ export function createSweep(deps: SweepDeps) {
     try {
       return await deleteUnwanted(round, ended, mostBytes);
     } catch (error) {
+      noteFailure();
       log.warn({ err: error, datacenter: round.held.datacenter }, "retention check of a datacenter failed");
       return 0;
     }

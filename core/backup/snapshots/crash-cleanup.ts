@@ -2,8 +2,11 @@ import type { Deletion } from "#core/backup/deletion/index.ts";
 import { inspectArchive } from "#core/engine/archive/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { loadProblemColumn } from "./load-problem.ts";
@@ -17,7 +20,7 @@ export type CleanupReport = {
   failed: number;
   removed: number;
   partials: number;
-  /** Rows that could not be settled this time; the next start tries again. */
+  /** Rows that could not be settled this time. */
   left: number;
 };
 
@@ -34,31 +37,51 @@ type Deps = {
 };
 
 /**
- * Runs once at start, before any other operation: finishes the work of a killed process. A complete archive in the
- * store is verified again and kept, whatever its row says. Partials are removed, and started deletions are finished.
+ * Finishes the work of a killed process, and deletions that have failed. A complete archive in the store is verified
+ * again and kept, whatever its row says. What fails here is tried again every minute.
  */
-export async function cleanUpSnapshots(deps: Deps): Promise<CleanupReport> {
-  const report: CleanupReport = { kept: 0, failed: 0, removed: 0, partials: 0, left: 0 };
-  if (!(await deps.mountCheck.isThere())) {
-    // Without the archive folder, nothing can be marked as failed, missing or deleted. The next start with the folder
-    // does all of it.
-    report.left = (await deps.store.unfinished()).length;
+export function createCleanup(deps: Deps) {
+  const { store, mountCheck, log } = deps;
+  const failure = "unfinished snapshot could not be cleaned up";
+  /** The rows that nothing works on: those from before the start, and deletions that the last round saw, too. */
+  let abandoned = new Set<string>();
+
+  async function settleAll(rows: readonly SnapshotRecord[]): Promise<CleanupReport> {
+    const report = { kept: 0, failed: 0, removed: 0, partials: 0, left: rows.length };
+    // Without the archive folder, nothing can be marked as failed, missing or deleted.
+    if (rows.length === 0 || !(await mountCheck.isThere())) return report;
+    for (const row of rows) {
+      try {
+        report[await settleOne(deps, row)] += 1;
+        report.left -= 1;
+      } catch (error) {
+        // One unreadable archive must not block all others.
+        noteFailure();
+        log.error({ err: error, snapshotId: row.id, state: row.state }, failure);
+      }
+    }
     return report;
   }
-  for (const row of await deps.store.unfinished()) {
-    try {
-      report[await settleOne(deps, row)] += 1;
-    } catch (error) {
-      // One unreadable archive must not block all others.
-      report.left += 1;
-      deps.log.error(
-        { err: error, snapshotId: row.id, state: row.state },
-        "cleanup postponed until the next start",
-      );
-    }
+
+  async function runRound(): Promise<void> {
+    const rows = await store.unfinished();
+    const due = rows.filter(({ id }) => abandoned.has(id));
+    abandoned = new Set([...due, ...rows.filter(({ state }) => state === "deleting")].map(({ id }) => id));
+    await settleAll(due);
   }
-  report.partials = await deps.archives.removePartials(await deps.store.remoteOnlyIds());
-  return report;
+
+  return {
+    ...createRounds(runRound, { name: "snapshot cleanup", everyMs: minuteMs, log, failure }),
+    runRound,
+    /** Runs once at the start, before any other operation. It also removes partials. */
+    async afterCrash(): Promise<CleanupReport> {
+      const rows = await store.unfinished();
+      abandoned = new Set(rows.map(({ id }) => id));
+      const report = await settleAll(rows);
+      if (!(await mountCheck.isThere())) return report;
+      return { ...report, partials: await deps.archives.removePartials(await store.remoteOnlyIds()) };
+    },
+  };
 }
 
 async function settleOne(deps: Deps, row: SnapshotRecord): Promise<"kept" | "failed" | "removed"> {
@@ -106,6 +129,11 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
     (act) => act.action === "snapshot.delete" && act.target.id === row.id,
   );
   for (const act of began) await deps.audit.write(act, "ok", "finished after a restart");
+  if (began.length > 0) return;
+  // So far, the audit log only says that the deletion has failed.
+  const target = { id: row.id, label: snapshotLabel(row.datacenter, row.id) };
+  const subject = systemSubject({ action: "snapshot.delete", by: "snapkeep", target });
+  await deps.audit.write(subject, "ok", "finished after a failed attempt");
 }
 
 function subjectOf({ id, state, datacenter, correlationId }: SnapshotRecord): AuditSubject {

@@ -41,8 +41,8 @@ export function createEdits(deps: {
     setNote: (id: string, note: string, tx: Tx) => store.update(id, { note }, tx),
 
     /**
-     * Marks the row as `deleting` before the archive is removed. After a crash in between, the next start finishes the
-     * deletion, and no row is left without an archive.
+     * Marks the row as `deleting` before the archive is removed. After a crash or a failure in between, the cleanup
+     * finishes the deletion, and no row is left without an archive.
      * @throws AppError `conflict` if it is pinned or in progress.
      */
     async remove(id: string): Promise<void> {

@@ -5,6 +5,7 @@ import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { systemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
@@ -192,7 +193,10 @@ export function createIntegrity(deps: IntegrityDeps) {
   }
 
   function begin(work: () => Promise<void>): void {
-    round = round.then(work).catch((error: unknown) => log.warn({ err: error }, failure));
+    round = round.then(work).catch((error: unknown) => {
+      noteFailure();
+      log.warn({ err: error }, failure);
+    });
   }
 
   function runRound(): Promise<unknown> {

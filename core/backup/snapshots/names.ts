@@ -7,7 +7,7 @@ export const archivesLostKey = "archives.lost";
 
 /**
  * The state of a row. `taking` and `uploading` are in progress. `deleting` is a deletion that a crash may have
- * interrupted; the next start finishes it.
+ * interrupted; `crash-cleanup.ts` finishes it.
  */
 export const snapshotStates = [
   "taking",

@@ -12,7 +12,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { createJobs, type StartedBy } from "#core/platform/jobs/index.ts";
 import { createAdopter } from "./adopt.ts";
 import { keptStates, type SnapshotDetail, savesPerHourMax } from "./contract.ts";
-import { cleanUpSnapshots } from "./crash-cleanup.ts";
+import { createCleanup } from "./crash-cleanup.ts";
 import { createDiskSpace } from "./disk-space.ts";
 import { createEdits } from "./edits.ts";
 import { createHistory } from "./history.ts";
@@ -81,6 +81,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     settle: jobs.settle,
     isInTransaction: db.isInTransaction,
   });
+  const cleanup = createCleanup({ ...deps, store, archives, outcomes, mountCheck, settle: jobs.settle });
   const incoming = createNewSnapshots({ ...deps, store, archives, outcomes, jobs, mountCheck });
 
   const progressOf = (id: string) => jobs.get(id)?.progress.now() ?? null;
@@ -180,14 +181,19 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
 
     async cleanUpAfterCrash() {
       await remoteArchives.cleanUpAfterCrash();
-      return cleanUpSnapshots({ ...deps, store, archives, outcomes, mountCheck, settle: jobs.settle });
+      return cleanup.afterCrash();
     },
+    /** Tries failed deletions and cleanups again now. Runs every minute. */
+    cleanUp: cleanup.runRound,
 
     /** Starts to monitor the stored archives. */
-    start: () => integrity.start(),
+    start(): void {
+      integrity.start();
+      cleanup.start();
+    },
     /** Ends all running operations with a reason, and waits until their rows are saved. */
     async stop(): Promise<void> {
-      await Promise.all([jobs.stop(), integrity.stop()]);
+      await Promise.all([jobs.stop(), integrity.stop(), cleanup.stop()]);
     },
   };
 }

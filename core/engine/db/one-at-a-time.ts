@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
+import { noteProgress } from "#core/kernel/round-state.ts";
 import { createBreaks } from "./breaks.ts";
 import type { Prisma, PrismaClient } from "./generated/client.ts";
 import { onceUnlocked } from "./once-unlocked.ts";
@@ -160,6 +161,7 @@ export function takingTurns(prisma: PrismaClient, gate: Gate): PrismaClient {
   const guarded = prisma.$extends({
     query: {
       $allOperations: ({ model, operation, args, query }) => {
+        noteProgress();
         const table = writtenTable(model, operation, args);
         const run = () =>
           gate.statement(async () => {

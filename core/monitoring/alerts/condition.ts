@@ -5,6 +5,7 @@ import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Growth, Losses } from "#core/inspect/changes/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Permission, Scope } from "#core/kernel/permission.ts";
+import type { Supervisor } from "#core/kernel/supervisor.ts";
 import type { Severity } from "#core/monitoring/channels/names.ts";
 import type { ApprovalStore } from "#core/platform/approvals/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
@@ -49,6 +50,7 @@ export type ConditionContext = SystemStatus & {
       readonly { id: string; name: string; use: DatabaseUse; isRefused: boolean; fault: string | null }[]
     >;
     managed: Pick<Managed, "doubt">;
+    supervisor: Pick<Supervisor, "states">;
     proxyFault: () => Promise<string | null>;
     /** Whether the database was checked since the start. */
     isChecked: () => boolean;
@@ -105,7 +107,8 @@ export type Outcome =
   | "works"
   | { why: string | null }
   | { stays: Partial<Pick<Said, "severity" | "title" | "detail">> };
-export type OpenAlert = Scope & { key: string; severity: Severity; since: Date; actionJson: string | null };
+export type OpenAlert = Scope &
+  Pick<Said, "severity" | "title" | "detail"> & { key: string; since: Date; actionJson: string | null };
 export type OutcomeRule = (alert: OpenAlert, known: ConditionContext) => Outcome | Promise<Outcome>;
 
 export type ConditionKind = {

@@ -11,6 +11,8 @@ const ago = (hours: number): string => new Date(nowMs - hours * hourMs).toISOStr
 const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
 const good = (hours: number) => ({ lastGood: { id: "s-1", takenAt: ago(hours), verifiedAt: ago(hours) } });
 const gives = (value: unknown) => async () => value;
+const workers = (states: Record<string, string>) =>
+  asked("supervisor", { states: () => Object.entries(states).map(([name, state]) => ({ name, state })) });
 const disk = {
   id: "d-1",
   name: "disk",
@@ -266,6 +268,22 @@ const table: Record<ConditionName, Row[]> = {
     { fault: rejected, ends: { ...works, "the servers die": [down, "stays"] } },
   ],
   settings: [{ fault: asked("managed", { doubt: () => "A field is unknown." }), canWait: true, ends: works }],
+  workers: [
+    {
+      fault: workers({ copies: "hangs", retention: "fails" }),
+      ends: {
+        "both work again": [workers({ copies: "works", retention: "works", drills: "unproven" }), "works"],
+        "the first hasn't run since a restart": [
+          workers({ copies: "unproven", retention: "works" }),
+          "stays",
+        ],
+        "the second hasn't run since a restart": [
+          workers({ copies: "works", retention: "unproven" }),
+          "stays",
+        ],
+      },
+    },
+  ],
   proxy: [
     { fault: { ask: { proxyFault: gives("Set it.") } }, ends: { "it is trusted": [{}, "is trusted now"] } },
   ],

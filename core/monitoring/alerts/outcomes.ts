@@ -9,6 +9,7 @@ import {
 } from "./destination-outcomes.ts";
 import type { ConditionName } from "./find-conditions.ts";
 import { afterLoss } from "./loss-alerts.ts";
+import { afterStall } from "./stalled-work.ts";
 
 const lastPart = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
 /** For conditions whose every check sees the subject itself, or keeps the alert as before. */
@@ -74,6 +75,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
   certificate: seen,
   token: acceptsToken,
   settings: seen,
+  workers: afterStall,
   proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),
 };
 

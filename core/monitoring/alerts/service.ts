@@ -1,25 +1,18 @@
 import type { z } from "zod";
 import { assertTarget, parseConsulAddress } from "#core/engine/consul/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import type { Rights } from "#core/kernel/operation.ts";
-import { everywhere } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import { type Message, send } from "#core/monitoring/channels/index.ts";
-import { worstFirst } from "#core/monitoring/channels/names.ts";
-import { evaluate, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
+import { type AlertListDeps, createAlertList } from "./alert-list.ts";
 import { toAudited } from "./audited.ts";
 import type {
-  AlertList,
-  AlertView,
   ChannelList,
   ChannelView,
   DeliveryPage,
@@ -30,32 +23,27 @@ import type {
 import { configContext, type Deliveries, knownChannelConfig } from "./deliveries.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
-import { isSeenBy, reachFor } from "./seen-by.ts";
-import { readSentNotifications } from "./sent-notifications.ts";
-import { silenceFinder } from "./silence.ts";
-import type { AlertStore, ChannelRecord } from "./store.ts";
-import type { SystemStatus } from "./system-status.ts";
-import { toAlert, toChannel, toDelivery, toLast, toLatest } from "./view.ts";
+import type { ChannelRecord } from "./store.ts";
+import { toChannel, toDelivery, toLast, toLatest } from "./view.ts";
 
 /** Short, because the user waits for the result. */
 const trialMs = 30_000;
 
 export type AlertService = ReturnType<typeof createAlertService>;
 
-/** Alerts for users and programs, and the notification channels. */
-export function createAlertService(deps: {
-  store: AlertStore;
+type Deps = AlertListDeps & {
   deliveries: Deliveries;
   heartbeats: Heartbeats;
   clusters: ClusterService;
-  facts: () => Promise<SystemStatus>;
   box: SecretBox;
   managed: Managed;
   /** The URL of the alerts page. */
   link: string;
   targets: TargetPolicy;
-  clock: SeenClock;
-}) {
+};
+
+/** Alerts for users and programs, and the notification channels. */
+export function createAlertService(deps: Deps) {
   const { store, deliveries, clusters, box, managed, clock } = deps;
 
   async function toView(channel: ChannelRecord): Promise<ChannelView> {
@@ -114,42 +102,7 @@ export function createAlertService(deps: {
   }
 
   return {
-    /** @param viewer null: Snapkeep itself, which can see everything. */
-    async list(viewer: Rights | null): Promise<AlertList> {
-      const nowMs = clock.nowMs();
-      const { datacenters } = await deps.facts();
-      const records = await store.openAlerts();
-      const isManager = viewer === null || evaluate(viewer, "alert.manage", [everywhere]).allowed;
-      const told = isManager ? await readSentNotifications(store, records) : () => [];
-      const silenceOf = silenceFinder(await store.silences(), clock);
-      const open = records.map((alert) => toAlert(alert, told(alert), silenceOf(alert))).sort(worstFirst);
-      const alerts = [...open, ...(await store.endedAlerts()).map((alert) => toAlert(alert))];
-      return {
-        datacenters: datacenters
-          .filter((dc) => touches(reachFor(viewer, "snapshot.read"), dc))
-          .map(({ clusterId, clusterName, datacenter, health, objectiveMinutes, removal, lastGood }) => {
-            const lastGoodAt = lastGood?.takenAt ?? null;
-            const now = { state: health.state, objectiveMinutes, removal };
-            const { kind, ageMs } = conditionOf(now, lastGoodAt, nowMs);
-            return {
-              clusterId,
-              clusterName,
-              datacenter,
-              condition: kind,
-              lastGoodAt,
-              ageSeconds: ageMs === null ? null : Math.round(ageMs / 1_000),
-              objectiveSeconds: objectiveMinutes * 60,
-            };
-          }),
-        alarms: alerts.filter(isSeenBy(viewer)),
-      };
-    },
-    /** The open alerts, worst first, without their notifications. */
-    async open(viewer: Rights | null): Promise<AlertView[]> {
-      const silenceOf = silenceFinder(await store.silences(), clock);
-      const seen = (await store.openAlerts()).filter(isSeenBy(viewer));
-      return seen.map((alert) => toAlert(alert, [], silenceOf(alert))).sort(worstFirst);
-    },
+    ...createAlertList(deps),
 
     async conditions(): Promise<ChannelList["conditions"]> {
       const latest = await store.latestAlerts();

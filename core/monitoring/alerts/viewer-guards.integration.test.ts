@@ -18,7 +18,8 @@ async function openFixture() {
   await addAlert({ id: "a" });
   const store = createAlertStore(db);
   const facts = async (): Promise<object> => ({ datacenters: [status] });
-  const deps = { store, clock, facts } as Parameters<typeof createAlertService>[0];
+  const supervisor: object = { states: () => [] };
+  const deps = { store, clock, facts, supervisor } as Parameters<typeof createAlertService>[0];
   const silences = createSilences(deps);
   await store.putSilences([silences.draft(input, await silences.scopesOf(input, null), "ada")], db.prisma);
   return { silences, alerts: createAlertService(deps) };

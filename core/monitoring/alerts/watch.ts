@@ -1,6 +1,7 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ConditionContext } from "./condition.ts";
 import type { Deliveries } from "./deliveries.ts";
@@ -10,6 +11,7 @@ import { judgeOpenAlerts, noteAlerts } from "./note-alerts.ts";
 import { type Alerts, pendingMessages, type Sendable } from "./pending-messages.ts";
 import { readReceipts, withLatestMessage } from "./receipts.ts";
 import { silenceFinder, stateOf } from "./silence.ts";
+import { stalledCheck } from "./stalled-work.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 import { toMessage } from "./to-message.ts";
@@ -60,15 +62,13 @@ export function createWatch(deps: WatchDeps) {
     const now = new Date(clock.nowMs());
     const facts = await deps.facts();
     const known = { ...facts, ask: deps.ask, nowMs: now.getTime() };
-    const found = await findConditions(known, (condition, error) =>
-      log.warn({ err: error, condition }, failure),
-    );
+    const found = await findConditions(known, (condition, error) => {
+      noteFailure();
+      log.warn({ err: error, condition }, failure);
+    });
     const outcomes = await judgeOpenAlerts(deps, found, known);
     await store.transaction(async (tx) => {
-      const { open, ended } = await noteAlerts(deps, { ...found, outcomes, now }, tx);
-      // The end of an alert is never held back: a channel that got its start would keep the incident open.
-      const alerts = { open: await withoutSilenced(open, tx), ended };
-      for (const channel of await store.channels(tx)) await plan(channel, alerts, now, tx);
+      await planAll(await noteAlerts(deps, { ...found, outcomes, now }, tx), now, tx);
     });
     tookMs = performance.now() - beganMs;
     // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
@@ -81,6 +81,24 @@ export function createWatch(deps: WatchDeps) {
     await deps.heartbeats.beat(datacenters);
     await store.removeAlertsBefore(longAgo(clock, keptMs));
     await store.removeDeliveriesBefore(longAgo(clock, keptMs));
+  }
+
+  /** A check that hangs or fails can't report itself. This needs neither its turn nor its facts. */
+  async function reportStalledCheck(): Promise<void> {
+    const stalled = stalledCheck(deps.ask.supervisor.states());
+    if (stalled === null) return;
+    const now = new Date(clock.nowMs());
+    await store.transaction(async (tx) => {
+      const { open } = await noteAlerts(deps, { conditions: [stalled], outcomes: new Map(), now }, tx);
+      await planAll({ open: open.filter(({ key }) => key === stalled.key), ended: [] }, now, tx);
+    });
+    await deliveries.send();
+  }
+
+  async function planAll({ open, ended }: Alerts, now: Date, tx: Tx): Promise<void> {
+    // The end of an alert is never held back: a channel that got its start would keep the incident open.
+    const alerts = { open: await withoutSilenced(open, tx), ended };
+    for (const channel of await store.channels(tx)) await plan(channel, alerts, now, tx);
   }
 
   /** Also removes the silences that have ended, so that none returns with a clock that is set back, or with its cluster. */
@@ -112,6 +130,12 @@ export function createWatch(deps: WatchDeps) {
     log,
     failure,
   });
+  const watchdog = createRounds(reportStalledCheck, {
+    name: "watchdog",
+    everyMs: checkEveryMs,
+    log,
+    failure,
+  });
   return {
     runRound,
     /** Call it after a change that can start or end a problem. */
@@ -129,11 +153,14 @@ export function createWatch(deps: WatchDeps) {
     },
     /** Resolves when nothing is being sent. */
     idle: async (): Promise<void> => void (await Promise.all([deliveries.idle(), deps.heartbeats.idle()])),
-    start: rounds.start,
+    start(): void {
+      rounds.start();
+      watchdog.start();
+    },
     async stop(): Promise<void> {
       isStopped = true;
       if (news !== null) clearTimeout(news);
-      await rounds.stop();
+      await Promise.all([rounds.stop(), watchdog.stop()]);
       await last.catch(() => undefined);
       // Pings have no state to save, so they can end here.
       await deliveries.stop();

@@ -4,6 +4,7 @@ import { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Seals } from "./canonical.ts";
 import type { FolderFiles } from "./folder-files.ts";
@@ -132,6 +133,7 @@ export function createAnchors(deps: {
       try {
         return { value: await work() };
       } catch (error) {
+        noteFailure();
         log.error({ err: error, where }, failure);
         return null;
       }

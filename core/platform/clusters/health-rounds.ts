@@ -1,6 +1,7 @@
 import { readDatacenters } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { noteProgress } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
@@ -36,7 +37,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   const { clusters, seen, clock, log } = deps;
   const stopping = new AbortController();
   const { signal } = stopping;
-  let recalled: Promise<void> | null = null;
+  let hasRecalled = false;
   let lastRoundMs = 0;
   let told = "";
   let filesProblem: string | null = null;
@@ -74,6 +75,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
         const found = await readHealth(client, name);
         if (signal.aborted) return;
         known.note(cluster, name, { ...found, isListed: true });
+        noteProgress();
       }
     };
     await Promise.all(Array.from({ length: checksAtOnce }, checkInTurn));
@@ -104,8 +106,8 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   }
 
   async function round(): Promise<void> {
-    recalled ??= recall();
-    await recalled;
+    if (!hasRecalled) await recall();
+    hasRecalled = true;
     const [all, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
     tellOfFiles(all.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
     await checkAll(all, needed);
@@ -158,7 +160,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();
-      await running;
+      await Promise.allSettled([running]);
     },
   };
 }

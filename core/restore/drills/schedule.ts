@@ -3,6 +3,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { newestDue } from "#core/kernel/cron.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { systemRequest } from "#core/platform/audit/index.ts";
 import type { DrillService } from "./service.ts";
@@ -37,6 +38,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
       try {
         await runIfDue(schedule);
       } catch (error) {
+        noteFailure();
         log.warn({ err: error, scheduleId: schedule.id }, "a scheduled drill could not be started");
       }
     }

@@ -2,6 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Database, probeRecords } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { type Supervisor, stalledAfterMinutes } from "#core/kernel/supervisor.ts";
 
 /** These checks need no permission, so the disk is checked only this often. */
 const freshMs = 5_000;
@@ -14,13 +15,14 @@ type Deps = {
   snapshots: Pick<SnapshotService, "storeFault">;
   /** When the schedules were last looked at. */
   lastCheckMs: () => number;
+  supervisor: Pick<Supervisor, "states">;
   isStopping: () => boolean;
   clock: Clock;
   log: Logger;
 };
 
 /** Problems that stop Snapkeep from working, described without internal details. */
-export function createReadiness({ db, snapshots, lastCheckMs, isStopping, clock, log }: Deps) {
+export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStopping, clock, log }: Deps) {
   let probe: { sinceMs: number; fault: Promise<string | null>; isOver: boolean } | null = null;
 
   /** Tests writing to the database, unless a test is running or was just done. */
@@ -54,9 +56,12 @@ export function createReadiness({ db, snapshots, lastCheckMs, isStopping, clock,
       void records();
       const isStuck = probe !== null && !probe.isOver && clock.monotonicMs() - probe.sinceMs > stuckMs;
       const isLate = !isStopping() && clock.monotonicMs() - lastCheckMs() > stuckMs;
+      // A check that fails would fail after a restart, too.
+      const isHung = supervisor.states().some(({ name, state }) => name === "alerts" && state === "hangs");
       return [
         ...(isStuck ? ["The database has not responded for two minutes."] : []),
         ...(isLate ? ["Schedules have not been checked for two minutes."] : []),
+        ...(isHung ? [`The check of alerts has made no progress for ${stalledAfterMinutes} minutes.`] : []),
       ];
     },
     /** Problems that make pages fail. Without its database, an instance answers as a standby instead. */

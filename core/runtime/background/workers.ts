@@ -59,10 +59,13 @@ export function createWorkers(deps: Deps) {
 
   return {
     start(): void {
-      for (const worker of groups.flat()) void worker.start?.();
+      deps.supervisor.start(() => {
+        for (const worker of groups.flat()) void worker.start?.();
+      });
     },
     /** Ends running jobs with a reason. */
     async stop(): Promise<void> {
+      deps.supervisor.stop();
       // This comes first, so that no restore starts sending data while other jobs end.
       restoresEnded = restores.stop(restoreGraceMs);
       for (const group of groups) await Promise.all(group.map((worker) => worker.stop()));

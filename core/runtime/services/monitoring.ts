@@ -1,3 +1,4 @@
+import { createSupervisor } from "#core/kernel/supervisor.ts";
 import { createAlertService, createSilences, createStatusReader } from "#core/monitoring/alerts/index.ts";
 import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
 import { createProtectionService, createProtectionStore } from "#core/monitoring/protection/index.ts";
@@ -25,7 +26,8 @@ export function wireMonitoring(deps: Deps) {
     store: createProtectionStore(db),
     copies: stores.copies,
   });
-  const alerts = createAlertService({ ...deps, store: stores.alerts, facts: facts.recent });
+  const supervisor = createSupervisor(deps);
+  const alerts = createAlertService({ ...deps, supervisor, store: stores.alerts, facts: facts.recent });
   const silences = createSilences({ ...deps, store: stores.alerts, facts: facts.recent });
   const datacenters = createDatacenterService({
     ...deps,
@@ -34,5 +36,5 @@ export function wireMonitoring(deps: Deps) {
     store: createDatacenterStore(db),
     goodAmong: stores.changes.goodAmong,
   });
-  return { proxy, facts, protection, alerts, silences, datacenters };
+  return { proxy, supervisor, facts, protection, alerts, silences, datacenters };
 }

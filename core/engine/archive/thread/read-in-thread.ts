@@ -1,4 +1,5 @@
 import { borrowChunks } from "#core/kernel/free-buffer.ts";
+import { noteProgress } from "#core/kernel/round-state.ts";
 import { openArchiveThread, type ThreadOptions } from "./host.ts";
 import type { ThreadJob, ThreadResults } from "./messages.ts";
 
@@ -25,6 +26,7 @@ export async function readInThread<Kind extends ThreadJob["kind"]>(
     const open = archives[at];
     if (open === undefined) return;
     for await (const chunk of borrowChunks(await open())) {
+      noteProgress();
       onBytes?.(chunk.length);
       await source.write(chunk);
     }

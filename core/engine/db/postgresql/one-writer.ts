@@ -1,3 +1,4 @@
+import { noteProgress } from "#core/kernel/round-state.ts";
 import type { Prisma, PrismaClient } from "../generated/client.ts";
 import type { Gate } from "../one-at-a-time.ts";
 import { writtenTable } from "../written-table.ts";
@@ -14,6 +15,7 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
   const guarded = prisma.$extends({
     query: {
       $allOperations: async ({ model, operation, args, query }) => {
+        noteProgress();
         const table = writtenTable(model, operation, args);
         const asked = /Unsafe$/.test(operation) ? withNumbers(args) : args;
         if (table === null) return query(asked);

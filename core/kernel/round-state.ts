@@ -1,0 +1,21 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { WorkerName } from "./rounds.ts";
+
+/** Runs one round of a worker, and records how it goes. */
+export type RunRound = (work: () => Promise<void>) => Promise<void>;
+
+/**
+ * Lets code at any depth report to `supervisor.ts`. It is one store for starts and rounds, because up to Node 22 each
+ * one slows down all promises.
+ */
+export const supervision = new AsyncLocalStorage<{
+  /** Set while the workers start. */
+  enroll?: (name: WorkerName) => RunRound;
+  round?: { noteProgress(): void; noteFailure(): void };
+}>();
+
+/** Says that the caller's round, if it has one, doesn't hang. Every database statement does this. */
+export const noteProgress = (): void => supervision.getStore()?.round?.noteProgress();
+
+/** Counts the caller's round as failed, where an error is caught so that the rest of the work can go on. */
+export const noteFailure = (): void => supervision.getStore()?.round?.noteFailure();

@@ -1,0 +1,84 @@
+import type { Clock } from "./clock.ts";
+import { minuteMs } from "./durations.ts";
+import type { Logger } from "./logger.ts";
+import { type RunRound, supervision } from "./round-state.ts";
+import type { WorkerName } from "./rounds.ts";
+
+export const stalledAfterMinutes = 30;
+const pulseEveryMs = 1_000;
+/** If a pulse takes longer, the process was frozen. The monotonic clock of a paused container or VM runs on. */
+const frozenAfterMs = 10_000;
+/** Whatever the clock says, a round has had its chance only after the event loop has turned for a while. */
+const pulsesLeast = 3;
+
+/** `unproven`: no round has succeeded since the start, or since the last one that failed. */
+export type WorkerState = { name: WorkerName; state: "works" | "unproven" | "hangs" | "fails" };
+export type Supervisor = ReturnType<typeof createSupervisor>;
+
+type Moment = { awakeMs: number; pulses: number };
+type Worker = {
+  name: WorkerName;
+  hasWorked: boolean;
+  running: { progressAt: Moment; hasFailed: boolean } | null;
+  /** The first and the last of the latest rounds, if they all failed. */
+  failures: { first: Moment; last: Moment } | null;
+};
+
+const isLong = (from: Moment, to: Moment): boolean =>
+  to.awakeMs - from.awakeMs >= stalledAfterMinutes * minuteMs && to.pulses - from.pulses >= pulsesLeast;
+
+/** Knows which workers hang or keep failing. It needs no database and no worker, so it can tell whatever has stopped. */
+export function createSupervisor({ clock, log }: { clock: Pick<Clock, "monotonicMs">; log: Logger }) {
+  const workers: Worker[] = [];
+  let timer: NodeJS.Timeout | undefined;
+  let [pulses, frozenMs, lastSeenMs] = [0, 0, performance.now()];
+
+  function now(): Moment {
+    const gapMs = performance.now() - lastSeenMs;
+    lastSeenMs += gapMs;
+    if (gapMs > frozenAfterMs) frozenMs += gapMs;
+    return { awakeMs: clock.monotonicMs() - frozenMs, pulses };
+  }
+
+  function enroll(name: WorkerName): RunRound {
+    const worker: Worker = { name, hasWorked: false, running: null, failures: null };
+    workers.push(worker);
+    return async (work) => {
+      const round = {
+        progressAt: now(),
+        hasFailed: false,
+        noteProgress(): void {
+          round.progressAt = now();
+        },
+        noteFailure(): void {
+          round.hasFailed = true;
+        },
+      };
+      worker.running = round;
+      await supervision.run({ round }, work);
+      worker.running = null;
+      worker.failures = round.hasFailed ? { first: worker.failures?.first ?? now(), last: now() } : null;
+      if (round.hasFailed || worker.hasWorked) return;
+      worker.hasWorked = true;
+      log.debug({ worker: name }, "worker has finished its first round");
+    };
+  }
+
+  function stateOf({ running, failures, hasWorked }: Worker): WorkerState["state"] {
+    if (running !== null && isLong(running.progressAt, now())) return "hangs";
+    if (failures !== null && isLong(failures.first, failures.last)) return "fails";
+    return hasWorked && failures === null ? "works" : "unproven";
+  }
+
+  return {
+    states: (): WorkerState[] => workers.map((worker) => ({ name: worker.name, state: stateOf(worker) })),
+    /** Supervises every loop of `createRounds` that `startWorkers` starts. */
+    start(startWorkers: () => void): void {
+      timer = setInterval(() => {
+        pulses = now().pulses + 1;
+      }, pulseEveryMs).unref();
+      supervision.run({ enroll }, startWorkers);
+    },
+    stop: (): void => clearInterval(timer),
+  };
+}

@@ -1,0 +1,85 @@
+import { setTimeout as after } from "node:timers/promises";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import type { Rights } from "#core/kernel/operation.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import type { Supervisor } from "#core/kernel/supervisor.ts";
+import { worstFirst } from "#core/monitoring/channels/names.ts";
+import { evaluate, touches } from "#core/platform/access/contract.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
+import type { AlertList, AlertView } from "./contract.ts";
+import { isSeenBy, reachFor } from "./seen-by.ts";
+import { readSentNotifications } from "./sent-notifications.ts";
+import { silenceFinder } from "./silence.ts";
+import { stalledCheck } from "./stalled-work.ts";
+import type { AlertRecord, AlertStore } from "./store.ts";
+import type { DatacenterStatus, SystemStatus } from "./system-status.ts";
+import { toAlert } from "./view.ts";
+
+const factsWaitMs = 2_000;
+
+export type AlertListDeps = {
+  store: AlertStore;
+  facts: () => Promise<SystemStatus>;
+  supervisor: Pick<Supervisor, "states">;
+  clock: SeenClock;
+};
+
+/** The alerts that pages, the API and metrics show. */
+export function createAlertList({ store, facts, supervisor, clock }: AlertListDeps) {
+  /** The saved alerts. That Snapkeep can't save any is the only one that needs no row. */
+  async function openAlerts(): Promise<AlertRecord[]> {
+    const saved = await store.openAlerts();
+    const stalled = stalledCheck(supervisor.states());
+    if (stalled === null) return saved;
+    const { action, ...words } = stalled;
+    const unsaved = { id: words.key, since: new Date(clock.nowMs()), endedAt: null, toldJson: "{}" };
+    const own = saved.find(({ key }) => key === words.key) ?? unsaved;
+    return [{ ...own, ...words, actionJson: JSON.stringify(action) }, ...saved.filter((one) => one !== own)];
+  }
+
+  /** The check of alerts reads the same facts. If they have stopped it, they must not stop the page that says so. */
+  function readDatacenters(): Promise<DatacenterStatus[]> {
+    const reading = facts().then(({ datacenters }) => datacenters);
+    if (stalledCheck(supervisor.states()) === null) return reading;
+    return Promise.race([reading.catch(() => []), after(factsWaitMs, [], { ref: false })]);
+  }
+
+  return {
+    /** @param viewer null: Snapkeep itself, which can see everything. */
+    async list(viewer: Rights | null): Promise<AlertList> {
+      const nowMs = clock.nowMs();
+      const datacenters = await readDatacenters();
+      const records = await openAlerts();
+      const isManager = viewer === null || evaluate(viewer, "alert.manage", [everywhere]).allowed;
+      const told = isManager ? await readSentNotifications(store, records) : () => [];
+      const silenceOf = silenceFinder(await store.silences(), clock);
+      const open = records.map((alert) => toAlert(alert, told(alert), silenceOf(alert))).sort(worstFirst);
+      const alerts = [...open, ...(await store.endedAlerts()).map((alert) => toAlert(alert))];
+      return {
+        datacenters: datacenters
+          .filter((dc) => touches(reachFor(viewer, "snapshot.read"), dc))
+          .map(({ clusterId, clusterName, datacenter, health, objectiveMinutes, removal, lastGood }) => {
+            const lastGoodAt = lastGood?.takenAt ?? null;
+            const now = { state: health.state, objectiveMinutes, removal };
+            const { kind, ageMs } = conditionOf(now, lastGoodAt, nowMs);
+            return {
+              clusterId,
+              clusterName,
+              datacenter,
+              condition: kind,
+              lastGoodAt,
+              ageSeconds: ageMs === null ? null : Math.round(ageMs / 1_000),
+              objectiveSeconds: objectiveMinutes * 60,
+            };
+          }),
+        alarms: alerts.filter(isSeenBy(viewer)),
+      };
+    },
+    /** The open alerts, worst first, without their notifications. */
+    async open(viewer: Rights | null): Promise<AlertView[]> {
+      const silenceOf = silenceFinder(await store.silences(), clock);
+      const seen = (await openAlerts()).filter(isSeenBy(viewer));
+      return seen.map((alert) => toAlert(alert, [], silenceOf(alert))).sort(worstFirst);
+    },
+  };
+}

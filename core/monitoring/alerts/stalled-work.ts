@@ -1,0 +1,71 @@
+import type { WorkerName } from "#core/kernel/rounds.ts";
+import { stalledAfterMinutes, type WorkerState } from "#core/kernel/supervisor.ts";
+import type { OutcomeRule, Said } from "./condition.ts";
+import { link } from "./condition-words.ts";
+
+/** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */
+const tasks: Record<WorkerName, string> = {
+  schedules: "take scheduled snapshots",
+  alerts: "keep its alerts up to date",
+  health: "check the health of datacenters",
+  "live checks": "check datacenters for missing records",
+  summaries: "search new snapshots for losses",
+  "second looks": "confirm losses with a second snapshot",
+  copies: "copy snapshots to destinations",
+  "database backups": "back up its own database",
+  retention: "apply retention rules",
+  "archive checks": "check stored archives for damage",
+  drills: "start scheduled restore drills",
+  "open repairs": "check whether restores still need a repair",
+  "restore requests": "close expired requests for a restore",
+  "audit feed": "send audit entries to your SIEM",
+  "audit chain": "verify and archive the audit log",
+  "audit anchors": "anchor the audit log",
+  "refusal summaries": "write repeated denials to the audit log",
+  "unused links": "write unused links to the audit log",
+  "disk reserve": "reserve disk space for its database",
+  "running time": "save the time by which snapshots age",
+  "snapshot cleanup": "finish interrupted snapshots and deletions",
+  "plan cleanup": "delete the saved values of old partial restores",
+  "comparison cleanup": "delete the files of old comparisons",
+  watchdog: "notify you if its alerts stop",
+};
+const anyOf = new Intl.ListFormat("en-GB", { type: "disjunction" });
+
+const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || state === "fails";
+
+function wordsOf(workers: readonly WorkerState[], ending: string): Pick<Said, "title" | "detail"> {
+  const theirs = new Set(workers.map(({ name }) => tasks[name]));
+  const [first, ...others] = Object.values(tasks).filter((task) => theirs.has(task));
+  const detail = others.length === 0 ? ending : `It also can't ${anyOf.format(others)}. ${ending}`;
+  return { title: `Snapkeep can't ${first}.`, detail };
+}
+
+/** One alert for all workers that hang or keep failing, because one fault often stops many. */
+export function stalledWork(workers: readonly WorkerState[]): { said: Said }[] {
+  const stalled = workers.filter(isStalled);
+  if (stalled.length === 0) return [];
+  const ending = stalled.some(({ state }) => state === "hangs")
+    ? `This work has made no progress for at least ${stalledAfterMinutes} minutes. Restart Snapkeep.`
+    : `This work has failed for at least ${stalledAfterMinutes} minutes. Snapkeep keeps trying, and its log has the cause.`;
+  const action = link("What to do", "/manual/troubleshooting#background-work");
+  return [{ said: { severity: "warning", ...wordsOf(stalled, ending), action } }];
+}
+
+/** The same alert as the check of alerts would find, if that check is among what has stopped. */
+export function stalledCheck(workers: readonly WorkerState[]) {
+  const [found] = workers.some((one) => one.name === "alerts" && isStalled(one)) ? stalledWork(workers) : [];
+  const scope = { clusterId: null, clusterName: "", datacenter: null };
+  return found === undefined
+    ? null
+    : ({ key: "workers", condition: "workers", ...scope, ...found.said } as const);
+}
+
+/** A restart forgets which workers had stopped, but the alert still names their tasks. */
+export const afterStall: OutcomeRule = ({ title, detail }, { ask }) => {
+  const unproven = ask.supervisor
+    .states()
+    .filter(({ name, state }) => state !== "works" && `${title} ${detail}`.includes(tasks[name]));
+  if (unproven.length === 0) return "works";
+  return { stays: wordsOf(unproven, "The alert ends when Snapkeep has seen this work succeed again.") };
+};

@@ -1,0 +1,92 @@
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { hideTable, refuseWrites } from "#testing/faults/refuse-writes.ts";
+import { clusterId, startRuntime } from "#testing/runtime.ts";
+import { startWebhookReceiver } from "#testing/servers/webhook-receiver.ts";
+import { waitFor } from "#testing/wait-for.ts";
+
+const title = "Snapkeep can't keep its alerts up to date.";
+let consul: SingleServer;
+
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true });
+});
+beforeEach(() => void vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] }));
+afterEach(() => void vi.useRealTimers());
+afterAll(() => consul?.stop());
+
+async function start() {
+  let passedMs = 0;
+  const disk = { responds: Promise.resolve() };
+  const receiver = await startWebhookReceiver();
+  onTestFinished(receiver.stop);
+  const snapkeep = await startRuntime({
+    consulAddress: consul.server.httpAddress,
+    clock: { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs },
+    aroundStore: (store) => ({ ...store, freeBytes: () => disk.responds.then(store.freeBytes) }),
+  });
+  onTestFinished(snapkeep.remove);
+  await snapkeep.take();
+  await snapkeep.execute("alerts.saveChannel", { name: "chat", config: receiver.config, only: ["workers"] });
+  return {
+    ...snapkeep,
+    disk,
+    receiver,
+    verdict: async () =>
+      (await snapkeep.execute("datacenters.get", { clusterId, datacenter: "dc1" })).verdict,
+    /** Lets the workers run, three minutes at a time, until the expectation holds. */
+    runUntil: (expectation: () => unknown) =>
+      waitFor("the workers", async () => {
+        passedMs += 3 * minuteMs;
+        vi.advanceTimersByTime(3 * minuteMs);
+        await expectation();
+        return true;
+      }),
+  };
+}
+
+const saying = (words: object) => expect.objectContaining({ condition: "workers", ...words });
+
+it("a worker that keeps failing raises one warning, which ends when it works again", async () => {
+  const { dataFolder, receiver, runUntil, verdict } = await start();
+  const allow = await refuseWrites(dataFolder, {
+    act: "UPDATE",
+    table: "Setting",
+    when: `NEW."key" = 'time.seen'`,
+  });
+  await runUntil(() => expect(receiver.received).toMatchObject([{ kind: "raised", severity: "warning" }]));
+  await runUntil(async () =>
+    expect((await verdict()).headline).toBe("Snapkeep can't save the time by which snapshots age"),
+  );
+  await allow();
+  await runUntil(() => expect(receiver.received).toMatchObject([{ kind: "raised" }, { kind: "resolved" }]));
+});
+
+it("a check of alerts that hangs reaches pages, channels and /healthz", async () => {
+  const { disk, execute, receiver, runtime, runUntil, verdict } = await start();
+  let release = (): void => undefined;
+  disk.responds = new Promise((resolve) => {
+    release = resolve;
+  });
+  onTestFinished(release);
+  await runUntil(() => expect(receiver.received).toEqual([saying({ kind: "raised", title })]));
+  expect((await execute("alerts.list", {})).alarms).toContainEqual(saying({ title, endedAt: null }));
+  expect(await verdict()).toMatchObject({ tone: "warning", label: "Background work stopped" });
+  expect(await runtime.readiness.alive()).toContain(
+    "The check of alerts has made no progress for 30 minutes.",
+  );
+  release();
+  await runUntil(() => expect(receiver.received).toMatchObject([{ kind: "raised" }, { kind: "resolved" }]));
+  expect((await runtime.readiness.alive()).join()).not.toContain("alerts");
+});
+
+it("a check of alerts that can save nothing shows on pages, and /healthz asks for no restart", async () => {
+  const { dataFolder, execute, runtime, runUntil } = await start();
+  await refuseWrites(dataFolder, { act: "INSERT", table: "Alarm" });
+  await hideTable(dataFolder, "Approval");
+  await runUntil(async () =>
+    expect((await execute("alerts.list", {})).alarms).toContainEqual(saying({ title })),
+  );
+  expect((await runtime.readiness.alive()).join()).not.toContain("alerts");
+});
