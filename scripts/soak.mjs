@@ -1,4 +1,5 @@
 // npm run soak: runs `never-lose` and all other property tests with one seed after another, and shrinks what fails.
+// Then `nth-fault` fails one database statement or file operation after the other (testing/nth-fault/README.md).
 // --seeds <count>   how many seeds, 20 by default
 // --from <seed>     the first one, random by default
 // [filter …]        only the files whose path contains one of these
@@ -33,6 +34,11 @@ function readArguments() {
   }
 }
 
+const vitest = [inRepo("node_modules/vitest/vitest.mjs"), "run", "--retry=0"];
+
+/** @type {(path: string, filters: string[]) => boolean} */
+const isChosen = (path, filters) => filters.length === 0 || filters.some((filter) => path.includes(filter));
+
 /** @param {string[]} filters */
 function propertyTests(filters) {
   return codeFolders
@@ -40,16 +46,19 @@ function propertyTests(filters) {
     .filter(
       (file) => /\.test\.\w+$/.test(file) && readFileSync(inRepo(file), "utf8").includes('"fast-check"'),
     )
-    .filter((file) => filters.length === 0 || filters.some((filter) => file.includes(filter)));
+    .filter((file) => isChosen(file, filters));
 }
 
 await runMain(async () => {
   const { count, first, filters } = readArguments();
   const files = propertyTests(filters);
-  if (files.length === 0) throw new Trouble(`No property test matches ${filters.join(" or ")}.`);
+  const databases = ["sqlite", "postgresql"].filter((name) => isChosen(`nth-fault/${name}`, filters));
+  if (files.length + databases.length === 0)
+    throw new Trouble(`No test of the soak matches ${filters.join(" or ")}.`);
   await findConsul({ fetch: true, say });
   const needsS3 = files.some((file) => readFileSync(inRepo(file), "utf8").includes("startS3Server"));
   if (needsS3 && !process.env.S3_TEST_ENDPOINT) await findProgram("s3", { fetch: true, say });
+  if (databases.includes("postgresql")) await findProgram("postgresql", { fetch: true, say });
   await ensurePackages();
   await ensureGenerated();
   const sandbox = new TestSandbox();
@@ -57,27 +66,29 @@ await runMain(async () => {
     await stopAll({ graceMs: 3_000 });
     await sandbox.close(500);
   });
-  const vitest = [
-    inRepo("node_modules/vitest/vitest.mjs"),
-    "run",
-    "--project=!postgresql",
-    "--retry=0",
-    ...files,
+  const seeds = Array.from({ length: files.length === 0 ? 0 : count }, (_, index) => first + index);
+  const runs = [
+    ...seeds.map((seed) => ({
+      name: `Seed ${seed}`,
+      args: ["--project=!postgresql", ...files],
+      env: { SOAK_SEED: String(seed) },
+      again: [`--from ${seed} --seeds 1`, ...(filters.length === 0 ? [".test."] : filters)].join(" "),
+    })),
+    ...databases.map((database) => ({
+      name: `nth-fault/${database}`,
+      args: ["--config=testing/nth-fault/vitest.config.ts", `--project=${database}`],
+      env: {},
+      again: `nth-fault/${database}`,
+    })),
   ];
   const failed = [];
-  for (let seed = first; seed < first + count; seed++) {
-    say(`\nSeed ${seed} (${seed - first + 1} of ${count})`);
-    const { code } = await runNode(vitest, {
-      env: { ...sandbox.environment(), SOAK_SEED: String(seed) },
-      show: true,
-    });
-    if (code !== 0) failed.push(seed);
+  for (const [index, run] of runs.entries()) {
+    say(`\n${run.name} (${index + 1} of ${runs.length})`);
+    const env = { ...sandbox.environment(), ...run.env };
+    if ((await runNode([...vitest, ...run.args], { env, show: true })).code !== 0) failed.push(run);
   }
   await sandbox.close();
-  for (const seed of failed)
-    say(
-      [`Seed ${seed} failed. To repeat it: npm run soak -- --from ${seed} --seeds 1`, ...filters].join(" "),
-    );
-  say(`Seeds: ${count - failed.length} passed, ${failed.length} failed`);
+  for (const { name, again } of failed) say(`${name} failed. To repeat it: npm run soak -- ${again}`);
+  say(`Runs: ${runs.length - failed.length} passed, ${failed.length} failed`);
   process.exitCode = failed.length > 0 ? 1 : 0;
 });
