@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { holdLock } from "#testing/consul/rebuilt-cluster.ts";
@@ -11,6 +12,7 @@ import {
   writeKeys,
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { administrator, clusterId, userWith } from "#testing/runtime.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { DifferenceSelection } from "./contract.ts";
 
@@ -42,7 +44,7 @@ async function compare(live = dc) {
     fixture.settled(
       (await execute("recoveries.planDifferences", { ...ref, ...dc, ...selection }, caller)).id,
     );
-  return { ...(await execute("comparisons.restorable", ref)), plan };
+  return { ...(await execute("comparisons.restorable", ref)), ...ref, plan };
 }
 
 beforeAll(async () => {
@@ -94,6 +96,17 @@ it("restores exactly the listed differences in one plan, and undoes them", async
 
   expect(await fixture.undo(id)).toMatchObject({ state: "undone" });
   expect(await readValues()).toEqual(["bad"]);
+});
+
+it("doesn't compare with a change of another datacenter, which the caller may not see", async () => {
+  const snapkeep = fixture.snapkeep();
+  const archive = readFileSync(new URL("../../../testing/consul-snapshots/1.8.7/full.snap", import.meta.url));
+  const changedIn = await uploadArchive(snapkeep, archive);
+  await snapkeep.waitForSnapshot(changedIn);
+  const { id } = await compare();
+  await expect(snapkeep.execute("comparisons.restorable", { id, changedIn })).rejects.toMatchObject({
+    code: "not_found",
+  });
 });
 
 it("deletes additions on request, and neither that nor its undo overwrites a later write", async () => {

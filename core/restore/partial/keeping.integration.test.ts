@@ -62,10 +62,10 @@ describe("one at a time", () => {
     expect(await fixture.apply(first.id)).toMatchObject({ state: "applied" });
     expect(said).toBe("Another partial restore of dc1 is running. Wait until it finishes.");
     expect(await fixture.get(second.id)).toMatchObject({ state: "planned" });
-    // Its plan is outdated, so it overwrites nothing.
+    // The first one has restored the same keys, so it writes nothing.
     expect(await fixture.apply(second.id)).toMatchObject({
-      state: "failed",
-      counts: { conflict: 150, applied: 0 },
+      state: "applied",
+      counts: { matched: 150, applied: 0 },
     });
   });
 

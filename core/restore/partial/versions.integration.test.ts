@@ -51,6 +51,7 @@ it.each([
     const { chosen, ...words } = await snapshotOf(version);
     const plan = await words.plan(chosen);
     expect(plan).toMatchObject({ state: "planned", counts: { update: 0, unchanged: 0 } });
+    expect(plan.warnings.filter(({ name }) => name === "dropped_fields")).toEqual([]);
     const leftOut = plan.notes.filter((note) => / is not included/.test(note));
     expect(plan.counts.create + leftOut.length).toBe(chosen.length);
 

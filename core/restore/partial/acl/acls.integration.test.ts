@@ -165,6 +165,7 @@ it("a plan that changes the policy of the token in use gets a warning", async ()
   await acl.put(`policy/${ID}`, { ID, Name: "own", Rules: 'acl = "write"' });
   expect((await snapshot.plan([one("acl-policy", ID)], token.SecretID)).warnings).toMatchObject([
     { name: "token" },
+    { name: "changed_acls", detail: expect.stringContaining("ACL policy own (Rules)") },
   ]);
   await acl.remove(`policy/${ID}`);
 });
