@@ -53,7 +53,7 @@ export async function readRecordState(target: ConsulTarget) {
   for (const [type, path] of Object.entries(taggedLists))
     for (const listed of await readList(target, path)) {
       const id = String(listed.ID ?? listed.AccessorID ?? listed.Name);
-      const tag = tagOf(listed) ?? id;
+      const tag = tagOf(listed) ?? `${type} ${id}`;
       if (tag in state) throw new Error(`${tag} exists twice.`);
       // These lists lack the rules, the secret and the settings.
       const single = { policy: "policy", token: "token", method: "auth-method" }[type];

@@ -13,7 +13,14 @@ import {
   without,
   withoutNulls,
 } from "./kind.ts";
-import { oldApiFacts, putOldIntentions, usesOldApi, withoutOldApi, writableEntry } from "./old-intentions.ts";
+import {
+  oldApiFacts,
+  putOldIntentions,
+  usesOldApi,
+  withoutOldApi,
+  withSharedMeta,
+  writableEntry,
+} from "./old-intentions.ts";
 
 /** Set by Consul, and refused or pointless when sent. */
 const ofConsul = new Set(["CreateIndex", "ModifyIndex", "RaftIndex", "EnterpriseMeta", "Hash", "Status"]);
@@ -89,7 +96,7 @@ export const configEntry: KindEndpoint = {
       throw error;
     }
   },
-  writable: async (_, body, live) => writableEntry(body, live),
+  writable: async (_, body, live) => writableEntry(withSharedMeta(body, live), live),
   tryOut: (reading, body) => put(reading, body, highestIndex),
   put: (reading, body, live) =>
     usesOldApi(body, live)

@@ -66,6 +66,13 @@ export function writableEntry(body: PlainFields, live: LiveRecord | null): Writa
   return { body: withoutOldApi(body), dropped };
 }
 
+/** Consul shows an entry's Meta on each of its intentions, so a single one can keep its own without the old API. */
+export function withSharedMeta(body: PlainFields, live: LiveRecord | null): PlainFields {
+  const [first, ...others] = sourcesOf(body);
+  const Meta = others.length === 0 && isZero(body.Meta ?? null) ? first?.LegacyMeta : undefined;
+  return Meta === undefined || usesOldApi(body, live) ? body : { ...withoutOldApi(body), Meta };
+}
+
 type Request = [method: "PUT" | "POST" | "DELETE", path: string, body?: PlainFields];
 
 /** Deletions come last, because Consul deletes the entry with its last source. */
