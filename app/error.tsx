@@ -7,7 +7,7 @@ export default function PageError(props: { error: Error; reset: () => void }) {
     <main style={{ padding: 20 }}>
       <BrokenPage
         title="This page crashed"
-        untouched="This doesn't affect running snapshots and restores. No data was changed."
+        untouched="This doesn't affect running snapshots and restores."
         {...props}
       />
     </main>

@@ -6,15 +6,11 @@ import { BrokenPage } from "#app/_ui/status/broken-page.tsx";
  * By page, what an error did not affect. In one file, because the browser loads the error pages of all linked pages.
  */
 const untouched: Record<string, string> = {
-  access: "No roles or sessions were changed.",
-  account: "Your account was not changed.",
   audit: "The log itself is not affected. Actions are still recorded.",
-  comparisons: "No Consul data or archives were changed.",
   drills: "This doesn't affect a running drill.",
   keys: "Snapshots are not affected.",
   recoveries: "This doesn't affect a running partial restore.",
   restores: "This doesn't affect a running restore.",
-  snapshots: "No Consul data or archives were changed.",
 };
 
 /** Replaces a page that failed. The navigation stays. */

@@ -3,6 +3,7 @@ import { ApiError, getJson } from "./api.ts";
 import type { ApiQueryKey } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
 import { withConfirmation } from "./confirmation.ts";
+import { inTurn } from "./sending.ts";
 import { withQuery } from "./with-query.ts";
 
 const freshMs = 2_000;
@@ -15,7 +16,8 @@ class ConfirmingClient extends QueryClient {
     const { mutationFn } = defaulted;
     // The library passes its own result through here again.
     if (mutationFn === undefined || defaulted === options) return defaulted;
-    const confirming: typeof mutationFn = (...input) => withConfirmation(() => mutationFn(...input));
+    const confirming: typeof mutationFn = (...input) =>
+      withConfirmation(() => inTurn(() => mutationFn(...input)));
     return { ...defaulted, mutationFn: confirming };
   }
 }
@@ -37,8 +39,8 @@ export function createQueryClient(): QueryClient {
         retry: (failures, error) => failures < 2 && (!(error instanceof ApiError) || error.retryable),
         retryDelay: (attempt) => Math.min(1_000 * 2 ** attempt, 8_000),
       },
-      // Only the user repeats a failed action.
-      mutations: { retry: false },
+      // Only the user repeats a failed action. By default, the library would keep one until the network returns.
+      mutations: { retry: false, networkMode: "always" },
     },
   });
 }

@@ -17,7 +17,9 @@ export function BrokenPage({ title, untouched, error, reset }: Props) {
   return (
     <div className="stack" style={{ gap: 12, maxWidth: 720 }} role="alert">
       <h1 style={{ fontSize: 16, lineHeight: "24px" }}>{title}</h1>
-      <p className="t2">{untouched}</p>
+      <p className="t2">
+        {untouched} If you have just started an action, check its result before you repeat it.
+      </p>
       <code>{error.digest === undefined ? error.message : `Internal error (${error.digest})`}</code>
       <div className="row" style={{ gap: 16 }}>
         <PlainButton size="sm" onClick={reset}>

@@ -3,6 +3,7 @@ import { Button } from "@mantine/core";
 import { IconCircleX, IconRefresh } from "@tabler/icons-react";
 import { type ReactNode, useEffect } from "react";
 import { ApiError } from "#app/_client/api.ts";
+import { AnswerLost } from "#app/_client/sending.ts";
 import { isUpgradeError } from "#app/_client/upgrade.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
 import { ErrorManualLink } from "../controls/manual-link.tsx";
@@ -70,6 +71,13 @@ export function ErrorNote({
 }) {
   const id = requestIdOf(error);
   if (isUpgradeError(error)) return <UpgradeNote error={error} />;
+  // The title would say that the action has failed.
+  if (error instanceof AnswerLost)
+    return (
+      <Note tone="warn" role="alert" title="Snapkeep's response didn't arrive.">
+        {error.message}
+      </Note>
+    );
   return (
     <Note tone="bad" role="alert" title={title}>
       {errorText(error)} {children} <ErrorManualLink code={codeOf(error)} />{" "}

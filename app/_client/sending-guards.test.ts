@@ -1,0 +1,44 @@
+import { MutationObserver, onlineManager } from "@tanstack/react-query";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createQueryClient } from "./query-client.ts";
+import { answerOf } from "./sending.ts";
+
+const mutate = (mutationFn: () => Promise<unknown>) =>
+  new MutationObserver(createQueryClient(), { mutationFn }).mutate();
+const goTo = (pathname: string) => vi.stubGlobal("location", { pathname });
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  goTo("/restores/new");
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+  onlineManager.setOnline(true);
+});
+
+it.each([
+  ["the device is offline", false, new TypeError("Failed to fetch"), /nothing was sent/],
+  ["the connection breaks", true, new TypeError("Failed to fetch"), /may have started/],
+  ["a proxy gives up", true, new Error("upstream timeout"), /may have started.*upstream timeout/],
+  ["it leads to another page", true, new Error("NEXT_REDIRECT"), /^NEXT_REDIRECT$/],
+])("an action ends at once if %s", async (_, onLine, error, words) => {
+  vi.stubGlobal("navigator", { onLine });
+  onlineManager.setOnline(onLine);
+  await expect(mutate(() => answerOf(Promise.reject(error)))).rejects.toThrow(words);
+});
+
+it.each([
+  ["soon", 1_000, "/restores/new", 1],
+  ["late", 60_000, "/restores/new", 0],
+  ["after the user has gone back", 1_000, "/", 0],
+])("decides whether to send an action if the one before it ends %s", async (_, afterMs, path, sent) => {
+  void answerOf(new Promise((resolve) => setTimeout(resolve, afterMs)));
+  const send = vi.fn(async () => "sent");
+  const result = mutate(send).catch((error: Error) => error.message);
+  await vi.advanceTimersByTimeAsync(1);
+  goTo(path);
+  await vi.advanceTimersByTimeAsync(afterMs);
+  expect(await result).toMatch(sent === 1 ? /^sent$/ : /wasn't sent/);
+  expect(send).toHaveBeenCalledTimes(sent);
+});

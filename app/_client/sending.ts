@@ -1,0 +1,49 @@
+// An action is sent now or fails now. One that waited could run after its user has given up and done something else.
+import { isUpgradeError } from "./upgrade.ts";
+
+/** An action may have reached Snapkeep, but its result didn't come back. */
+export class AnswerLost extends Error {
+  override readonly name = "AnswerLost";
+}
+
+/** The actions without a response, with the path of their page. Next stops waiting for them on another page. */
+const unanswered = new Map<Promise<unknown>, string>();
+/** How long an action waits for an earlier one. */
+const turnMs = 10_000;
+
+/** Waits for the response to an action that was just called, and says what it means if there is none. */
+export async function answerOf<T>(action: Promise<T>): Promise<T> {
+  const wasOffline = navigator.onLine === false;
+  unanswered.set(action, location.pathname);
+  try {
+    return await action;
+  } catch (error) {
+    if (isUpgradeError(error) || isRedirect(error)) throw error;
+    // The browser's words for a network error say nothing. Other errors can have those of a proxy.
+    const isNetwork = error instanceof TypeError;
+    if (isNetwork && wasOffline)
+      throw new Error("This device is offline, so nothing was sent. Try again when it is online.");
+    const words = isNetwork || !(error instanceof Error) ? "" : ` (${error.message})`;
+    throw new AnswerLost(`The action may have started. Check that before you try again.${words}`);
+  } finally {
+    unanswered.delete(action);
+  }
+}
+
+const isRedirect = (error: unknown): boolean => error instanceof Error && error.message === "NEXT_REDIRECT";
+
+/** Next sends one action at a time, and would keep this one for as long as an earlier one hangs. */
+export async function inTurn<T>(send: () => Promise<T>): Promise<T> {
+  const page = location.pathname;
+  const earlier = () => [...unanswered].flatMap(([action, path]) => (path === page ? [action] : []));
+  if (earlier().length === 0) return send();
+  const late = new Promise<"late">((resolve) => setTimeout(resolve, turnMs, "late"));
+  while (earlier().length > 0) {
+    const ended = await Promise.race([Promise.allSettled(earlier()), late]);
+    if (ended === "late" || location.pathname !== page)
+      throw new Error(
+        "An earlier action has no response yet, so this one wasn't sent. Try again, or reload the page.",
+      );
+  }
+  return send();
+}
