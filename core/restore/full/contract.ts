@@ -201,6 +201,16 @@ export const restoreSample = z.object({
 });
 export type RestoreSample = z.infer<typeof restoreSample>;
 
+/** What the datacenter had right before a restore, and has lost by it. The catalog and sessions aren't counted. */
+export const removedRecords = z.object({
+  count: z.number(),
+  /** How many other records got an earlier value. */
+  reverted: z.number(),
+  /** "The restore removed 50 keys, and reverted 1 key." */
+  text: z.string(),
+});
+export type RemovedRecords = z.infer<typeof removedRecords>;
+
 export const restoreDetail = restoreRow.extend({
   steps: z.array(restoreStepView),
   /** The latest 200 lines, oldest first. */
@@ -241,6 +251,8 @@ export const restoreDetail = restoreRow.extend({
   preflightId: z.string().nullable(),
   againstSnapshot: identityView.nullable(),
   againstSafety: identityView.nullable(),
+  /** Counted from the safety snapshot after a success. null: unknown. */
+  removed: removedRecords.nullable(),
   checkedAt: z.string().nullable(),
   /** The datacenter's health over time, for the chart. */
   samples: z.array(restoreSample),

@@ -23,6 +23,7 @@ import { type CheckResult, warningsBut } from "./preflight/line.ts";
 import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { acceptedOf } from "./run/outcome-words.ts";
+import { removedOf } from "./run/removed.ts";
 import { workloadsOf } from "./run/replaced-workloads.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
 
@@ -89,6 +90,7 @@ export function toDetail(
     preflightId: row.preflightId,
     againstSnapshot: found.snapshot,
     againstSafety: found.safety,
+    removed: removedOf(row),
     checkedAt: iso(row.checkedAt),
     samples,
     leaderChanges: leaderChanges(samples),
@@ -120,10 +122,10 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
     skipped: "No approval required",
   },
   preflight: {
-    running: "Rechecking the target",
-    done: "Target rechecked",
+    running: "Rechecking servers and access",
+    done: "Servers and access rechecked",
     failed: "The target has changed",
-    skipped: "Target not rechecked",
+    skipped: "Servers and access not rechecked",
   },
   safety: {
     running: "Taking the safety snapshot",

@@ -41,7 +41,7 @@ type ColumnsProps = Props & { kinds: readonly KindDifference[]; kind: KindDiffer
 
 function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
   const wide = useWide();
-  const [isRestoring, setRestoring] = useState(false);
+  const [isRestoring, setRestoring] = useState(params.restore);
   const query = listQuery(comparison, kind, params);
   const hidden = isHidden(kind, params);
   const list = useInfiniteQuery(query);

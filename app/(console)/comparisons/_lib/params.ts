@@ -24,6 +24,8 @@ export const compareParams = {
   churn: offParam,
   /** The selected difference: a key's ID, or another record's identity. */
   key: textParam,
+  /** Whether the list of what can be restored is open at first. */
+  restore: offParam,
 };
 
 export type CompareParams = {
@@ -35,9 +37,10 @@ export type CompareParams = {
   changes: ListedChange[] | null;
   churn: boolean;
   key: string | null;
+  restore: boolean;
 };
 
 /** The parameters for a new pair of sides, without anything selected in the old comparison. */
 export function pairOf(a: string | null, b: string | null): CompareParams {
-  return { a, b, id: null, kind: null, pattern: "", changes: null, churn: false, key: null };
+  return { a, b, id: null, kind: null, pattern: "", changes: null, churn: false, key: null, restore: false };
 }

@@ -10,7 +10,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { Ago, useNow } from "#app/_ui/text/time.tsx";
 import { useProof } from "#app/(console)/drills/index.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import {
@@ -65,6 +65,12 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         <ActFields draft={draft} onChange={onChange} name={name} blocked={isBlocked} reasonRef={reasonRef} />
         {preflight !== undefined && (
           <Decisions preflight={preflight} confirmedId={confirmedId} onConfirm={setConfirmedId} />
+        )}
+        {preflight?.impact && (
+          <p className="fs12 t2">
+            The preflight read the data <Ago at={preflight.impact.readAt} suffix=" ago" />. Later writes are
+            lost, too.
+          </p>
         )}
         {start.isError && (
           <ErrorNote

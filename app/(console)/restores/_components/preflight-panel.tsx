@@ -16,7 +16,7 @@ import { ProgressBar } from "#app/_ui/status/phases.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber, formatSentence } from "#app/_ui/text/format.ts";
-import { Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Ago, useNow } from "#app/_ui/text/time.tsx";
 import { checkHref } from "#core/kernel/manual.ts";
 import type { Preflight, PreflightLine } from "#core/restore/full/contract.ts";
 import {
@@ -53,7 +53,7 @@ export function PreflightPanel({ preflight, again, starting = false }: Props) {
           <>
             {preflight.finishedAt !== null && (
               <span className="t3 fs12">
-                ran <Utc at={preflight.finishedAt} />
+                ran <Ago at={preflight.finishedAt} suffix=" ago" />
               </span>
             )}
             {again !== null && (

@@ -28,6 +28,7 @@ import { IdentityPanel } from "./identity-panel.tsx";
 import { LivePanel } from "./live-panel.tsx";
 import { LogPanel } from "./log-panel.tsx";
 import { NextPanels } from "./next-panels.tsx";
+import { RemovedNote } from "./removed-note.tsx";
 import { RepairsPanel } from "./repairs-panel.tsx";
 import { RestoreFacts } from "./restore-facts.tsx";
 import { SafetyPanel } from "./safety-panel.tsx";
@@ -85,6 +86,7 @@ function Body({ row }: { row: Detail }) {
           <ApprovalImpact preflightId={row.preflightId} name={datacenterLabel(row)} />
         )}
         <RepairsPanel row={row} />
+        <RemovedNote row={row} />
         <NextSteps steps={row.nextSteps} />
         <Steps row={row} />
         <IdentityPanel row={row} />

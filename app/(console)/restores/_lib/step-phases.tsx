@@ -33,7 +33,7 @@ const icons: Record<RestoreStep, Icon> = {
 
 /** The next steps in order. Approval, token and repairs are shown only when they happen. */
 const expected: readonly [RestoreStep, string][] = [
-  ["preflight", "Check archive and target"],
+  ["preflight", "Recheck servers and access"],
   ["safety", "Take safety snapshot"],
   ["sent", "Send archive"],
   ["applied", "Consul applies the snapshot"],

@@ -17,6 +17,7 @@ import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
+import { countRemoved } from "./removed.ts";
 import { repairAndKeep } from "./repair.ts";
 import { findReplacedWorkloads } from "./replaced-workloads.ts";
 import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
@@ -38,6 +39,7 @@ export function createConclusion(deps: RunDeps) {
     await waitForLeader(restoring);
     const fresh = createFresh(deps, row);
     const { outcome, tokenAfter } = await compare(restoring, fresh).finally(fresh.discard);
+    if (outcome.state === "succeeded") await countRemoved(deps, restoring);
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
     if (outcome.state === "succeeded")
       await restoring.job.write(() => deps.repairs.check(row.id, tokenAfter));

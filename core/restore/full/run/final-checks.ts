@@ -1,12 +1,12 @@
 import { AppError } from "#core/kernel/errors.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 
-/** Checks that the target has not changed since the preflight. @throws AppError `conflict` with the changes. */
+/** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
 export async function assertUnchangedSincePreflight(
   { preflights }: Pick<RunDeps, "preflights">,
   { row, secrets, steps }: Restoring,
 ): Promise<void> {
-  await steps.take("preflight", "Rechecking the target", async (say) => {
+  await steps.take("preflight", "Checking the leader, servers, token and disk space", async (say) => {
     const { snapshotId, clusterId, datacenter, returnOf } = row;
     const found = await preflights.recheck(
       { snapshotId, clusterId: clusterId ?? "", datacenter },
@@ -20,7 +20,7 @@ export async function assertUnchangedSincePreflight(
         userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}`,
       });
     }
-    say("No changes since the preflight");
+    say("No new problem with the leader, servers, token or disk space. This step compares no data");
   });
 }
 

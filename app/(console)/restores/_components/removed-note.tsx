@@ -1,0 +1,33 @@
+"use client";
+
+import { differencesHref } from "#app/_client/restore-url.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
+
+/** What a restore has really removed, which can be more than its preflight showed. */
+export function RemovedNote({ row }: { row: RestoreDetail }) {
+  const { state, removed, safetySnapshot } = row;
+  if (state !== "succeeded") return null;
+  const title = removed?.text ?? "It is unknown which records the restore removed.";
+  const isHarmless = removed !== null && removed.count + removed.reverted === 0;
+  if (isHarmless || safetySnapshot?.state !== "verified") return <Note title={title} />;
+  return (
+    <Note
+      tone={removed?.count === 0 ? "idle" : "warn"}
+      title={title}
+      action={
+        <GuardedButton
+          permission="restore.run"
+          scopes={[row]}
+          size="xs"
+          href={differencesHref(safetySnapshot.id)}
+        >
+          Select records to restore…
+        </GuardedButton>
+      }
+    >
+      The safety snapshot has them as they were.
+    </Note>
+  );
+}
