@@ -55,6 +55,10 @@ const pages: Record<string, Row> = {
   "schedules/runs": { address: "schedules/runs", says: "Scheduled runs" },
   snapshots: { address: "snapshots", says: "read without scripts" },
   "snapshots/[id]": { address: ({ snapshot }) => `snapshots/${snapshot}`, says: "Taken by" },
+  "snapshots/[id]/restore": {
+    address: ({ snapshot }) => `snapshots/${snapshot}/restore`,
+    says: "Single keys",
+  },
 };
 
 /** Contents that a page loads on demand or shows at another address. */

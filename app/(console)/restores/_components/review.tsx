@@ -5,6 +5,7 @@ import { IconAlertTriangle, IconRefresh } from "@tabler/icons-react";
 import { lazy, Suspense, useRef, useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { waysHref } from "#app/_client/restore-url.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -78,7 +79,7 @@ function Body({ review, facts, name }: BodyProps) {
             {review.can.reason}.
           </Note>
         )}
-        <Loss name={name} isEmpty={isTargetEmpty(preflight)} takenAt={facts.takenAt} />
+        <Loss name={name} isEmpty={isTargetEmpty(preflight)} id={facts.id} takenAt={facts.takenAt} />
         {clusterId && datacenter && (
           <WhichSnapshot
             dc={{ clusterId, datacenter }}
@@ -127,7 +128,7 @@ function Body({ review, facts, name }: BodyProps) {
   );
 }
 
-function Loss({ takenAt, name, isEmpty }: { takenAt: string; name: string; isEmpty: boolean }) {
+function Loss({ id, takenAt, name, isEmpty }: BodyProps["facts"] & { name: string; isEmpty: boolean }) {
   const now = useNow(60_000);
   if (isEmpty)
     return (
@@ -138,7 +139,11 @@ function Loss({ takenAt, name, isEmpty }: { takenAt: string; name: string; isEmp
   return (
     <Note tone="bad" icon={IconAlertTriangle} title={`A restore replaces all data in ${name}.`}>
       KV, catalog, ACLs, sessions, prepared queries and config entries are all reset to{" "}
-      {pointInTime(takenAt, now)}.
+      {pointInTime(takenAt, now)}. To keep newer data,{" "}
+      <Link className="link" href={waysHref(id)}>
+        restore only a part
+      </Link>
+      .
     </Note>
   );
 }

@@ -9,6 +9,7 @@ import {
   IconTrash,
 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { waysHref } from "#app/_client/restore-url.ts";
 import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -120,7 +121,7 @@ function Actions({ row, onDelete }: Props) {
         reason={whyNotRestorable(row)}
         variant="primary"
         leftSection={<IconRestore aria-hidden />}
-        href={`/restores/new?snapshot=${row.id}`}
+        href={waysHref(row.id)}
       >
         Restore…
       </GuardedButton>

@@ -8,6 +8,7 @@ import {
   IconRestore,
   IconTrash,
 } from "@tabler/icons-react";
+import { waysHref } from "#app/_client/restore-url.ts";
 import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { type Permission, useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
@@ -47,7 +48,7 @@ export function RowMenu({ row, acts }: Props) {
       label: "Restore…",
       icon: IconRestore,
       disabledReason: why.restore,
-      href: `/restores/new?snapshot=${row.id}`,
+      href: waysHref(row.id),
     },
     {
       label: "Delete…",

@@ -1,0 +1,15 @@
+import type { Metadata } from "next";
+import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { Prefetch } from "#app/_server/prefetch.tsx";
+import { RestoreWays } from "../../_components/restore-ways.tsx";
+
+export const metadata: Metadata = { title: "Restore from a snapshot" };
+
+export default async function RestoreWaysPage({ params }: { params: Promise<{ id: string }> }) {
+  const { id } = await params;
+  return (
+    <Prefetch queries={[snapshotDetailQuery(id)]}>
+      <RestoreWays id={id} />
+    </Prefetch>
+  );
+}

@@ -1,0 +1,90 @@
+"use client";
+
+import { useQuery } from "@tanstack/react-query";
+import { differencesHref } from "#app/_client/restore-url.ts";
+import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import layout from "#app/_ui/restores/restore-page.module.css";
+import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
+import { Way, Ways } from "#app/_ui/restores/ways.tsx";
+import { LoadError } from "#app/_ui/status/load-error.tsx";
+import { useNow } from "#app/_ui/text/time.tsx";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { newRestoreHref } from "#core/restore/full/names.ts";
+import { titleOf } from "../_lib/title-of.ts";
+
+/** The ways to restore from a snapshot, the smallest first. */
+export function RestoreWays({ id }: { id: string }) {
+  const { data, error, refetch } = useQuery(snapshotDetailQuery(id));
+  if (data !== undefined) return <Choices row={data} />;
+  if (error === null) return <RestoreWaiting />;
+  return (
+    <LoadError
+      what="snapshot"
+      id={id}
+      error={error}
+      onRetry={() => void refetch()}
+      list={{ href: "/snapshots", words: "All snapshots" }}
+      gone="It may have been deleted."
+      goesOn="The archive is not affected."
+    />
+  );
+}
+
+function Choices({ row }: { row: SnapshotDetail }) {
+  const title = titleOf(row, useNow(86_400_000));
+  const href = `/snapshots/${row.id}`;
+  const button = { permission: "restore.run", scopes: [row], reason: whyNotRestorable(row), w: 176 } as const;
+  const noDatacenter =
+    row.clusterId === null || row.datacenter === null ? "This snapshot belongs to no datacenter" : null;
+  return (
+    <>
+      <Crumbs
+        items={[
+          { label: "Snapshots", href: "/snapshots" },
+          { label: row.id, href, mono: true },
+          { label: "Restore" },
+        ]}
+      />
+      <PageHead title="What do you want to restore?" sub={title} />
+      <div className={layout.grid}>
+        <Panel aria-label="Ways to restore">
+          <Ways>
+            <Way
+              title="Single keys, folders or records"
+              text="You select them in the snapshot. Everything else stays as it is."
+            >
+              <GuardedButton {...button} href={href}>
+                Browse the snapshot
+              </GuardedButton>
+            </Way>
+            <Way
+              title="What was removed or changed since"
+              text="You select it from a list of the differences. Everything else stays as it is."
+            >
+              <GuardedButton
+                {...button}
+                reason={button.reason ?? noDatacenter}
+                href={differencesHref(row.id)}
+              >
+                Compare with now
+              </GuardedButton>
+            </Way>
+            <Way
+              title="Everything"
+              text="This replaces all data of the datacenter. What was written after the snapshot is lost."
+            >
+              <GuardedButton {...button} href={newRestoreHref(row.id)}>
+                Restore everything…
+              </GuardedButton>
+            </Way>
+          </Ways>
+        </Panel>
+      </div>
+    </>
+  );
+}
