@@ -142,7 +142,7 @@ export const delivery = z.object({
   id: z.string(),
   channelId: z.string(),
   channelName: z.string(),
-  kind: z.enum(["raised", "repeated", "resolved", "test", "snapshot"]),
+  kind: z.enum(["raised", "repeated", "resolved", "test", "snapshot", "restore"]),
   /** Its first line. */
   title: z.string(),
   state: z.enum(deliveryStates),

@@ -20,7 +20,7 @@ const alertTexts = z.array(alertText).readonly();
 /** A stored message, with the state of its delivery. */
 const queuedMessage = z.looseObject({
   id: z.string(),
-  kind: z.enum(["raised", "repeated", "resolved", "test", "snapshot"]),
+  kind: z.enum(["raised", "repeated", "resolved", "test", "snapshot", "restore"]),
   link: z.string(),
   alarms: alertTexts,
   snapshot: z.looseObject({}).exactOptional(),

@@ -3,6 +3,7 @@ export { kindOf } from "./find-conditions.ts";
 export { createHeartbeats } from "./heartbeats.ts";
 export { createAlertOperations } from "./operations.ts";
 export { alertsOf } from "./pending-messages.ts";
+export { createRestoreMessages } from "./restore-messages.ts";
 export { type AlertService, createAlertService } from "./service.ts";
 export { createSilenceOperations } from "./silence-operations.ts";
 export { createSilences } from "./silences.ts";

@@ -22,7 +22,7 @@ export type AlertText = {
 /** A message for one channel. */
 export type Message = {
   id: string;
-  kind: "raised" | "repeated" | "resolved" | "test" | "snapshot";
+  kind: "raised" | "repeated" | "resolved" | "test" | "snapshot" | "restore";
   alarms: readonly AlertText[];
   /** The data about a snapshot. Only webhooks get it. */
   snapshot?: object;
@@ -52,6 +52,7 @@ const kinds = {
   resolved: "Resolved: ",
   test: "Test: ",
   snapshot: "",
+  restore: "",
 } as const;
 const lineCharsMax = 1_000;
 

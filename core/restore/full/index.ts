@@ -4,5 +4,6 @@ export { createRestoreOperations } from "./operations.ts";
 export { createPreflightChecks } from "./preflight/preflight.ts";
 export { createPreflights } from "./preflights.ts";
 export { openRepairsOf } from "./repairs/service.ts";
+export type { RestoreNews } from "./run/deps.ts";
 export { createRestoreService } from "./service.ts";
 export { createRestoreStore, type RestoreStore } from "./store.ts";

@@ -1,6 +1,7 @@
 import {
   createDeliveries,
   createHeartbeats,
+  createRestoreMessages,
   createSnapshotSummaries,
 } from "#core/monitoring/alerts/index.ts";
 import type { SnapshotServices } from "./snapshots.ts";
@@ -19,5 +20,6 @@ export function wireNotifications(deps: SnapshotServices) {
     yieldedDestination: () => stores.retention.destinationInUse(db.prisma),
   });
   const sendSummary = createSnapshotSummaries({ ...notifying, link: baseUrl, deliveries });
-  return { link, deliveries, heartbeats, sendSummary };
+  const announceRestore = createRestoreMessages({ ...notifying, link: baseUrl, deliveries });
+  return { announceRestore, link, deliveries, heartbeats, sendSummary };
 }

@@ -10,11 +10,12 @@ import {
 } from "#core/restore/full/index.ts";
 import { createPartialRestoreService } from "#core/restore/partial/index.ts";
 import type { InspectionServices } from "./inspection.ts";
+import type { NotificationServices } from "./notifications.ts";
 import type { SnapshotServices } from "./snapshots.ts";
 import { filesIn, plansFolderIn } from "./stores.ts";
 
 /** Restores, partial restores and drills. */
-export function wireRestores(deps: SnapshotServices & InspectionServices) {
+export function wireRestores(deps: SnapshotServices & InspectionServices & NotificationServices) {
   const { dataFolder, env, events, stores } = deps;
   const partialRestoresIn = stores.partialRestores.writingIn;
   const findToRestore = createFindToRestore({

@@ -28,6 +28,7 @@ const kinds = {
   resolved: "Resolved: ",
   test: "Test: ",
   snapshot: "",
+  restore: "",
 } as const;
 const titleOf = ({ kind, title }: Delivery): string => `${kinds[kind]}${title}`;
 const saidOf = ({ attempts, text }: Delivery): string =>

@@ -11,13 +11,14 @@ import {
 import type { RestoreSample } from "../contract.ts";
 import type { WorkloadImpact } from "../preflight/workloads.ts";
 import { readPreviousToken } from "../repairs/previous-token.ts";
+import { toRow } from "../rows.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
 import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
-import { countRemoved } from "./removed.ts";
+import { countRemoved, removedOf } from "./removed.ts";
 import { repairAndKeep } from "./repair.ts";
 import { findReplacedWorkloads } from "./replaced-workloads.ts";
 import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
@@ -47,6 +48,12 @@ export function createConclusion(deps: RunDeps) {
       await steps.skipped("watch", `The state of ${row.datacenter} is unknown. Compare it first.`);
     await endRestore(deps, restoring, outcome);
     const ended = await store.find(row.id);
+    if (ended?.state === "succeeded")
+      await deps
+        .announceRestore({ ...toRow(ended, null), removed: removedOf(ended) })
+        .catch((error: unknown) =>
+          log.warn({ err: error, restoreId: row.id }, "restore could not be announced"),
+        );
     if (ended?.phase === "watching")
       await watch({ ...restoring, row: ended, secrets: { ...restoring.secrets, tokenAfter } });
   }

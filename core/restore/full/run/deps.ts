@@ -8,11 +8,14 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { Job } from "#core/platform/jobs/index.ts";
-import type { RestorePhase } from "../contract.ts";
+import type { RestoreDetail, RestorePhase, RestoreRow } from "../contract.ts";
 import type { Preflights } from "../preflights.ts";
 import type { Repairs } from "../repairs/service.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import type { Steps } from "./steps.ts";
+
+/** What channels are told about a restore. */
+export type RestoreNews = RestoreRow & Pick<RestoreDetail, "removed">;
 
 export type RunDeps = {
   db: Database;
@@ -37,6 +40,8 @@ export type RunDeps = {
    */
   keepAuthMethods: (row: RestoreRecord, token: string | undefined) => Promise<string[]>;
   repairs: Repairs;
+  /** Called once for a restore that has succeeded. An unknown outcome has an alert instead. */
+  announceRestore: (restore: RestoreNews) => Promise<void>;
 };
 
 /** The typed tokens of this operation. They only exist in memory, so those of an earlier process are lost. */

@@ -1,0 +1,55 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import { newDeliveryId } from "#core/kernel/ids.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { utcShort } from "#core/kernel/time-words.ts";
+import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import type { RestoreNews } from "#core/restore/full/index.ts";
+import type { Deliveries } from "./deliveries.ts";
+import { chosenAlerts } from "./pending-messages.ts";
+import type { AlertStore, ChannelRecord } from "./store.ts";
+
+/** The others open an incident that nothing would close, or are read by programs that only know alerts. */
+const chatAndMail: readonly ChannelKind[] = ["email", "slack", "teams", "ntfy"];
+
+/** A channel for critical or chosen alerts only can be a pager. */
+const isFor = ({ clusterId, datacenter }: RestoreNews, channel: ChannelRecord): boolean =>
+  channel.enabled &&
+  chatAndMail.includes(channel.kind) &&
+  channel.leastSeverity !== "critical" &&
+  chosenAlerts(channel.onlyJson).length === 0 &&
+  (channel.clusterId ?? clusterId) === clusterId &&
+  (channel.datacenter ?? datacenter) === datacenter;
+
+/** Tells chat and mail channels about a full restore, because it also removes what other teams have written. */
+export function createRestoreMessages(deps: {
+  store: Pick<AlertStore, "channels">;
+  deliveries: Pick<Deliveries, "send" | "write">;
+  /** The URL of the console. */
+  link: string;
+  clock: Clock;
+}) {
+  const { store, deliveries, clock } = deps;
+  return async (restore: RestoreNews): Promise<void> => {
+    const now = new Date(clock.nowMs());
+    const text = {
+      key: restore.id,
+      severity: "notice",
+      since: now.toISOString(),
+      ...wordsOf(restore, now),
+    } as const;
+    const link = `${deps.link}/restores/${restore.id}`;
+    const channels = (await store.channels()).filter((channel) => isFor(restore, channel));
+    for (const channel of channels)
+      await deliveries.write(channel, { id: newDeliveryId(), kind: "restore", alarms: [text], link }, now);
+    if (channels.length > 0) await deliveries.send();
+  };
+}
+
+function wordsOf(restore: RestoreNews, now: Date): { title: string; detail: string } {
+  const { byName, datacenter, clusterName, snapshotTakenAt, returnOf, removed, reason } = restore;
+  const to = snapshotTakenAt === null ? "" : ` to ${utcShort(snapshotTakenAt, now.getTime())} UTC`;
+  return {
+    title: `${byName} ${returnOf === null ? "restored" : "rolled back"} ${datacenter} in ${clusterName}${to}.`,
+    detail: `${removed?.text ?? "It is unknown which records the restore removed."} Reason: ${sentence(reason)}`,
+  };
+}
