@@ -1,36 +1,72 @@
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { execFile } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { expect, it } from "vitest";
-import { startConsulServer } from "#testing/consul-cluster.ts";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { findConsul } from "#testing/consul-binary.mjs";
+import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
+import { type SingleServer, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { readCommands } from "#testing/manual.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-it("the manual's commands turn the data folder of a dead server into an archive that Consul restores", async () => {
-  const [fixture, dead, rebuilt] = await Promise.all([
-    openCommandFixture(),
-    startConsulServer(),
-    startConsulServer({ dev: true }),
-  ]);
+const [, startOnCopy = "", pack = ""] = readCommands("disaster-recovery.md")
+  .filter(({ section }) => section === "An archive from a dead server")
+  .map(({ code }) => code);
+
+let rebuilt: SingleServer;
+beforeAll(async () => {
+  rebuilt = await startConsulServer({ dev: true });
+});
+afterAll(() => rebuilt?.stop());
+
+/** Runs commands of the manual on the data folder of a server, and restores the archive that they write. */
+async function rescue({ dataFolder, ports }: ConsulAgent, commands: string): Promise<void> {
+  const [{ folder, close }, consul] = await Promise.all([openCommandFixture(), findConsul()]);
+  onTestFinished(close);
+  // Containers can't create a network namespace, so the copy gets the ports of the dead server.
+  const grpc = isAtLeast(consul.version, 1, 14) ? "grpc_tls = -1" : "";
+  const ownPorts = `ports { server = ${ports.server} serf_lan = ${ports.serfLan} serf_wan = -1 ${grpc} }`;
+  writeFileSync(path.join(folder, "consul"), `#!/bin/sh\nexec "${consul.path}" "$@" -hcl "${ownPorts}"`, { mode: 0o700 });
+  const script = `set -eu\nsnapkeep() { "${process.execPath}" snapkeep.mjs "$@"; }\n${commands}`;
+  const env = {
+    NODE_ENV: "test",
+    PATH: `${folder}:${process.env.PATH}`,
+    CONSUL_DATA: dataFolder,
+    DATACENTER: "dc1",
+    NO_NETWORK: "",
+    NO_PEERING: isAtLeast(consul.version, 1, 13) ? "peering { enabled = false }" : "",
+  } as const;
+  const { stdout } = await promisify(execFile)("sh", ["-c", script], { cwd: folder, env });
+  expect(stdout).toContain("rescued.snap: verified");
+  const archive = readFileSync(path.join(folder, "rescued.snap"));
+  expect((await askConsul(rebuilt.target(), "PUT", "/v1/snapshot", archive)).status).toBe(200);
+}
+
+const restored = (key: string) => waitFor("the key", () => readKey(rebuilt.target(), key));
+
+it("the manual's commands rescue the data from one of three servers that have never written a snapshot", async () => {
+  const dead = await startConsulCluster();
+  onTestFinished(dead.stop);
+  await writeKey(dead.target(), "logged", "rescued");
+  const leader = await dead.leader();
+  await Promise.all(dead.servers.map((server) => server.kill()));
+  await rescue(leader, `${startOnCopy}\n${pack}`);
+  expect(await restored("logged")).toBe("rescued");
+  expect(readdirSync(path.join(leader.dataFolder, "raft", "snapshots"))).toEqual([]);
+});
+
+it("without starting Consul, they pack the latest snapshot of a dead server", async () => {
+  const dead = await startConsulServer();
+  onTestFinished(dead.stop);
   for (const value of ["older", "rescued"]) {
     await writeKey(dead.target(), "kept", value);
     // Makes raft write a snapshot into its folder, as it does automatically after many writes.
     await fetchArchive(dead.target());
   }
   await dead.server.kill();
-  const [values, commands] = readCommands("disaster-recovery.md").filter(
-    ({ section }) => section === "An archive from a dead server",
-  );
-  expect(values?.code).toMatch(/^export CONSUL_DATA=/);
-  const script = `set -eu\nsnapkeep() { "${process.execPath}" "${fixture.folder}/snapkeep.mjs" "$@"; }\n${commands?.code}`;
-  const env = { NODE_ENV: "test", PATH: process.env.PATH, CONSUL_DATA: dead.server.dataFolder } as const;
-  expect(execFileSync("sh", ["-c", script], { cwd: fixture.folder, env, encoding: "utf8" })).toContain(
-    "rescued.snap: verified",
-  );
-  const archive = readFileSync(path.join(fixture.folder, "rescued.snap"));
-  expect((await askConsul(rebuilt.target(), "PUT", "/v1/snapshot", archive)).status).toBe(200);
-  expect(await waitFor("the key", () => readKey(rebuilt.target(), "kept"))).toBe("rescued");
-  await Promise.all([fixture.close(), dead.stop(), rebuilt.stop()]);
+  await rescue(dead.server, pack);
+  expect(await restored("kept")).toBe("rescued");
 });
