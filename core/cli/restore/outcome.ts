@@ -1,7 +1,7 @@
 import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { Outcome } from "#core/engine/consul/index.ts";
 import { shellQuote } from "#core/kernel/words.ts";
-import { type WorkloadImpact, workloadSteps } from "#core/restore/full/preflight/index.ts";
+import { type CheckResult, outsideSteps, type WorkloadImpact, workloadSteps } from "#core/restore/full/preflight/index.ts";
 import {
   type ExaminationResult,
   type NextStep,
@@ -75,7 +75,7 @@ export function fromCheck(
 /** The user's next steps, in order. Empty if nothing was replaced. */
 export function nextSteps(
   { outcome, safetyFile }: Pick<RestoreFound, "outcome" | "safetyFile">,
-  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloads }: Replaced,
+  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloads, lines = [] }: Replaced,
 ): string[] {
   if (outcome !== "restored" && outcome !== "unproven") return [];
   const compare: NextStep = {
@@ -92,6 +92,7 @@ export function nextSteps(
     ...(outcome === "unproven" ? [compare] : []),
     ...nodeSteps,
     ...toNextSteps({
+      ...outsideSteps(lines),
       leader: isSecondary,
       oldTokens: hasAclTokens,
       agentTokens: hasAclTokens,
@@ -121,6 +122,8 @@ type Replaced = {
   hasSessions: boolean;
   isSecondary: boolean;
   hasOtherCa: boolean;
+  /** The checks of the preflight. */
+  lines?: readonly CheckResult[];
   nodeSteps: readonly NextStep[];
   workloads?: WorkloadImpact | undefined;
 };

@@ -164,6 +164,7 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
         hasAclTokens: facts.hasAclTokens,
         hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
         isSecondary: target.primary !== null,
+        lines: before.lines,
         hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
         workloads: isSent ? await findReplacedWorkloads(before, safetyFile) : undefined,
         nodeSteps: [...joinSteps(before.lines), ...(after?.steps ?? [])],

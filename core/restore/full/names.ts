@@ -69,6 +69,9 @@ export const preflightNames = [
   "node_ids",
   "datacenter_name",
   "workloads",
+  "peering",
+  "lost_peering",
+  "ca_provider",
 ] as const;
 export type PreflightName = (typeof preflightNames)[number];
 /**

@@ -1,3 +1,4 @@
+import { outsideSteps } from "./preflight/outside-lines.ts";
 import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
 import type { CheckResult } from "./preflight/line.ts";
@@ -19,6 +20,7 @@ export function nextStepsOf(
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");
   const steps = toNextSteps({
+    ...outsideSteps(warnings),
     leader: has("primary"),
     snapkeepToken: isTokenGone && !has("primary"),
     replicatedToken: has("token") && has("primary"),

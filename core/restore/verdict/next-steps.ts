@@ -5,6 +5,18 @@ export type NextStep = Omit<ExplainedStep, "manual">;
 
 /** In the order in which they are needed. If Snapkeep can't know whether one is, its title names the symptom. */
 const steps = {
+  copiedPeering: {
+    title: "If the snapshot's cluster is still running, turn off peering here",
+    text: "Otherwise, its peers can return the hosts of this cluster. Restart these servers with peering { enabled = false }, then restart the leader of the other cluster. Don't delete the peering here: that ends it for the other cluster, too.",
+    command: null,
+    manual: "/manual/restores#cluster-peering",
+  },
+  peerServices: {
+    title: "Restart the leader, so that peers send their services again",
+    text: "Until then, a peer's services keep their old addresses from the snapshot, although the peering is shown as active.",
+    command: null,
+    manual: "/manual/restores#cluster-peering",
+  },
   leader: {
     title: "Restart the leader",
     text: "ACLs and config entries belong to the primary datacenter. Consul replicates all of them again when another server process leads. Until then, deleted tokens and old versions of policies may still apply.",
@@ -46,6 +58,18 @@ const steps = {
     text: "The snapshot has another certificate authority for the service mesh. An agent, dataplane or gateway that still uses the replaced one gets no new certificates. The others need no restart.",
     command: null,
     manual: "/manual/restores#next-steps",
+  },
+  deadPeering: {
+    title: "If one of this cluster's own peerings is missing or dead, establish it again",
+    text: "A peering that was deleted after the snapshot comes back dead, and a newer one is gone. Delete it in both clusters, then establish it with a new token.",
+    command: "consul peering list",
+    manual: "/manual/restores#cluster-peering",
+  },
+  caProvider: {
+    title: "Check the external CA provider",
+    text: "Its settings and credentials are those of the snapshot. If they have changed since, or belong to another cluster, replace them with consul connect ca set-config.",
+    command: "consul connect ca get-config",
+    manual: "/manual/restores#an-external-ca-provider",
   },
   sessions: {
     title: "If a service keeps waiting for a lock, check who holds it",

@@ -125,6 +125,9 @@ const lineNames: Record<PreflightName, string> = {
   node_ids: "Node IDs",
   datacenter_name: "Datacenter name",
   workloads: "Workloads",
+  peering: "Cluster peering",
+  lost_peering: "Removed peerings",
+  ca_provider: "CA provider",
 };
 
 export function acceptedWords(accepted: RestoreDetail["accepted"]): string {

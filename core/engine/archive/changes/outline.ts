@@ -24,7 +24,7 @@ export type Outline = {
   agentNodes: ReadonlySet<string>;
   /** Sidecars are left out, because they belong to another instance. So are the services of peers. */
   instances: readonly Instance[];
-  /** Tokens, policies and intentions, with only some of their fields. */
+  /** Tokens, policies, intentions and peerings, with only some of their fields. */
   records: readonly OutlinedRecord[];
 };
 
@@ -33,6 +33,7 @@ const keptFields: { readonly [kind in RecordKind]?: readonly string[] } = {
   "acl-policy": ["ID"],
   intention: ["Action"],
   "config-entry": ["Entry"],
+  peering: ["ID", "Name", "State"],
 };
 
 /** Outlines an archive while it is read, as a visitor of its records. */

@@ -1,3 +1,5 @@
+import { outlineOf } from "#core/engine/archive/changes/index.ts";
+import { caProviderLines, peeringLines } from "./outside-lines.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import { isVaultActive, type Primary } from "#core/engine/consul/index.ts";
@@ -21,7 +23,7 @@ type Fit = Where & {
   targetVersion: string | null;
 };
 
-/** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster and nodes. */
+/** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster, nodes, peers and CA. */
 export async function contentLines(
   fit: Fit,
   { origin, vaults, hasLeader }: { origin: Origin; vaults: readonly VaultSearch[]; hasLeader: boolean },
@@ -35,7 +37,11 @@ export async function contentLines(
   }
   lines.push(sessionsLine(facts));
   if (!hasLeader) return lines;
-  return [...lines, await sameClusterLine({ ...fit, ...origin }), ...(await newServersLines(fit, origin))];
+  const sameCluster = await sameClusterLine({ ...fit, ...origin });
+  const isInPlace = sameCluster.result === "pass";
+  // Most snapshots have no peering, and an outline reads their whole catalog.
+  if (facts.inspection.counts.peerings > 0) lines.push(...peeringLines(await outlineOf(index), isInPlace));
+  return [...lines, sameCluster, ...(await newServersLines(fit, origin)), ...(await caProviderLines(index, isInPlace))];
 }
 
 /**

@@ -8,3 +8,4 @@ export { readSnapshotFacts } from "./snapshot-facts.ts";
 export { otherTrustDomain, serversLine } from "./target-lines.ts";
 export { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";
 export { workloadSteps, workloadsIn } from "./workloads-line.ts";
+export { outsideSteps } from "./outside-lines.ts";

@@ -1,3 +1,4 @@
+import { lostPeeringLines } from "./outside-lines.ts";
 import type { Outline } from "#core/engine/archive/changes/index.ts";
 import { fewerLine } from "./fewer-line.ts";
 import type { CheckResult } from "./line.ts";
@@ -23,5 +24,6 @@ export function liveLines(question: {
     wayBackLine(live.loadFaults, targetVersion),
     ...(fewer === null ? [] : [fewer]),
     ...workloadLines(findWorkloadImpact(question, nowMs)),
+    ...lostPeeringLines(question),
   ];
 }

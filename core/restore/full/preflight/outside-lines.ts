@@ -1,0 +1,89 @@
+// A snapshot has the secrets with which its cluster contacts other systems, and a restore doesn't take those back in time.
+import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import { type CheckResult, warning } from "./line.ts";
+import { records, text } from "./snapshot-facts.ts";
+
+/** The reason of a warning if the cluster of the snapshot may still be running beside the target. */
+const copied = "other cluster";
+/** In Consul's `PeeringState`, these are DELETING and TERMINATED. */
+const endedStates: readonly unknown[] = [5, 6];
+
+/** The names of the peerings by their ID. A peering that was created again has a new one. */
+function peersIn(outline: Outline): Map<string, string> {
+  const peerings = outline.records.filter(({ kind, fields }) => kind === "peering" && !endedStates.includes(fields.State));
+  return new Map(peerings.map(({ fields }) => [text(fields.ID), text(fields.Name)]));
+}
+
+export function peeringLines(snapshot: Outline, isInPlace: boolean): CheckResult[] {
+  const names = [...peersIn(snapshot).values()];
+  if (names.length === 0) return [];
+  const title = `The snapshot has ${countOf(names.length, "cluster peering")}: ${someOf(names)}`;
+  const dead = "A peering that was deleted after the snapshot comes back dead.";
+  if (isInPlace)
+    return [
+      warning("peering", title, {
+        reason: "in place",
+        detail: `A peer's services keep their old addresses from the snapshot until the leader restarts. ${dead}`,
+        todo: "Restart the leader after the restore, then check each peering.",
+        accept: "I will restart the leader and check the peerings",
+      }),
+    ];
+  return [
+    warning("peering", title, {
+      reason: copied,
+      detail: `The target can take over the peering of the snapshot's cluster, so that the peer's lookups return the target's hosts. ${dead}`,
+      todo: "If that cluster is still running, first restart the target's servers with peering { enabled = false }.",
+      accept: "The snapshot's cluster is gone, or peering is off in the target",
+    }),
+  ];
+}
+
+export function lostPeeringLines({ snapshot, live }: { snapshot: Outline; live: Outline }): CheckResult[] {
+  const restored = peersIn(snapshot);
+  const names = [...peersIn(live)].flatMap(([id, name]) => (restored.has(id) ? [] : [name]));
+  if (names.length === 0) return [];
+  return [
+    warning("lost_peering", `The restore removes ${countOf(names.length, "cluster peering")}: ${someOf(names)}`, {
+      reason: "removed",
+      detail: "The snapshot lacks the current peering, so the clusters stop sharing their services.",
+      todo: "After the restore, delete the peering in both clusters, and establish it again with a new token.",
+      accept: "I will establish the removed peerings again",
+    }),
+  ];
+}
+
+export async function caProviderLines(index: ContentsIndex, isInPlace: boolean): Promise<CheckResult[]> {
+  for await (const { fields } of records(index, "ca-config")) {
+    const provider = text(fields.Provider);
+    if (provider === "" || provider === "consul") continue;
+    const words = isInPlace
+      ? {
+          reason: "in place",
+          detail: "Its settings and credentials go back to those of the snapshot, but the provider's own data doesn't.",
+          todo: "If they have changed since, set the CA configuration again after the restore.",
+          accept: "I will check the CA configuration",
+        }
+      : {
+          reason: copied,
+          detail: "The target will contact it with the settings and credentials of the snapshot's cluster, and can replace that cluster's intermediate certificate.",
+          todo: "If that cluster is still running, first block the target's access to the provider.",
+          accept: "The snapshot's cluster is gone, or the target can't reach its CA provider",
+        };
+    return [warning("ca_provider", `The snapshot's service mesh uses an external CA provider: ${provider}`, words)];
+  }
+  return [];
+}
+
+/** Which next steps these warnings need. */
+export function outsideSteps(lines: readonly CheckResult[]) {
+  const find = (wanted: CheckResult["name"]) => lines.find(({ name }) => name === wanted);
+  const peering = find("peering");
+  return {
+    copiedPeering: peering?.reason === copied,
+    peerServices: peering !== undefined && peering.reason !== copied,
+    deadPeering: (peering ?? find("lost_peering")) !== undefined,
+    caProvider: find("ca_provider") !== undefined,
+  };
+}
