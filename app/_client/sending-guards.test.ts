@@ -9,6 +9,7 @@ const goTo = (pathname: string) => vi.stubGlobal("location", { pathname });
 
 beforeEach(() => {
   vi.useFakeTimers();
+  vi.stubGlobal("navigator", { onLine: true });
   goTo("/restores/new");
 });
 afterEach(() => {

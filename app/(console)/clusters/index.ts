@@ -4,3 +4,4 @@ export { ConnectionTest } from "./_components/connection-test.tsx";
 export { useClusterForm } from "./_components/use-cluster-form.ts";
 export { useConnectionTest } from "./_components/use-connection-test.ts";
 export { testConnection, updateCluster } from "./actions.ts";
+export { PemField } from "./_components/pem-field.tsx";

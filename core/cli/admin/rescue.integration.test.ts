@@ -24,7 +24,7 @@ afterAll(() => rebuilt?.stop());
 
 /** Runs commands of the manual on the data folder of a server, and restores the archive that they write. */
 async function rescue({ dataFolder, ports }: ConsulAgent, commands: string): Promise<void> {
-  const [{ folder, close }, consul] = await Promise.all([openCommandFixture(), findConsul()]);
+  const [{ folder, close }, consul] = await Promise.all([openCommandFixture(), findConsul({ fetch: true })]);
   onTestFinished(close);
   // Containers can't create a network namespace, so the copy gets the ports of the dead server.
   const grpc = isAtLeast(consul.version, 1, 14) ? "grpc_tls = -1" : "";

@@ -10,11 +10,16 @@ import {
   readTokenSelf,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
-import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import { type ErrorCode, isAppError, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { ConnectionCheck, ConnectionReport } from "./contract.ts";
 
 const clockSlackMs = 30_000;
+const respondedTitles: Partial<Record<ErrorCode, string>> = {
+  consul_denied: "Consul rejected this token",
+  consul_no_leader: "No cluster leader",
+  consul_error: "This address responds with an error",
+};
 
 /** Finds the cluster that has one of these servers, and returns its name. */
 export type ClusterOf = (serverIds: readonly string[]) => string | null;
@@ -62,9 +67,8 @@ export async function testConnection(
     datacenters = await readDatacenters(client);
   } catch (error) {
     const failure = toAppError(error);
-    const denied = failure.code === "consul_denied";
     checks.push(
-      block("reached", denied ? "Consul rejected this token" : "Can't connect", failure.userMessage),
+      block("reached", respondedTitles[failure.code] ?? "Can't connect", failure.userMessage),
     );
     return finish(null, []);
   }

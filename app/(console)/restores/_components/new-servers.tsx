@@ -1,5 +1,6 @@
 "use client";
 
+import { type ServerTls, ServerTlsFields } from "./server-tls.tsx";
 import { Button, InputBase, PasswordInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
@@ -40,7 +41,7 @@ export function NewServers(props: Props) {
 /** Why this user can't enter other addresses, or null. */
 function useWhyFixed({ id, source, fixed }: ClusterView): string | null {
   const can = useCan("cluster.manage", { clusterId: id, datacenter: null });
-  if (source === "environment") return "To change them, restart Snapkeep with another CONSUL_HTTP_ADDR.";
+  if (source === "environment") return "To change them, restart Snapkeep with another CONSUL_HTTP_ADDR and, for HTTPS, CONSUL_CACERT.";
   return fixed ?? (can.allowed ? null : "Only an administrator of the cluster can change them.");
 }
 
@@ -54,10 +55,12 @@ function Fields({
 }: Props & { cluster: ClusterView }) {
   const [addresses, setAddresses] = useState("");
   const [httpAuth, setHttpAuth] = useState("");
+  const [tls, setTls] = useState<ServerTls>({ caPem: cluster.caPem, tlsServerName: cluster.tlsServerName });
   const whyFixed = useWhyFixed(cluster);
   const move = useMoveCluster(health.datacenter, onConnected);
-  const input = toInput({ ...draftOf(cluster), addresses: addresses.replace(/\s+/g, "\n") });
+  const input = toInput({ ...draftOf(cluster), ...tls, addresses: addresses.replace(/\s+/g, "\n") });
   const hasMoved = input.addresses.some((address) => !cluster.addresses.includes(address));
+  const hasTls = input.addresses.some((address) => /^https:/i.test(address));
   const startsAtAddresses = health.state !== "ok" && whyFixed === null;
   function connect(event: FormEvent) {
     event.preventDefault();
@@ -67,6 +70,11 @@ function Fields({
   }
   return (
     <form className={layout.confirm} onSubmit={connect}>
+      {health.state === "unreachable" && (
+        <Note title="Snapkeep needs the address of a server, not of a client agent.">
+          With auto_encrypt, new servers reject the clients until the restore. For an address with https://, Snapkeep also needs the servers' CA certificate.
+        </Note>
+      )}
       <InputBase
         component="textarea"
         multiline
@@ -81,6 +89,7 @@ function Fields({
         value={addresses}
         onChange={(event) => setAddresses(event.currentTarget.value)}
       />
+      {hasMoved && hasTls && <ServerTlsFields datacenter={health.datacenter} tls={tls} onChange={setTls} />}
       <PasswordInput
         label="Bootstrap token"
         description="The SecretID that consul acl bootstrap prints. Without ACLs, leave it empty."
