@@ -91,6 +91,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await page.getByLabel(/^Type .* to confirm$/).press("Enter");
   await expect(confirm).toBeEnabled();
   expect(page.url()).toContain("/restores/new");
+  await writeKey(world.dc1, "billing/after-the-preflight", "x");
   await confirm.click();
 
   await page.waitForURL(/\/restores\/r-/);
@@ -100,6 +101,11 @@ test("a deleted key is back after a restore in the browser, and gone again after
   const detail = await stored<RestoreDetail>(page, `/api/v1/restores/${first}`);
   expect(detail).toMatchObject({ state: "succeeded", verdict: "snapshot" });
   expect(detail.safetySnapshot).toMatchObject({ state: "verified", pinned: true });
+
+  await expect(page.getByText(/^The restore removed 1 key/)).toBeVisible();
+  await page.getByRole("link", { name: "Select records to restore…" }).click();
+  await expect(page.getByRole("region", { name: "Restore what differs" })).toContainText("billing/");
+  await page.goto(`/restores/${first}`);
 
   await page.getByRole("button", { name: "Roll back…" }).click();
   const dialog = page.getByRole("dialog", { name: "Roll back dc1 to the safety snapshot" });

@@ -4,8 +4,8 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { findConsul } from "#testing/consul-binary.mjs";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
+import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { openCommandFixture } from "#testing/fixtures/command-fixture.ts";
@@ -29,7 +29,9 @@ async function rescue({ dataFolder, ports }: ConsulAgent, commands: string): Pro
   // Containers can't create a network namespace, so the copy gets the ports of the dead server.
   const grpc = isAtLeast(consul.version, 1, 14) ? "grpc_tls = -1" : "";
   const ownPorts = `ports { server = ${ports.server} serf_lan = ${ports.serfLan} serf_wan = -1 ${grpc} }`;
-  writeFileSync(path.join(folder, "consul"), `#!/bin/sh\nexec "${consul.path}" "$@" -hcl "${ownPorts}"`, { mode: 0o700 });
+  writeFileSync(path.join(folder, "consul"), `#!/bin/sh\nexec "${consul.path}" "$@" -hcl "${ownPorts}"`, {
+    mode: 0o700,
+  });
   const script = `set -eu\nsnapkeep() { "${process.execPath}" snapkeep.mjs "$@"; }\n${commands}`;
   const env = {
     NODE_ENV: "test",

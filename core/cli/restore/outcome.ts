@@ -1,7 +1,12 @@
 import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { Outcome } from "#core/engine/consul/index.ts";
 import { shellQuote } from "#core/kernel/words.ts";
-import { type CheckResult, outsideSteps, type WorkloadImpact, workloadSteps } from "#core/restore/full/preflight/index.ts";
+import {
+  type CheckResult,
+  outsideSteps,
+  type WorkloadImpact,
+  workloadSteps,
+} from "#core/restore/full/preflight/index.ts";
 import {
   type ExaminationResult,
   type NextStep,

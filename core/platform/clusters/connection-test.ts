@@ -67,9 +67,7 @@ export async function testConnection(
     datacenters = await readDatacenters(client);
   } catch (error) {
     const failure = toAppError(error);
-    checks.push(
-      block("reached", respondedTitles[failure.code] ?? "Can't connect", failure.userMessage),
-    );
+    checks.push(block("reached", respondedTitles[failure.code] ?? "Can't connect", failure.userMessage));
     return finish(null, []);
   }
   const self = await readAgentSelf(client).catch(() => null);

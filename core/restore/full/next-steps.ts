@@ -1,7 +1,7 @@
-import { outsideSteps } from "./preflight/outside-lines.ts";
 import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
 import type { CheckResult } from "./preflight/line.ts";
+import { outsideSteps } from "./preflight/outside-lines.ts";
 import { otherTrustDomain } from "./preflight/target-lines.ts";
 import type { WorkloadImpact } from "./preflight/workloads.ts";
 import { workloadSteps } from "./preflight/workloads-line.ts";

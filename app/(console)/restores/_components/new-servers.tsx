@@ -1,6 +1,5 @@
 "use client";
 
-import { type ServerTls, ServerTlsFields } from "./server-tls.tsx";
 import { Button, InputBase, PasswordInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
@@ -15,6 +14,7 @@ import { formatSentence } from "#app/_ui/text/format.ts";
 import { draftOf, toInput } from "#app/(console)/clusters/index.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import classes from "./restores.module.css";
+import { type ServerTls, ServerTlsFields } from "./server-tls.tsx";
 import { useMoveCluster } from "./use-move-cluster.ts";
 
 type Props = {
@@ -41,7 +41,8 @@ export function NewServers(props: Props) {
 /** Why this user can't enter other addresses, or null. */
 function useWhyFixed({ id, source, fixed }: ClusterView): string | null {
   const can = useCan("cluster.manage", { clusterId: id, datacenter: null });
-  if (source === "environment") return "To change them, restart Snapkeep with another CONSUL_HTTP_ADDR and, for HTTPS, CONSUL_CACERT.";
+  if (source === "environment")
+    return "To change them, restart Snapkeep with another CONSUL_HTTP_ADDR and, for HTTPS, CONSUL_CACERT.";
   return fixed ?? (can.allowed ? null : "Only an administrator of the cluster can change them.");
 }
 
@@ -72,7 +73,8 @@ function Fields({
     <form className={layout.confirm} onSubmit={connect}>
       {health.state === "unreachable" && (
         <Note title="Snapkeep needs the address of a server, not of a client agent.">
-          With auto_encrypt, new servers reject the clients until the restore. For an address with https://, Snapkeep also needs the servers' CA certificate.
+          With auto_encrypt, new servers reject the clients until the restore. For an address with https://,
+          Snapkeep also needs the servers' CA certificate.
         </Note>
       )}
       <InputBase

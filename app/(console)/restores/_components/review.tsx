@@ -137,7 +137,16 @@ function Loss({ id, takenAt, name, isEmpty }: BodyProps["facts"] & { name: strin
       </Note>
     );
   return (
-    <Note tone="bad" icon={IconAlertTriangle} title={`A restore replaces all data in ${name}.`} action={<Button size="xs" component={Link} href={waysHref(id)}>Restore only a part…</Button>}>
+    <Note
+      tone="bad"
+      icon={IconAlertTriangle}
+      title={`A restore replaces all data in ${name}.`}
+      action={
+        <Button size="xs" component={Link} href={waysHref(id)}>
+          Restore only a part…
+        </Button>
+      }
+    >
       KV, catalog, ACLs, sessions, prepared queries and config entries are all reset to{" "}
       {pointInTime(takenAt, now)}.
     </Note>

@@ -1,5 +1,4 @@
 import { outlineOf } from "#core/engine/archive/changes/index.ts";
-import { caProviderLines, peeringLines } from "./outside-lines.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import { isVaultActive, type Primary } from "#core/engine/consul/index.ts";
@@ -9,6 +8,7 @@ import { authMethodLines } from "./auth-methods-line.ts";
 import type { CheckResult } from "./line.ts";
 import { loadFaultsIn, loadLine } from "./load-line.ts";
 import { newServersLines } from "./new-servers-lines.ts";
+import { caProviderLines, peeringLines } from "./outside-lines.ts";
 import { findTokenBySecret, hasToken, type SnapshotFacts } from "./snapshot-facts.ts";
 import { type Origin, sameClusterLine } from "./target-lines.ts";
 import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
@@ -41,7 +41,12 @@ export async function contentLines(
   const isInPlace = sameCluster.result === "pass";
   // Most snapshots have no peering, and an outline reads their whole catalog.
   if (facts.inspection.counts.peerings > 0) lines.push(...peeringLines(await outlineOf(index), isInPlace));
-  return [...lines, sameCluster, ...(await newServersLines(fit, origin)), ...(await caProviderLines(index, isInPlace))];
+  return [
+    ...lines,
+    sameCluster,
+    ...(await newServersLines(fit, origin)),
+    ...(await caProviderLines(index, isInPlace)),
+  ];
 }
 
 /**

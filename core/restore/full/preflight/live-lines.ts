@@ -1,8 +1,8 @@
-import { lostPeeringLines } from "./outside-lines.ts";
 import type { Outline } from "#core/engine/archive/changes/index.ts";
 import { fewerLine } from "./fewer-line.ts";
 import type { CheckResult } from "./line.ts";
 import { wayBackLine } from "./load-line.ts";
+import { lostPeeringLines } from "./outside-lines.ts";
 import { findWorkloadImpact } from "./workloads.ts";
 import { workloadLines } from "./workloads-line.ts";
 

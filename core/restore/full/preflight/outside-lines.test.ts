@@ -3,18 +3,26 @@ import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import { outlineArchive, outlineOf } from "#core/engine/archive/changes/index.ts";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { makeIndex, otherRecord, sourceOf, testFacts } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import {
+  makeIndex,
+  otherRecord,
+  sourceOf,
+  testFacts,
+} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { alwaysRequired } from "../names.ts";
 import { nextStepsOf } from "../next-steps.ts";
 import type { CheckResult } from "./line.ts";
 import { caProviderLines, lostPeeringLines, peeringLines } from "./outside-lines.ts";
 
 const facts = { ...testFacts, inspection: { loadFaults: [] } };
-const indexWith = async (others: ReturnType<typeof otherRecord>[]) => openContentsIndex(sourceOf(makeIndex(others, { facts })));
+const indexWith = async (others: ReturnType<typeof otherRecord>[]) =>
+  openContentsIndex(sourceOf(makeIndex(others, { facts })));
 const withPeering = async (ID: string, State = 3) =>
   outlineOf(await indexWith([otherRecord("peering", "billing", { ID, Name: "billing", State })]));
 const stepsAfter = (lines: CheckResult[]) =>
-  nextStepsOf({ state: "succeeded", openRepairs: null }, lines).map(({ title }) => title).join("; ");
+  nextStepsOf({ state: "succeeded", openRepairs: null }, lines)
+    .map(({ title }) => title)
+    .join("; ");
 
 it.each([
   [true, /until the leader restarts/, /^Restart the leader.*establish it again$/],
@@ -23,7 +31,9 @@ it.each([
   const archive = readFileSync("testing/consul-snapshots/2.1/full.snap");
   const outline = await outlineArchive(Readable.from([archive]), () => "");
   const lines = outline === null ? [] : peeringLines(outline, isInPlace);
-  expect(lines).toMatchObject([{ title: expect.stringMatching(/peerings?: \w/), detail: expect.stringMatching(detail) }]);
+  expect(lines).toMatchObject([
+    { title: expect.stringMatching(/peerings?: \w/), detail: expect.stringMatching(detail) },
+  ]);
   expect(stepsAfter(lines)).toMatch(steps);
   expect(alwaysRequired).not.toContain(lines[0]?.name);
 });
@@ -38,7 +48,8 @@ it.each([
 });
 
 it("names a CA provider only if it is external", async () => {
-  const linesOf = async (Provider: string) => caProviderLines(await indexWith([otherRecord("ca-config", "", { Provider })]), false);
+  const linesOf = async (Provider: string) =>
+    caProviderLines(await indexWith([otherRecord("ca-config", "", { Provider })]), false);
   expect(await linesOf("consul")).toEqual([]);
   const lines = await linesOf("vault");
   expect(lines).toMatchObject([{ title: expect.stringMatching(/: vault$/) }]);

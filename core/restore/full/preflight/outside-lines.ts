@@ -12,7 +12,9 @@ const endedStates: readonly unknown[] = [5, 6];
 
 /** The names of the peerings by their ID. A peering that was created again has a new one. */
 function peersIn(outline: Outline): Map<string, string> {
-  const peerings = outline.records.filter(({ kind, fields }) => kind === "peering" && !endedStates.includes(fields.State));
+  const peerings = outline.records.filter(
+    ({ kind, fields }) => kind === "peering" && !endedStates.includes(fields.State),
+  );
   return new Map(peerings.map(({ fields }) => [text(fields.ID), text(fields.Name)]));
 }
 
@@ -45,12 +47,16 @@ export function lostPeeringLines({ snapshot, live }: { snapshot: Outline; live: 
   const names = [...peersIn(live)].flatMap(([id, name]) => (restored.has(id) ? [] : [name]));
   if (names.length === 0) return [];
   return [
-    warning("lost_peering", `The restore removes ${countOf(names.length, "cluster peering")}: ${someOf(names)}`, {
-      reason: "removed",
-      detail: "The snapshot lacks the current peering, so the clusters stop sharing their services.",
-      todo: "After the restore, delete the peering in both clusters, and establish it again with a new token.",
-      accept: "I will establish the removed peerings again",
-    }),
+    warning(
+      "lost_peering",
+      `The restore removes ${countOf(names.length, "cluster peering")}: ${someOf(names)}`,
+      {
+        reason: "removed",
+        detail: "The snapshot lacks the current peering, so the clusters stop sharing their services.",
+        todo: "After the restore, delete the peering in both clusters, and establish it again with a new token.",
+        accept: "I will establish the removed peerings again",
+      },
+    ),
   ];
 }
 
@@ -61,17 +67,21 @@ export async function caProviderLines(index: ContentsIndex, isInPlace: boolean):
     const words = isInPlace
       ? {
           reason: "in place",
-          detail: "Its settings and credentials go back to those of the snapshot, but the provider's own data doesn't.",
+          detail:
+            "Its settings and credentials go back to those of the snapshot, but the provider's own data doesn't.",
           todo: "If they have changed since, set the CA configuration again after the restore.",
           accept: "I will check the CA configuration",
         }
       : {
           reason: copied,
-          detail: "The target will contact it with the settings and credentials of the snapshot's cluster, and can replace that cluster's intermediate certificate.",
+          detail:
+            "The target will contact it with the settings and credentials of the snapshot's cluster, and can replace that cluster's intermediate certificate.",
           todo: "If that cluster is still running, first block the target's access to the provider.",
           accept: "The snapshot's cluster is gone, or the target can't reach its CA provider",
         };
-    return [warning("ca_provider", `The snapshot's service mesh uses an external CA provider: ${provider}`, words)];
+    return [
+      warning("ca_provider", `The snapshot's service mesh uses an external CA provider: ${provider}`, words),
+    ];
   }
   return [];
 }
