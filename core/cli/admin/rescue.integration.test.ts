@@ -7,7 +7,7 @@ import { isAtLeast } from "#core/kernel/consul-version.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
-import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
+import { askConsul, callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { readCommands } from "#testing/manual.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -26,12 +26,13 @@ afterAll(() => rebuilt?.stop());
 async function rescue({ dataFolder, ports }: ConsulAgent, commands: string): Promise<void> {
   const [{ folder, close }, consul] = await Promise.all([openCommandFixture(), findConsul({ fetch: true })]);
   onTestFinished(close);
-  // Containers can't create a network namespace, so the copy gets the ports of the dead server.
+  // Containers can't create a network namespace, so both agents get the ports of the dead server.
   const grpc = isAtLeast(consul.version, 1, 14) ? "grpc_tls = -1" : "";
-  const ownPorts = `ports { server = ${ports.server} serf_lan = ${ports.serfLan} serf_wan = -1 ${grpc} }`;
-  writeFileSync(path.join(folder, "consul"), `#!/bin/sh\nexec "${consul.path}" "$@" -hcl "${ownPorts}"`, {
-    mode: 0o700,
-  });
+  const ownPorts = `ports { server = ${ports.server} serf_wan = -1 ${grpc} }`;
+  const wrapper = `#!/bin/sh
+    case "$*" in *" -server "*) gossip=${ports.serfLan};; *) gossip=${ports.serfWan};; esac
+    exec "${consul.path}" "$@" -serf-lan-port $gossip -hcl "${ownPorts}"`;
+  writeFileSync(path.join(folder, "consul"), wrapper, { mode: 0o700 });
   const script = `set -eu\nsnapkeep() { "${process.execPath}" snapkeep.mjs "$@"; }\n${commands}`;
   const env = {
     NODE_ENV: "test",
@@ -53,10 +54,12 @@ it("the manual's commands rescue the data from one of three servers that have ne
   const dead = await startConsulCluster();
   onTestFinished(dead.stop);
   await writeKey(dead.target(), "logged", "rescued");
+  await callConsul(dead.target(), "PUT", "/v1/config", { Kind: "service-defaults", Name: "web" });
   const leader = await dead.leader();
   await Promise.all(dead.servers.map((server) => server.kill()));
   await rescue(leader, `${startOnCopy}\n${pack}`);
   expect(await restored("logged")).toBe("rescued");
+  expect(await callConsul(rebuilt.target(), "GET", "/v1/config/service-defaults")).toHaveLength(1);
   expect(readdirSync(path.join(leader.dataFolder, "raft", "snapshots"))).toEqual([]);
 });
 
