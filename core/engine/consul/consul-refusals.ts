@@ -32,12 +32,6 @@ const rows: readonly Row[] = [
     retryable: true,
   },
   {
-    said: /^(?:rpc error getting client: .*)?remote error: tls: /i,
-    code: "consul_error",
-    help: "The agent at this address responds, but the servers reject its certificate. New servers do that to a client with auto_encrypt until they are restored, so use a server's address and CA certificate.",
-    retryable: true,
-  },
-  {
     said: /no path to datacenter/i,
     code: "consul_unknown_datacenter",
     help: "This cluster doesn't know the datacenter, or the WAN connection to it is down.",

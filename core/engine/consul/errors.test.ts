@@ -33,20 +33,6 @@ describe("an error contains Consul's message and a solution", () => {
       "leadership has not been established",
     ],
     [500, "Not ready to serve consistent reads", "consul_no_leader", true, /The leader was just elected/],
-    [
-      500,
-      "rpc error getting client: failed to get conn: remote error: tls: bad certificate",
-      "consul_error",
-      true,
-      /auto_encrypt/,
-    ],
-    [
-      500,
-      "rpc error making call: remote error: tls: unknown certificate authority",
-      "consul_error",
-      true,
-      /auto_encrypt/,
-    ],
     [500, "No known Consul servers", "consul_error", true, /is a client that can't find any server/],
     [
       500,

@@ -13,6 +13,7 @@ import {
 import { type ErrorCode, isAppError, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { ConnectionCheck, ConnectionReport } from "./contract.ts";
+import { failedReading } from "./read-health.ts";
 
 const clockSlackMs = 30_000;
 const respondedTitles: Partial<Record<ErrorCode, string>> = {
@@ -67,7 +68,9 @@ export async function testConnection(
     datacenters = await readDatacenters(client);
   } catch (error) {
     const failure = toAppError(error);
-    checks.push(block("reached", respondedTitles[failure.code] ?? "Can't connect", failure.userMessage));
+    checks.push(
+      block("reached", respondedTitles[failure.code] ?? "Can't connect", failedReading(error).problem),
+    );
     return finish(null, []);
   }
   const self = await readAgentSelf(client).catch(() => null);

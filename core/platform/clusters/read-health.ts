@@ -7,6 +7,7 @@ import {
   readLeader,
 } from "#core/engine/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
 
 export type HealthReading = Partial<DatacenterHealth> & {
@@ -15,10 +16,16 @@ export type HealthReading = Partial<DatacenterHealth> & {
   serverIds?: readonly string[];
 };
 
+/** A client only logs that its certificate was rejected. Its responses are the same as for servers that are down. */
+const withoutServers =
+  "The agent responds, but can't reach the servers. If they were rebuilt, they reject a client with auto_encrypt until the restore.";
+
 /** What a failed request says about a datacenter. Behind a rate limit, it responds, but its leader is unknown. */
 export function failedReading(error: unknown): HealthReading & { problem: string } {
   const { code, userMessage: problem } = toAppError(error);
   if (error instanceof RateLimitError) return { state: "unknown", problem };
+  if (code === "consul_error" && consulSays("serverLost", error))
+    return { state: "unreachable", problem: `${sentence(problem)} ${withoutServers}` };
   return { state: code === "consul_no_leader" ? "no_leader" : "unreachable", problem };
 }
 
