@@ -14,7 +14,7 @@ export function BothSnapshots({ choice: { latest, complete, reason }, hrefOf }: 
   const now = useNow(60_000);
   const way = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (
     <Way title={`The ${name} one, of ${pointInTime(takenAt, now)}`} text={`It has ${countsText}. ${loses}`}>
-      <Button component={Link} href={hrefOf(id)}>
+      <Button w={176} component={Link} href={hrefOf(id)}>
         Use the {name} one
       </Button>
     </Way>

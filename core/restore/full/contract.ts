@@ -206,6 +206,8 @@ export const removedRecords = z.object({
   count: z.number(),
   /** How many other records got an earlier value. */
   reverted: z.number(),
+  /** The datacenter only had what new servers create, such as their bootstrap token. */
+  wasEmpty: z.boolean(),
   /** "The restore removed 50 keys, and reverted 1 key." */
   text: z.string(),
 });

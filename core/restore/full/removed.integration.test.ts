@@ -60,7 +60,10 @@ it("the result and one chat message count the keys that were written after the p
 
   const { state, removed } = await words.restore({ preflightId, confirmDatacenter: "default/dc1" });
   const said = "The restore removed 50 keys, and reverted 1 key.";
-  expect({ state, removed }).toEqual({ state: "succeeded", removed: { count: 50, reverted: 1, text: said } });
+  expect({ state, removed }).toEqual({
+    state: "succeeded",
+    removed: { count: 50, reverted: 1, wasEmpty: false, text: said },
+  });
   await expect
     .poll(() => got.filter((one) => one.includes(said)))
     .toEqual([expect.stringMatching(/^\/chat /)]);

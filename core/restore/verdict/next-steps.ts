@@ -13,7 +13,7 @@ const steps = {
   },
   peerServices: {
     title: "Restart the leader, so that peers send their services again",
-    text: "Until then, a peer's services keep their old addresses from the snapshot, although the peering is shown as active.",
+    text: "Until then, a peer's services can keep their old addresses from the snapshot, although the peering is shown as active.",
     command: null,
     manual: "/manual/restores#cluster-peering",
   },

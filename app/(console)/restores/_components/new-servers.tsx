@@ -72,7 +72,7 @@ function Fields({
   return (
     <form className={layout.confirm} onSubmit={connect}>
       {health.state === "unreachable" && (
-        <Note title="Snapkeep needs the address of a server, not of a client agent.">
+        <Note title="If Snapkeep is connected to a client agent, enter the address of a server.">
           With auto_encrypt, new servers reject the clients until the restore. For an address with https://,
           Snapkeep also needs the servers' CA certificate.
         </Note>

@@ -11,6 +11,12 @@ export function RemovedNote({ row }: { row: RestoreDetail }) {
   if (state !== "succeeded") return null;
   const title = removed?.text ?? "It is unknown which records the restore removed.";
   const isHarmless = removed !== null && removed.count + removed.reverted === 0;
+  if (removed?.wasEmpty && !isHarmless)
+    return (
+      <Note title={title}>
+        The datacenter was empty, so these are usually the records that new servers start with.
+      </Note>
+    );
   if (isHarmless || safetySnapshot?.state !== "verified") return <Note title={title} />;
   return (
     <Note

@@ -13,10 +13,11 @@ export function describeChoice(choice: Choice): SnapshotChoice {
     lacks.map((lack) => ({ ...lack, usual: Math.max(lack.usual, complete.counts[lack.name] ?? 0) })),
   );
   const days = Math.floor(Math.min(...lacks.map(({ forMs }) => forMs)) / dayMs);
+  // New records hide missing ones in the counts.
   const reason =
     pick === "complete"
-      ? `The latest snapshot lacks ${what}, so it may be from after an accident.`
-      : `The latest snapshot lacks ${what}, which had been gone for ${countOf(days, "day")}.`;
+      ? `The latest snapshot lacks at least ${what}, so it may be from after an accident.`
+      : `The latest snapshot lacks at least ${what}, which had been gone for ${countOf(days, "day")}.`;
   return { pick, latest, complete: toOffered(complete), reason };
 }
 

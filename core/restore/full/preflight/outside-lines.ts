@@ -27,7 +27,7 @@ export function peeringLines(snapshot: Outline, isInPlace: boolean): CheckResult
     return [
       warning("peering", title, {
         reason: "in place",
-        detail: `A peer's services keep their old addresses from the snapshot until the leader restarts. ${dead}`,
+        detail: `A peer's services can keep their old addresses from the snapshot until the leader restarts. ${dead}`,
         todo: "Restart the leader after the restore, then check each peering.",
         accept: "I will restart the leader and check the peerings",
       }),

@@ -5,6 +5,7 @@ import { toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { RemovedRecords } from "../contract.ts";
+import { isEmpty } from "../preflight/empty-target.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 
@@ -14,6 +15,7 @@ const countedKinds = lossKinds.filter((kind) => kind !== "node" && kind !== "ser
 const stored = storedJson(
   "the comparison after a restore",
   z.looseObject({
+    wasEmpty: z.boolean().optional(),
     replaced: z
       .array(z.object({ kind: z.enum(lossKinds), removed: z.number(), changed: z.number() }))
       .optional(),
@@ -40,8 +42,10 @@ export async function countRemoved(
     const replaced = summary.kinds
       .filter(({ kind }) => countedKinds.some((counted) => counted === kind))
       .map(({ kind, removed, changed }) => ({ kind, removed, changed }));
+    const { safetyOutline } = job.progress;
+    const wasEmpty = safetyOutline !== undefined && isEmpty(safetyOutline);
     const verdict = stored.read((await store.find(row.id))?.verdictJson ?? "");
-    await store.update(row.id, { verdictJson: JSON.stringify({ ...verdict, replaced }) });
+    await store.update(row.id, { verdictJson: JSON.stringify({ ...verdict, replaced, wasEmpty }) });
   } catch (error) {
     job.signal.throwIfAborted();
     await steps.log(`Could not count the removed records: ${sentence(toAppError(error).userMessage)}`);
@@ -50,7 +54,7 @@ export async function countRemoved(
 
 /** null: they weren't counted. The text has no names, so notification channels can get it. */
 export function removedOf({ verdictJson }: Pick<RestoreRecord, "verdictJson">): RemovedRecords | null {
-  const { replaced } = stored.readOr(verdictJson, {});
+  const { replaced, wasEmpty = false } = stored.readOr(verdictJson, {});
   if (replaced === undefined) return null;
   const total = (how: "removed" | "changed") => ({
     count: replaced.reduce((sum, one) => sum + one[how], 0),
@@ -59,5 +63,5 @@ export function removedOf({ verdictJson }: Pick<RestoreRecord, "verdictJson">): 
   const [removed, changed] = [total("removed"), total("changed")];
   const reverted = changed.count === 0 ? "" : `, and reverted ${changed.words}`;
   const text = `The restore removed ${removed.words || "no keys, ACL records or config entries"}${reverted}.`;
-  return { count: removed.count, reverted: changed.count, text };
+  return { count: removed.count, reverted: changed.count, wasEmpty, text };
 }
