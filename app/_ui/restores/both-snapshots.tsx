@@ -9,7 +9,7 @@ import { Way, Ways } from "./ways.tsx";
 
 type Props = { choice: SnapshotChoice; hrefOf: (snapshotId: string) => string };
 
-/** The latest snapshot and the newest complete one. Either loses something, so neither button stands out. */
+/** The latest snapshot and the last complete one. Either loses something, so neither button stands out. */
 export function BothSnapshots({ choice: { latest, complete, reason }, hrefOf }: Props) {
   const now = useNow(60_000);
   const way = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (

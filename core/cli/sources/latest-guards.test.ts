@@ -158,7 +158,7 @@ it.each<[string, Files, number]>([
     { ...days(100, 100, 12, 12), "day-2": withKeys(2, 100).subarray(0, -20) },
     1,
   ],
-])("restore latest stops and names the newest complete archive if %s", async (_, files, day) => {
+])("restore latest stops and names the last complete archive if %s", async (_, files, day) => {
   vi.stubEnv("CONSUL_HTTP_ADDR", "ftp://no address");
   const { code, errors } = await runWith(files, ["restore", "latest", "--in", ".", "--confirm", "dc1"]);
   expect({ code, errors }).toEqual({

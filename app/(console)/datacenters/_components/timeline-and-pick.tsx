@@ -48,7 +48,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
             />
           )}
           {pickedId === toRestore?.complete?.id && (
-            <p className={css.note}>This is the newest complete snapshot. {toRestore.reason}</p>
+            <p className={css.note}>This is the last complete snapshot. {toRestore.reason}</p>
           )}
           {pickedId === null && hasSteps && <NextSteps steps={page.steps} dc={dc} />}
           {pickedId === null && !hasSteps && mustChoose && (

@@ -22,7 +22,7 @@ export function WhichSnapshot({ dc, snapshotId, hasNewServers }: Props) {
   return (
     <Note
       tone={isComplete && choice.pick === "complete" ? "idle" : "warn"}
-      title={`This ${isComplete ? "is" : "isn't"} the newest complete snapshot.`}
+      title={`This ${isComplete ? "is" : "isn't"} the last complete snapshot.`}
       action={
         <Button size="xs" component={Link} href={newRestoreHref(other.id, hasNewServers)}>
           Use the {name} one
