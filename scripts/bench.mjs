@@ -1,7 +1,7 @@
 // npm run bench: measures the figures of docs/benchmarks.md on this host, each against a named alternative.
 // --runs N           rounds per figure (5)
 // --only a,b         of usual, tenfold, take, save, verify, download, upload, restore, preflight, recover, memory, inspect, compare,
-// keys, answers, audit, history, take-over, schedules, copies, crowd, pages, years, live, fleet
+// keys, answers, audit, history, take-over, schedules, copies, crowd, pages, losses, live, fleet
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
 // --quick            a tenth of the sizes: only for work on the benchmark itself
@@ -38,7 +38,7 @@ import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
 import { measureUsual } from "./bench/usual-figures.mjs";
-import { measureYears } from "./bench/year-figures.mjs";
+import { measureLosses } from "./bench/loss-figures.mjs";
 import { appFolder, ensureBuilt } from "./build.mjs";
 import { checkNode } from "./lib/bootstrap.mjs";
 import { bundle, bundleInto } from "./lib/bundle.mjs";
@@ -72,7 +72,7 @@ const names = [
   "copies",
   "crowd",
   "pages",
-  "years",
+  "losses",
   "live",
   "fleet",
 ];
@@ -266,7 +266,7 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
     const options = { ...size, environment: environmentOf(sandbox) };
     await add("A thousand schedules", () => measureSchedules(options));
   }
-  if (wanted("years")) await add("Made-up years", measureYears);
+  if (wanted("losses")) await add("Losses in made-up clusters", measureLosses);
   if (wanted("live"))
     await add("The live check", () =>
       measureLive({ runs, sizes: size.liveKeys, environment: environmentOf(sandbox) }),

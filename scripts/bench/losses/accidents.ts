@@ -1,0 +1,40 @@
+import type { LossKind } from "#core/inspect/changes/names.ts";
+import type { MadeRecord } from "./cluster.ts";
+import type { LifeName } from "./lives.ts";
+
+export type Accident = {
+  lives: readonly LifeName[];
+  deletes: (record: MadeRecord, application: string) => boolean;
+  /** The application is only this old. */
+  ageDays?: number;
+  /** It happened before, and Snapkeep restored the records this long ago. */
+  restoredDaysAgo?: number;
+};
+type Deletes = Accident["deletes"];
+
+const below = (prefix: string): Deletes => ({ name }) => name.startsWith(prefix);
+const itsFolderIn = (parent: string): Deletes => ({ name }, application) => name.startsWith(`${parent}${application}/`);
+const its = (wanted: LossKind): Deletes => ({ kind, name }, application) => kind === wanted && name === application;
+const itsFolder = itsFolderIn("config/");
+const withPreviews = ["previews", "together"] as const;
+
+/** Accidents to the original applications and Vault, of which 95% have to be sent. */
+export const mainAccidents: Record<string, Accident> = {
+  "app's folder": { lives: withPreviews, deletes: itsFolder },
+  "all of Vault": { lives: ["leases", "together"], deletes: below("vault/") },
+  "parent folder": { lives: withPreviews, deletes: below("config/") },
+  "only token": { lives: withPreviews, deletes: its("acl-token") },
+  "only policy": { lives: withPreviews, deletes: its("acl-policy") },
+  "only entry": { lives: withPreviews, deletes: its("config-entry") },
+  "second time": { lives: withPreviews, deletes: itsFolder, restoredDaysAgo: 1 },
+  "third time": { lives: withPreviews, deletes: itsFolder, restoredDaysAgo: 2 },
+};
+
+/** These show the limits of the rule. */
+export const otherAccidents: Record<string, Accident> = {
+  "ten-day-old app": { lives: ["releases", "together"], deletes: itsFolder, ageDays: 10 },
+  "60-day-old app": { lives: withPreviews, deletes: itsFolder, ageDays: 60 },
+  "eleven tenants": { lives: ["tenants leave"], deletes: below("tenants/t1") },
+  "rewritten folder": { lives: ["nightly rewrite", "rewrite, previews"], deletes: itsFolder },
+  "deep app": { lives: ["one deep root"], deletes: itsFolderIn("acme/prod/") },
+};

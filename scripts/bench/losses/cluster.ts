@@ -1,0 +1,59 @@
+// A made-up cluster is a list of records with their lifetimes. Times are hours since its first snapshot.
+import type { LossKind } from "#core/inspect/changes/names.ts";
+
+export const day = 24;
+export const month = 30 * day;
+export const lastHour = 6 * month;
+const foundedAt = -730 * day;
+
+export type Lifetime = { createdAt: number; deletedAt?: number };
+/** The name of a token stands for its permissions. */
+export type MadeRecord = Lifetime & { kind: LossKind; name: string; isRewrittenNightly?: boolean };
+export type Cluster = ReturnType<typeof createCluster>;
+
+export const upTo = (count: number): number[] => [...Array(count).keys()];
+
+export const existsAt = ({ createdAt, deletedAt = Infinity }: Lifetime, hour: number): boolean =>
+  createdAt <= hour && hour < deletedAt;
+
+export function isWorkTime(hour: number): boolean {
+  const ofWeek = (hour - foundedAt) % (7 * day);
+  return ofWeek < 5 * day && ofWeek % day >= 9 && ofWeek % day < 18;
+}
+
+const raftIndexes = new Map<number, number>();
+for (let hour = foundedAt, index = 0; hour <= lastHour; hour += 1) {
+  raftIndexes.set(hour, Math.round(index));
+  index += (isWorkTime(hour) ? 300 : 100) * 2 ** (hour / (365 * day));
+}
+/** The cluster writes three times as much during work, and doubles its writes every year. */
+export const raftIndexAt = (hour: number): number => raftIndexes.get(hour) ?? 0;
+
+/** It starts with 20 applications and Vault's storage, which are between two months and two years old. */
+export function createCluster(seed: number) {
+  const records: MadeRecord[] = [];
+  let random = (seed * 1_103_515_245) % 2_147_483_647;
+
+  function between(least: number, most: number): number {
+    random = (random * 48_271) % 2_147_483_647;
+    return least + (random % (most - least + 1));
+  }
+  const longAgo = (): Lifetime => ({ createdAt: -between(60, 700) * day });
+
+  function addKeys(prefix: string, count: number, lifetime = longAgo()): void {
+    for (const number of upTo(count)) records.push({ kind: "kv", name: `${prefix}${number}`, ...lifetime });
+  }
+  function addApplication(name: string, lifetime = longAgo()): void {
+    addKeys(`config/${name}/`, between(15, 40), lifetime);
+    for (const kind of ["config-entry", "acl-policy", "acl-token"] as const)
+      records.push({ kind, name, ...lifetime });
+  }
+  /** The hours of a job that began months before the first snapshot. */
+  function* every(hours: number): Generator<number> {
+    for (let hour = between(0, hours - 1) - 130 * day; hour < lastHour; hour += hours) yield hour;
+  }
+
+  for (const number of upTo(20)) addApplication(`app-${number}`);
+  for (const folder of ["vault/core/", "vault/sys/policy/", "vault/logical/"]) addKeys(folder, 45);
+  return { records, between, longAgo, addKeys, addApplication, every };
+}

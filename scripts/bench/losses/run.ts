@@ -1,0 +1,43 @@
+// Prints as JSON how often the rule for losses sends ordinary life, and how often it sends an accident.
+import { type Accident, mainAccidents, otherAccidents } from "./accidents.ts";
+import { createCluster, day, lastHour, month, upTo } from "./cluster.ts";
+import { lives } from "./lives.ts";
+import { type Replay, replay } from "./replay.ts";
+
+const seeds = [1, 2, 3, 4, 5];
+const figures: [name: string, text: string][] = [];
+const replays = new Map<string, Replay[]>();
+
+for (const [name, life] of Object.entries(lives)) {
+  const clusters = seeds.map(createCluster);
+  for (const cluster of clusters) life(cluster);
+  const its = await Promise.all(clusters.map(replay));
+  replays.set(name, its);
+  const hours = its.flatMap(({ alertHours }) => alertHours);
+  const first = hours.filter((hour) => hour < month).length / seeds.length;
+  const later = (hours.length / seeds.length - first) / (lastHour / month - 1);
+  figures.push([name, `${first.toFixed(1)} alerts in the first month, then ${later.toFixed(1)} a month`]);
+}
+
+/** The accident happens to four applications of each cluster, at different hours. */
+async function outcomesOn(date: number, accident: Accident, life: string): Promise<boolean[]> {
+  const outcomes: boolean[] = [];
+  for (const { sends } of replays.get(life) ?? [])
+    for (const number of upTo(4))
+      outcomes.push(await sends(accident, `app-${number}`, date * day + 10 + 2 * number));
+  return outcomes;
+}
+
+const share = (outcomes: readonly boolean[]): string =>
+  `${Number(((100 * outcomes.filter(Boolean).length) / outcomes.length).toFixed(1))}%`;
+
+const main: boolean[] = [];
+for (const [name, accident] of Object.entries({ ...mainAccidents, ...otherAccidents }))
+  for (const life of accident.lives) {
+    const byDate = await Promise.all([0, 3, 20, 120].map((date) => outcomesOn(date, accident, life)));
+    if (name in mainAccidents) main.push(...byDate.slice(1).flat());
+    figures.push([`${name}: ${life}`, `sent on day 0, 3, 20 and 120: ${byDate.map(share).join(", ")}`]);
+  }
+figures.push(["original applications and Vault", `sent from day 3: ${share(main)} of ${main.length}`]);
+
+process.stdout.write(`${JSON.stringify({ figures })}\n`);
