@@ -13,6 +13,7 @@ const onBoth = [
   "core/platform/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
   "core/inspect/changes/{changes,growth}",
   "core/inspect/changes/losses/large",
+  "core/inspect/changes/search/ages",
   "core/platform/clusters/seen",
   "core/backup/destinations/{local-archives/remote-only,copying/copies,coverage/coverage,listing/reconcile,expiry/rules,ownership/second-instance}",
   "core/monitoring/datacenters/{fleet,page,year}",

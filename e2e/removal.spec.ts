@@ -15,7 +15,8 @@ function letPass({ dataFolder }: Snapkeep, ms: number): void {
   const columns = {
     Snapshot: ["takenAt", "startedAt"],
     SnapshotChange: ["takenAt", "beforeAt"],
-    Loss: ["startedAt", "grewAt", "snapshotAt", "missingInAt"],
+    Loss: ["startedAt", "grewAt", "snapshotAt", "missingInAt", "alertedAt"],
+    SnapshotAges: ["takenAt"],
   };
   for (const [table, names] of Object.entries(columns))
     for (const name of names) {

@@ -49,7 +49,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByRole("dialog")).toHaveCount(0);
   const { retentions } = await stored<RetentionList>(page, "/api/v1/retention");
-  expect(retentions).toMatchObject([{ datacenter: null, enabled: true, daily: 7, hourly: 48 }]);
+  expect(retentions).toMatchObject([{ datacenter: null, enabled: true, daily: 7, hourly: 96 }]);
 
   await page.getByRole("button", { name: "Actions for dc1" }).click();
   await page.getByRole("menuitem", { name: "Remove schedule…" }).click();

@@ -30,6 +30,7 @@ import {
 import { measureFleet } from "./bench/fleet/figures.mjs";
 import { measureHistory } from "./bench/history-figures.mjs";
 import { measureLive } from "./bench/live-figures.mjs";
+import { measureLosses } from "./bench/loss-figures.mjs";
 import { measureManyKeys, measureMemory, toMemoryRows } from "./bench/memory.mjs";
 import { measurePages } from "./bench/page-figures.mjs";
 import { measurePartialRestore } from "./bench/partial-restore-figures.mjs";
@@ -38,7 +39,6 @@ import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
 import { measureUsual } from "./bench/usual-figures.mjs";
-import { measureLosses } from "./bench/loss-figures.mjs";
 import { appFolder, ensureBuilt } from "./build.mjs";
 import { checkNode } from "./lib/bootstrap.mjs";
 import { bundle, bundleInto } from "./lib/bundle.mjs";

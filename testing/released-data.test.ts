@@ -5,7 +5,7 @@ import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { storedCounts } from "#core/inspect/changes/count-store.ts";
 import { storedCheck } from "#core/inspect/changes/losses/search-store.ts";
-import { storedFalls } from "#core/inspect/changes/losses/store.ts";
+import { storedLostCounts } from "#core/inspect/changes/losses/store.ts";
 import { storedReport } from "#core/inspect/changes/losses/upgrade.ts";
 import { toPaths } from "#core/inspect/changes/rows.ts";
 import { parseKinds } from "#core/inspect/changes/stored-kinds.ts";
@@ -82,7 +82,7 @@ it.each<[string, (text: string) => unknown]>([
   ["SnapshotChange.mostlyInJson", toPaths],
   ["SnapshotChange.removedFromJson", toPaths],
   ["SnapshotChange.countsJson", storedCounts.read],
-  ["Removal.lostJson", storedFalls.read],
+  ["Removal.lostJson", storedLostCounts.read],
   ["LossReport.checkJson", storedCheck.read],
   ["RestorePreflight.linesJson", (linesJson) => storedLines({ linesJson })],
   ["Restore.acceptedJson", (acceptedJson) => acceptedOf({ acceptedJson })],

@@ -28,7 +28,7 @@ export type TestIntervals = {
   archiveChecksEveryMs?: number;
   /** How often to check whether a database backup is due. */
   backupsEveryMs?: number;
-  /** How often to look for live checks that are due. */
+  /** How often to look for live checks and second looks that are due. */
   liveChecksEveryMs?: number;
 };
 

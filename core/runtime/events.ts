@@ -36,6 +36,7 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
   Loss: ["datacenters", "snapshots"],
   // Most writes only renew the time of the check, so its writer announces the others.
   LossReport: [],
+  SnapshotAges: [],
   Passkey: ["account"],
   Recovery: ["recoveries"],
   Restore: ["restores", "snapshots"],

@@ -27,6 +27,7 @@ it("Snapkeep starts with unreadable values, reports them, keeps its snapshots an
     Cluster: ["watched"],
     Snapshot: ["responseHeaders", "meta", "records", "loadProblem", "recordChanges"],
     SnapshotChange: ["kinds", "mostlyIn", "removedFrom", "counts"],
+    SnapshotAges: ["ages", "restored"],
     LossReport: ["check", "found"],
   };
   for (const [table, names] of Object.entries(columns))

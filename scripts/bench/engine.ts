@@ -2,7 +2,7 @@
 // verify, inspect, compare, index, changes, missing, or keys, which also measures the time to open a prefix.
 import { createReadStream, writeFileSync } from "node:fs";
 import { open as openFile } from "node:fs/promises";
-import { findMissingKeys, summarizeChanges } from "#core/engine/archive/changes/index.ts";
+import { findLastHolders, summarizeChanges } from "#core/engine/archive/changes/index.ts";
 import { compareArchives } from "#core/engine/archive/compare/index.ts";
 import { createContentsIndexWriter, openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { inspectArchive, verifyArchive } from "#core/engine/archive/index.ts";
@@ -90,7 +90,7 @@ async function missing() {
   const [before, latest] = [await openIndex(first), await indexOfKeys(0)];
   const all = { keyId: "", text: "", isUtf8: true, isFolder: true };
   const cpuBefore = process.cpuUsage();
-  const { keyPaths } = await findMissingKeys(latest, [
+  const { keyPaths } = await findLastHolders(latest, [
     { source: first, keyPaths: [all], open: async () => before },
   ]);
   return { ok: true, findings: [], keys: keyPaths[0]?.keys, cpuMs: cpuSince(cpuBefore) };

@@ -6,7 +6,10 @@ const figure = (name, text) => ({ name, cells: [name.slice(0, 50), text, "", "",
 
 /** Counts the alerts without an accident, and the accidents that are sent, in made-up clusters. */
 export async function measureLosses() {
-  const { code, output } = await runNode(["--import", "tsx", inRepo("scripts", "bench", "losses", "run.ts")], {});
+  const { code, output } = await runNode(
+    ["--import", "tsx", inRepo("scripts", "bench", "losses", "run.ts")],
+    {},
+  );
   if (code !== 0) throw new Trouble(`The losses could not be simulated:\n${output.slice(-2_000)}`);
   return JSON.parse(output.slice(output.indexOf("{"))).figures.map(([name, text]) => figure(name, text));
 }

@@ -10,7 +10,7 @@ import { findConsul } from "../../testing/consul-binary.mjs";
 import { ApiClient } from "./api-client.mjs";
 import { makeDemoFolder, removeDemoFolder } from "./demo-folder.mjs";
 import { startSnapkeep } from "./demo-server.mjs";
-import { tellStory } from "./demo-story.mjs";
+import { tellStory, writeRoutes } from "./demo-story.mjs";
 import { isPortFree, nextFreePort, wantedAddress } from "./port.mjs";
 import { endOnSignals, start, stopAll } from "./run.mjs";
 import { progress, say, withStep } from "./say.mjs";
@@ -214,9 +214,11 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
   await withStep("Creating the administrator", () =>
     api.post("/api/v1/setup", { setupToken, username, password }).then(() => ""),
   );
-  await takeFirstSnapshots(api, consul.datacenters);
   // The user's own cluster isn't changed.
-  if (!isOnce && consul.consul !== undefined)
+  const hasStory = !isOnce && consul.consul !== undefined;
+  if (hasStory) await writeRoutes(consul.consul);
+  await takeFirstSnapshots(api, consul.datacenters);
+  if (hasStory)
     await withStep("Giving dc1 a past", (step) =>
       tellStory({ api, consul: consul.consul, dataFolder }, (text) => step.detail(text)),
     );

@@ -44,6 +44,14 @@ const days = [
 ];
 
 /**
+ * The first snapshot has to have these keys. Otherwise they are young, and their deletion is only a notice.
+ * @param {{ address: string, token: string }} consul
+ */
+export async function writeRoutes(consul) {
+  await Promise.all(routes.map(([key, value]) => askConsul(consul, "PUT", key, value)));
+}
+
+/**
  * Creates a history for dc1 of the demo: snapshots with changes, copies in a second folder, a drill, and a folder that
  * was deleted and restored. All of it really happens.
  * @param tell gets what is happening now
@@ -57,7 +65,7 @@ export async function tellStory({ api, consul, dataFolder }, tell) {
   const config = { kind: "folder", path: path.join(dataFolder, "second-disk") };
   mkdirSync(config.path, { recursive: true });
   await api.put("/api/v1/destinations", { name: "second disk", config });
-  await write([...routes, ...Object.entries(gateway).map(([key, value]) => [`${folder}${key}`, value])]);
+  await write(Object.entries(gateway).map(([key, value]) => [`${folder}${key}`, value]));
   await take(api, dc, "New payment gateway");
   for (const keys of days) {
     await write(Object.entries(keys));

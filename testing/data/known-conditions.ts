@@ -17,7 +17,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
       ...dc,
       check: { state: "off", checkedAt: null, keys: null, problem: null, notChecked: [] },
       losses: [],
-      removal: null,
+      large: null,
     }),
   },
   oldDatabase: { view: async () => null },

@@ -34,7 +34,7 @@ export const noRules = {
 /** The defaults of a new form. */
 export const usualRules = {
   last: 24,
-  hourly: 48,
+  hourly: 96,
   daily: 30,
   weekly: 12,
   monthly: 12,

@@ -8,7 +8,14 @@ const lost = (group: string, ...ages: number[]): Ages[] => ages.map((age) => ({ 
 /** Two keys of the age 300 are deleted with their folder. Its parent often loses keys of the age 100. */
 async function judge(change: Change) {
   const { history = lost("config/", 100, 100, 100), surviving = ["config/"], added = 0, ...fields } = change;
-  const record: Deleted = { kind: "kv", name: "config/shop/db/url", age: 300, isYoung: false, wasRestored: false, ...fields };
+  const record: Deleted = {
+    kind: "kv",
+    name: "config/shop/db/url",
+    age: 300,
+    isYoung: false,
+    wasRestored: false,
+    ...fields,
+  };
   const { isExcused, ages } = await judgeByAge([[record], [record]], {
     history,
     survives: (folder) => surviving.includes(folder),
@@ -16,6 +23,8 @@ async function judge(change: Change) {
   });
   return { isExcused: isExcused(record), ages };
 }
+
+const expiring = { isYoung: true, wasRestored: true, history: lost("config/ restored", 0, 0, 0) };
 
 it.each<[string, boolean, Change]>([
   ["is three times as old as usual", true, {}],
@@ -30,6 +39,8 @@ it.each<[string, boolean, Change]>([
   ["is of a type with such a history", true, { kind: "acl-role", history: lost("acl-role", 100, 100, 100) }],
   ["is young", true, { history: [], isYoung: true }],
   ["is young because it was restored", false, { isYoung: true, wasRestored: true }],
+  ["was restored, in a folder that keeps losing such keys", true, { ...expiring, name: "config/lease" }],
+  ["was restored, and goes with its own folder below that one", false, expiring],
   ["was replaced", true, { history: [], added: 2 }],
   ["was replaced by fewer", false, { history: [], added: 1 }],
   ["was replaced where only young keys go", false, { age: 301, added: 2 }],

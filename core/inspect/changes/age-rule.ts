@@ -1,6 +1,7 @@
 // Decides which deletions reach a person. It reads nothing itself, so the bench runs it over made-up months.
 import { dayMs } from "#core/kernel/durations.ts";
 import type { LossKind } from "./names.ts";
+import { remembered } from "./remembered.ts";
 import { folderOf } from "./routine.ts";
 import { fewerLeast } from "./rule.ts";
 
@@ -12,6 +13,11 @@ const snapshotsLeast = 3;
 const ageFactor = 3;
 /** Bounds what is stored for one snapshot. */
 const groupsMax = 100;
+/**
+ * Marks a surviving folder that has lost restored keys. After three such alerts without another restore, their age counts
+ * again. Otherwise Vault's leases would raise an alert every hour after a wipe was restored.
+ */
+const restoredMark = " restored";
 
 export type Deleted = {
   kind: LossKind;
@@ -53,52 +59,71 @@ export async function judgeByAge(
   deleted: AsyncIterable<readonly Deleted[]> | Iterable<readonly Deleted[]>,
   { history, survives, addedTo }: Surroundings,
 ): Promise<{ isExcused: (record: Deleted) => boolean; ages: Ages }> {
+  const usualAgeOf = remembered((group: string) => usualAgeIn(history, group));
   const groupOf = (record: Deleted): string =>
     groupsOf(record).find((group) => !isFolder(group) || survives(group)) ?? "";
-  const groups = new Map<string, { oldest: number; oldCount: number }>();
+  const isProtected = (record: Deleted, group: string): boolean =>
+    record.wasRestored && !(isOwnFolder(record, group) && usualAgeOf(group + restoredMark) !== null);
+
+  const groups = new Map<string, Tally>();
   for await (const batch of deleted)
     for (const record of batch) {
-      if (record.wasRestored) continue;
-      const name = groupOf(record);
-      const group = groups.get(name) ?? { oldest: 0, oldCount: 0 };
-      group.oldest = Math.max(group.oldest, record.age ?? 0);
-      if (!record.isYoung) group.oldCount += 1;
-      groups.set(name, group);
+      const group = groupOf(record);
+      const tally = groups.get(group) ?? { oldest: 0, oldCount: 0, restoredCount: 0 };
+      groups.set(group, tally);
+      if (record.wasRestored && isOwnFolder(record, group)) tally.restoredCount += 1;
+      if (isProtected(record, group)) continue;
+      tally.oldest = Math.max(tally.oldest, record.age ?? 0);
+      if (!record.isYoung) tally.oldCount += 1;
     }
 
-  const usualAges = usualAgesIn(history);
   const replaced = new Set<string>();
-  for (const [name, { oldCount }] of groups) {
-    if (oldCount === 0 || !isFolder(name) || usualAges.has(name)) continue;
-    if ((await addedTo(name)) >= oldCount) replaced.add(name);
+  for (const [group, { oldCount }] of groups) {
+    if (oldCount === 0 || !isFolder(group) || usualAgeOf(group) !== null) continue;
+    if ((await addedTo(group)) >= oldCount) replaced.add(group);
   }
 
-  const taught = [...groups]
-    .filter(([, { oldest }]) => oldest > 0)
-    .sort(([, a], [, b]) => b.oldCount - a.oldCount)
-    .slice(0, groupsMax);
   return {
-    ages: Object.fromEntries(taught.map(([name, { oldest }]) => [name, oldest])),
+    ages: toAges(groups),
     isExcused(record) {
-      if (record.wasRestored) return false;
-      if (record.isYoung) return true;
       const group = groupOf(record);
-      const usualAge = usualAges.get(group);
-      if (usualAge === undefined) return replaced.has(group);
+      if (isProtected(record, group)) return false;
+      if (record.isYoung) return true;
+      const usualAge = usualAgeOf(group);
+      if (usualAge === null) return replaced.has(group);
       return record.age !== null && record.age <= ageFactor * usualAge;
     },
   };
 }
 
+type Tally = { oldest: number; oldCount: number; restoredCount: number };
+
+function toAges(groups: ReadonlyMap<string, Tally>): Ages {
+  const ages: Record<string, number> = {};
+  const largest = [...groups].sort(([, a], [, b]) => b.oldCount - a.oldCount).slice(0, groupsMax);
+  for (const [group, { oldest, restoredCount }] of largest) {
+    if (oldest > 0) ages[group] = oldest;
+    if (restoredCount >= fewerLeast) ages[group + restoredMark] = 0;
+  }
+  return ages;
+}
+
+/** Takes back what a snapshot has taught about some groups. */
+export const withoutGroups = (ages: Ages, isDropped: (group: string) => boolean): Ages =>
+  Object.fromEntries(
+    Object.entries(ages).filter(
+      ([name]) => !isDropped(name.endsWith(restoredMark) ? name.slice(0, -restoredMark.length) : name),
+    ),
+  );
+
+const isOwnFolder = ({ name }: Deleted, group: string): boolean =>
+  isFolder(group) && group === folderOf(name);
+
 /** The folder of all keys doesn't count: it always survives, and new keys anywhere would excuse any deletion. */
 const isFolder = (group: string): boolean => group.endsWith("/");
 
-/** For each group, the highest age that it has lost in three snapshots. */
-function usualAgesIn(history: readonly Ages[]): Map<string, number> {
-  const highest = new Map<string, number[]>();
-  for (const ages of history)
-    for (const [group, age] of Object.entries(ages))
-      highest.set(group, [...(highest.get(group) ?? []), age].sort((a, b) => b - a).slice(0, snapshotsLeast));
-  const often = [...highest].filter(([, ages]) => ages.length === snapshotsLeast);
-  return new Map(often.map(([group, ages]) => [group, Math.min(...ages)]));
+/** The highest age that a group has lost in three snapshots, or null. */
+function usualAgeIn(history: readonly Ages[], group: string): number | null {
+  const ages = history.map((one) => one[group]).filter((age) => age !== undefined);
+  return ages.sort((a, b) => b - a)[snapshotsLeast - 1] ?? null;
 }

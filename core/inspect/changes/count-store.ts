@@ -17,7 +17,8 @@ const isCounted = `change."isTaken" AND change."countsJson" IS NOT NULL`;
 const isKept = `EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = change."id" AND "Snapshot"."state" = 'verified')`;
 /** What a large loss has left is the reference for the next one, unless the records have come back. */
 const isUsual = `(change."removalId" IS NULL OR EXISTS (SELECT 1 FROM "Loss"
-  WHERE "Loss"."id" = change."removalId" AND ("Loss"."endedAt" IS NULL OR "Loss"."markedBy" IS NOT NULL)))`;
+  WHERE "Loss"."id" = change."removalId" AND "Loss"."largeUntil" IS NULL
+    AND ("Loss"."endedAt" IS NULL OR "Loss"."markedBy" IS NOT NULL)))`;
 const newestChangeFirst = `ORDER BY change."takenAt" DESC, change."id" DESC`;
 
 const countedSql = (dialect: SqlDialect, condition: string) => `

@@ -12,7 +12,7 @@ const snapshotsMax = 2_000;
 const removalsMax = 200;
 
 export type Good = Awaited<ReturnType<ChangeStore["goodOf"]>>[number];
-export type Looked = {
+export type EarlierSnapshots = {
   latest: Good;
   /** null: its index can't be read. */
   openLatest: () => Promise<ContentsIndex | null>;
@@ -41,7 +41,7 @@ export function createEarlierSnapshots(deps: IndexAccess & { store: ChangeStore 
   const { store } = deps;
   const open = (snapshot: Good) => () => openIndexOf(deps, snapshot);
 
-  return async (filter: ChangeFilter & Datacenter): Promise<Looked | null> => {
+  return async (filter: ChangeFilter & Datacenter): Promise<EarlierSnapshots | null> => {
     const removals = await store.removals(filter, removalsMax);
     const good = await store.goodOf(filter, removals.length === 0 ? 2 : snapshotsMax);
     const latest = good[0];

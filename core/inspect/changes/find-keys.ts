@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { findMissingKeys, type KeyPath } from "#core/engine/archive/changes/index.ts";
+import { findLastHolders, type KeyPath } from "#core/engine/archive/changes/index.ts";
 import {
   type ContentsIndex,
   ContentsIndexError,
@@ -11,7 +11,12 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "./contract.ts";
-import { createEarlierSnapshots, type IndexAccess, type Looked, toHeldBy } from "./earlier-snapshots.ts";
+import {
+  createEarlierSnapshots,
+  type EarlierSnapshots,
+  type IndexAccess,
+  toHeldBy,
+} from "./earlier-snapshots.ts";
 import { bestKeysFirst } from "./names.ts";
 import type { ChangeStore } from "./store.ts";
 
@@ -35,11 +40,11 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
 
   async function hitsOf(
     latest: ContentsIndex,
-    earlier: Looked["earlier"],
+    earlier: EarlierSnapshots["earlier"],
     search: Search,
   ): Promise<KeyPath[]> {
     const hits = new Map<string, KeyPath>();
-    const look = async (index: ContentsIndex, prefix: Uint8Array, pattern: string) => {
+    const searchIn = async (index: ContentsIndex, prefix: Uint8Array, pattern: string) => {
       if (hits.size >= search.limit || clock.monotonicMs() > search.untilMs) return;
       const { items } = await index.kv.search({ prefix, pattern, limit: keysMax, budgetMs: searchMs });
       for (const item of items) {
@@ -50,22 +55,23 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     const isPattern = /[*?]/.test(search.q);
     const anywhere = isPattern ? search.q : `*${search.q.replaceAll("\\", "\\\\")}*`;
     const all = new Uint8Array();
-    if (!isPattern) await look(latest, Buffer.from(search.q), "");
-    await look(latest, all, anywhere);
+    if (!isPattern) await searchIn(latest, Buffer.from(search.q), "");
+    await searchIn(latest, all, anywhere);
     for (const { keyPaths, open } of earlier.slice(0, earlierMax)) {
       const index = hits.size >= search.limit ? null : await open();
       if (index === null) continue;
-      for (const { keyId } of keyPaths) await look(index, Buffer.from(keyId, "base64url"), anywhere);
+      for (const { keyId } of keyPaths) await searchIn(index, Buffer.from(keyId, "base64url"), anywhere);
     }
     return [...hits.values()];
   }
 
   async function findIn(dc: Datacenter, search: Search, reach: Reach): Promise<FoundKey[]> {
     const since = new Date(clock.nowMs() - removedWithinMs);
-    const looked = await earlierOf({ ...dc, reach, since });
-    const latest = await looked?.openLatest();
-    if (looked === null || latest === undefined || latest === null) return [];
-    const earlier = looked.uncompared === null ? looked.earlier : [looked.uncompared, ...looked.earlier];
+    const snapshots = await earlierOf({ ...dc, reach, since });
+    const latest = await snapshots?.openLatest();
+    if (snapshots === null || latest === undefined || latest === null) return [];
+    const earlier =
+      snapshots.uncompared === null ? snapshots.earlier : [snapshots.uncompared, ...snapshots.earlier];
     const hits = await hitsOf(latest, earlier, search);
     const rows: FoundKey[] = [];
     for (const hit of hits) rows.push({ ...dc, ...hit, missing: await missingOf(hit, latest, earlier) });
@@ -107,15 +113,15 @@ function toHit({ keyId, text, isUtf8 }: KvEntry, q: string): KeyPath {
 async function missingOf(
   hit: KeyPath,
   latest: ContentsIndex,
-  earlier: Looked["earlier"],
+  earlier: EarlierSnapshots["earlier"],
 ): Promise<FoundKey["missing"]> {
   const touches = ({ text, isFolder }: KeyPath) =>
     (isFolder && hit.text.startsWith(text)) || (hit.isFolder ? text.startsWith(hit.text) : text === hit.text);
-  const looks = earlier
+  const holders = earlier
     .filter(({ keyPaths }) => keyPaths.some(touches))
     .slice(0, earlierMax)
     .map((one) => ({ ...one, keyPaths: [hit] }));
-  const [loss] = (await findMissingKeys(latest, looks, comparedMax)).keyPaths;
+  const [loss] = (await findLastHolders(latest, holders, comparedMax)).keyPaths;
   if (loss === undefined) return null;
   const { keys, of, source, lastIndex } = loss;
   return { keys, of, last: { ...toHeldBy(source), raftIndex: lastIndex } };

@@ -28,6 +28,8 @@ export const missingPart = z.object({
   of: z.number(),
   /** The first 20 names. */
   names: z.array(z.string()),
+  /** Only for nodes and services: most were registered by agents, which remove them again after a restore. */
+  isOfAgents: z.boolean().optional(),
   /** Empty for nodes and services, which only a full restore writes. */
   selections: z.array(missingSelection),
 });
@@ -44,6 +46,14 @@ export const loss = z.object({
   parts: z.array(missingPart),
   /** The innermost folder that contains all its keys. null if there is none, or if no key is missing. */
   folder: z.string().nullable(),
+  /** What was removed at first. It is only set after some of the records have come back. */
+  original: z
+    .object({
+      count: z.number(),
+      folder: z.string().nullable(),
+      parts: z.array(missingPart.omit({ selections: true })),
+    })
+    .optional(),
   /** The last snapshot that has all of it. */
   snapshot: heldBy,
   /** False if that snapshot was deleted or is damaged. */
@@ -54,8 +64,9 @@ export const loss = z.object({
   firstSeenAt: z.string(),
   /** The first snapshot without them. null: they were removed after the latest snapshot. */
   missingIn: heldBy.nullable(),
+  /** By what is still missing. */
   severity: z.enum(["notice", "warning", "critical"]),
-  /** Whether it makes the headline. A notice does so for three days, if it has ten records or more. */
+  /** Whether the verdict names it: a critical loss always, and a warning or a notice of ten records for three days. */
   leads: z.boolean(),
   /** It is in a watched folder, or a large part of the datacenter. */
   isCritical: z.boolean(),
@@ -81,7 +92,7 @@ export const liveState = z.object({
   clusterId: z.string(),
   datacenter: z.string(),
   check: liveCheck,
-  /** The most severe first, then the newest. A failed check leaves them as they were last seen. */
+  /** Those that lead come first, then the most severe, then the newest. A failed check leaves them as they were last seen. */
   losses: z.array(loss),
   /** The latest large loss, as `/removals` shows it. */
   removal: removal.nullable(),

@@ -31,7 +31,7 @@ export type References = {
 /** The percentage of the recent count up to which a type counts as wiped out. */
 const wipedPercent = 10;
 /** Fleets scale down by nine tenths every night, so only the month's counts say what is usual for them. */
-const scaling: readonly string[] = ["nodes", "services"];
+export const scaling: readonly string[] = ["nodes", "services"];
 
 /**
  * Finds the types that lack at least ten records, and that have a tenth of the recent number at most, less than the

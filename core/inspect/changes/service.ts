@@ -6,8 +6,8 @@ import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import type { IndexAccess } from "./earlier-snapshots.ts";
 import { createKeyFinder } from "./find-keys.ts";
 import type { LossReports } from "./losses/reports.ts";
-import { createMissingKeys } from "./missing-keys.ts";
 import { toBars, toChange } from "./rows.ts";
+import { createStillMissing } from "./still-missing.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { createFolderSuggestions } from "./suggest-folders.ts";
 
@@ -19,12 +19,12 @@ const unitMs = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_0
 export function createChangeService(
   deps: IndexAccess & {
     store: ChangeStore;
-    losses: Pick<LossReports, "openRemoval">;
+    losses: Pick<LossReports, "openRemovals">;
     clock: Clock;
   },
 ) {
   const { store, losses, clock } = deps;
-  const findMissing = createMissingKeys(deps);
+  const findMissing = createStillMissing(deps);
   const findKeys = createKeyFinder(deps);
 
   async function toChanges(rows: readonly ChangeRecord[]): Promise<SnapshotChange[]> {
@@ -46,7 +46,7 @@ export function createChangeService(
       const filter = { clusterId, datacenter, reach, since: sinceOf(input.since, clock.nowMs()) };
       const found = await store.page(filter, readTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(found, limit, ({ takenAt }) => takenAt);
-      const removal = await losses.openRemoval(filter);
+      const [removal = null] = await losses.openRemovals(filter);
       const page = { rows: await toChanges(rows), nextCursor, waiting: await store.waiting(filter), removal };
       const nothing = { missing: null, bars: [] };
       if (clusterId === undefined || datacenter === undefined || cursor !== undefined)

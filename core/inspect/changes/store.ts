@@ -200,6 +200,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     waiting: (filter: ChangeFilter) =>
       prisma.snapshot.count({ where: { AND: [whereOf(filter), withinReach(filter.reach), uncompared] } }),
 
+    removeAgesBefore: (at: Date) => prisma.snapshotAges.deleteMany({ where: { takenAt: { lt: at } } }),
     /** Deletes the changes of snapshots that no longer exist. */
     removeBefore: (at: Date) =>
       prisma.$executeRawUnsafe(

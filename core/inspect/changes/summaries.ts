@@ -14,6 +14,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { learnedMs } from "./age-rule.ts";
 import { usualPeriod } from "./rule.ts";
 import type { ChangeStore, Waiting } from "./store.ts";
 import { toKindsJson } from "./stored-kinds.ts";
@@ -165,8 +166,12 @@ export function createSummaries(deps: SummariesDeps) {
     if (!isNews && unreadable.size === 0) return;
     if (await isAllRestoring()) return;
     isNews = false;
-    await work();
+    await work().catch((error: unknown) => {
+      isNews = true;
+      throw error;
+    });
     await store.removeBefore(longAgo(clock, keptMs));
+    await store.removeAgesBefore(longAgo(clock, learnedMs));
   }
 
   const rounds = createRounds(runRound, {

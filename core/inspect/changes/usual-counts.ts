@@ -3,7 +3,7 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
-import { reasonOf } from "./losses/loss.ts";
+import { isLarge, reasonOf, type StoredLoss, wasLargeAt } from "./losses/loss.ts";
 import type { LossStore } from "./losses/store.ts";
 import {
   hasUsual,
@@ -12,6 +12,7 @@ import {
   type Lost,
   type Reason,
   referencesAt,
+  scaling,
   usualPeriod,
 } from "./rule.ts";
 
@@ -25,12 +26,20 @@ export type OwnWrites = {
   deletions: readonly { at: Date; snapshotId: string; count: number }[];
 };
 
+/** A fleet that has come back without a restore was only scaled down, and can do that again. */
+const scaledDownTo = ({ lostCounts, counts }: StoredLoss): RecordCounts =>
+  Object.fromEntries(
+    lostCounts
+      .filter(({ name }) => scaling.includes(name))
+      .map(({ name, left }) => [name, counts[name] ?? left]),
+  );
+
 export type UsualCounts = ReturnType<typeof createUsualCounts>;
 
 /** Reads how many records a datacenter usually has, and which snapshot still has them. */
 export function createUsualCounts(deps: {
   store: CountStore;
-  losses: Pick<LossStore, "lowering">;
+  losses: Pick<LossStore, "largeSince" | "lowering">;
   contents: Pick<ContentsService, "openWhole">;
   ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
 }) {
@@ -51,11 +60,18 @@ export function createUsualCounts(deps: {
     const span = { since, until: at, restoreId: restored?.id ?? "" };
     const recent = await store.history(dc, span);
     const older = await store.latestUntil(dc, since);
-    const history = [...recent, ...older];
+    const over = (await deps.losses.largeSince(dc, since)).filter(
+      (loss) => loss.endedAt !== null || !isLarge(loss),
+    );
+    // A summary that was written after its search doesn't name the loss that it shows.
+    const history = [...recent, ...older].filter(({ atMs }) => !over.some((loss) => wasLargeAt(loss, atMs)));
     const losses = await deps.losses.lowering(dc, since);
     const reasons: Reason[] = [
       ...undone.map(({ at, removed }) => ({ atMs: at.getTime(), fewer: removed })),
       ...losses.map(reasonOf),
+      ...over
+        .filter(({ restoredBy }) => restoredBy === null)
+        .map((loss) => ({ atMs: at.getTime(), most: scaledDownTo(loss) })),
     ];
     for (const { at, snapshotId, count } of deletions) {
       const least = (await countsOf(snapshotId)) ?? {};
@@ -82,13 +98,13 @@ export function createUsualCounts(deps: {
   }
 
   /** The last snapshot before a drain: one with the whole usual number, unless that is a day older than a nearly full one. */
-  async function findBefore(dc: Datacenter, falls: readonly Lost[], until: Date) {
+  async function findBefore(dc: Datacenter, lostCounts: readonly Lost[], until: Date) {
     let full: CountedSnapshot | null = null;
     for await (const one of store.kept(dc)) {
       if (one.atMs > until.getTime()) continue;
       if (full !== null && full.atMs - one.atMs > dayMs) break;
-      if (falls.every(({ name, usual }) => (one.counts[name] ?? usual) >= usual)) return one;
-      if (falls.every(({ name, usual }) => isFull(one.counts[name] ?? usual, usual))) full ??= one;
+      if (lostCounts.every(({ name, usual }) => (one.counts[name] ?? usual) >= usual)) return one;
+      if (lostCounts.every(({ name, usual }) => isFull(one.counts[name] ?? usual, usual))) full ??= one;
     }
     return full;
   }

@@ -1,4 +1,4 @@
-import { findMissingKeys } from "#core/engine/archive/changes/index.ts";
+import { findLastHolders } from "#core/engine/archive/changes/index.ts";
 import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import type { HistoryStep, KeyHistory } from "./contract.ts";
 import { type FolderState, findWrites, smallFolderKeys, sumOfIndexes } from "./folder-writes.ts";
@@ -84,7 +84,7 @@ async function lossOf(
     }));
   const index = earlier.length === 0 ? null : await openOf(latest.snapshotId);
   if (index === null) return null;
-  const [loss] = (await findMissingKeys(index, earlier)).keyPaths;
+  const [loss] = (await findLastHolders(index, earlier)).keyPaths;
   return loss === undefined ? null : { keys: loss.keys, of: loss.of, last: loss.source };
 }
 

@@ -1,4 +1,4 @@
-import { isLarge, missingWords, type StoredLoss } from "#core/inspect/changes/index.ts";
+import { isLarge, isNews, lossKeptMs, missingWords, type StoredLoss } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
@@ -26,9 +26,11 @@ export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "
       const { clusterId, clusterName, datacenter } = dc;
       // The key stays the same if the loss becomes large.
       const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
-      if (!loss.isSeenTwice || loss.level === "small") return [{ key, said: "as before" }];
+      if (!loss.isSeenTwice) return [{ key, said: "as before" }];
+      // A notice opens no incident, so nothing has to be closed after three days.
+      if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isNews(loss, known.nowMs))) return [];
       const said = {
-        severity: loss.level,
+        severity: loss.currentLevel,
         title: `${nameOf(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${missingWords(loss)}.`,
         detail: detailOf(loss),
         action: link("Open", datacenterHref(dc)),
@@ -43,20 +45,29 @@ export const afterLoss: OutcomeRule = async ({ key }, { ask }) => {
   // It was forgotten after 30 days, and its records may still be missing.
   if (loss === null) return { why: null };
   if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.` };
-  return { why: loss.endedAt === null ? "All but a few of the records are back." : "The records are back." };
+  if (loss.endedAt !== null) return { why: "The records are back." };
+  const why =
+    loss.currentLevel === "small"
+      ? "Too little is missing now for an alert"
+      : "This alert closes after three days";
+  return { why: `${why}, but ${loss.datacenter} still lacks ${missingWords(loss)}. ${holdWords(loss)}` };
 };
 
-function detailOf({
-  snapshotAt,
-  startedAt,
-  isRestorable,
-  level,
-}: StoredLoss & { isRestorable: boolean }): string {
-  const seen = utc(startedAt.toISOString());
+type AlertedLoss = StoredLoss & { isRestorable: boolean };
+
+function holdWords({ snapshotAt, isRestorable, level, grewAt }: AlertedLoss): string {
   if (snapshotAt === null || !isRestorable)
-    return `They were removed before ${seen}. The last snapshot that had them was deleted or is damaged.`;
-  const taken = utc(snapshotAt.toISOString());
-  const kept =
-    level === "critical" ? "until the records are back or you mark the loss as intended" : "for 30 days";
-  return `They were removed between ${taken} and ${seen}. The snapshot of ${taken} is the last one that has them. Snapkeep keeps it ${kept}.`;
+    return "The last snapshot that had them was deleted or is damaged.";
+  const until =
+    level === "critical"
+      ? "the records are back or you mark the loss as intended"
+      : utc(new Date(grewAt.getTime() + lossKeptMs).toISOString());
+  return `The snapshot of ${utc(snapshotAt.toISOString())} is the last one that has them. Snapkeep keeps it until ${until}.`;
+}
+
+function detailOf(loss: AlertedLoss): string {
+  const seen = utc(loss.startedAt.toISOString());
+  const when =
+    loss.snapshotAt === null ? `before ${seen}` : `between ${utc(loss.snapshotAt.toISOString())} and ${seen}`;
+  return `They were removed ${when}. ${holdWords(loss)}`;
 }

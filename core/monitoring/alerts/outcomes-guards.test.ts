@@ -106,6 +106,8 @@ const lossRow = (loss: object): Row => ({
         id: "l-1",
         isSeenTwice: true,
         level: "critical",
+        currentLevel: "critical",
+        largeUntil: null,
         startedAt: new Date(nowMs),
         snapshotAt: null,
         ...loss,
@@ -145,8 +147,8 @@ const table: Record<ConditionName, Row[]> = {
       ends: { ...works, "all die": [down, "stays"], "they can't be read": [rejected, "stays"] },
     },
   ],
-  removal: [lossRow({ parts: [], falls: [{ name: "keys", usual: 60, left: 0 }] })],
-  loss: [lossRow({ parts: [{ kind: "acl-policy", count: 12, place: null }], falls: [] })],
+  removal: [lossRow({ parts: [], lostCounts: [{ name: "keys", usual: 60, left: 0 }] })],
+  loss: [lossRow({ parts: [{ kind: "acl-policy", count: 12, place: null }], lostCounts: [] })],
   size: [
     {
       fault: { facts: { sizes: [2e10, 2e9, 2e9, 2e9, 2e9] } },

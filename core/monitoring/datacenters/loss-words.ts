@@ -1,12 +1,12 @@
-import { type Loss, lossWords, type Removal } from "#core/inspect/changes/contract.ts";
-import { lostWords } from "#core/inspect/changes/index.ts";
+import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { allOf } from "#core/kernel/words.ts";
 import { plannedKeysMax } from "#core/restore/partial/names.ts";
 import type { DatacenterAction, Phrase } from "./contract.ts";
 import { named, say } from "./phrase.ts";
 
 /** `payments/routes/ and 1 ACL policy` if the whole folder is gone, otherwise `12 keys in payments/`. */
-export function lossPhrase({ parts, folder }: Loss): Phrase {
+export function lossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Phrase {
   const keys = parts.filter(({ kind }) => kind === "kv");
   const others = parts.filter(({ kind }) => kind !== "kv").map((part) => lossWords([part]));
   const [largest] = keys;
@@ -26,16 +26,20 @@ export function lossPhrase({ parts, folder }: Loss): Phrase {
 const restWords = (rest: readonly string[]): string =>
   rest.length === 0 ? "" : `${rest.length === 1 ? " and" : ","} ${allOf(rest)}`;
 
-export const removalText = ({ lost }: Removal): string =>
-  lostWords(lost.map(({ what, usual, left }) => ({ name: what, usual, left })));
-
 export const restoreAll = (snapshotId: string): DatacenterAction => ({
   kind: "restoreAll",
   label: "Restore everything…",
   snapshotId,
 });
 
-/** The smallest restore that helps comes first. Only a full one writes nodes and services. */
+/** An agent removes what a restore writes for its node, so only its own registration helps. */
+export function agentAdvice({ parts }: Loss): string {
+  const theirs = parts.filter(({ isOfAgents }) => isOfAgents);
+  if (theirs.length === 0) return "";
+  return `Register the ${lossWords(theirs)} again through their agents. After a restore, Consul would remove them again.`;
+}
+
+/** The smallest restore that helps comes first. Only a full one writes the nodes and services that have no agent. */
 export function restoreActions({
   parts,
   selections,
@@ -45,20 +49,23 @@ export function restoreActions({
 }: Loss): DatacenterAction[] {
   if (!isRestorable) return [];
   const planned = parts.filter((part) => part.selections.length > 0);
-  if (selections.length === 0 || count > plannedKeysMax) return [restoreAll(snapshotId)];
+  const needsFull = parts.some((part) => part.selections.length === 0 && !part.isOfAgents);
+  const full = needsFull ? [restoreAll(snapshotId)] : [];
+  if (selections.length === 0) return full;
+  if (count > plannedKeysMax) return [restoreAll(snapshotId)];
   const part = {
     kind: "restorePart",
     label: `Restore ${lossWords(planned)}…`,
     snapshotId,
     selections,
   } as const;
-  return planned.length < parts.length ? [part, restoreAll(snapshotId)] : [part];
+  return [part, ...full];
 }
 
-export function intendedAction(one: Loss | Removal): DatacenterAction {
+export function intendedAction(one: Loss | LargeLoss): DatacenterAction {
   const facts =
     "parts" in one
       ? { count: one.count, what: lossWords(one.parts), isRemoval: one.removalId !== null }
-      : { count: null, what: removalText(one), isRemoval: true };
+      : { count: null, what: one.words, isRemoval: true };
   return { kind: "intended", label: "Mark as intended…", id: one.id, ...facts };
 }

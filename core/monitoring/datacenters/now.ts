@@ -1,14 +1,14 @@
 import { lossWords } from "#core/inspect/changes/contract.ts";
+import { isEnterprise } from "#core/kernel/consul-version.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { serverName } from "#core/platform/clusters/names.ts";
 import type { LiveState } from "./contract.ts";
-import { removalText } from "./loss-words.ts";
 import { sentences } from "./phrase.ts";
 import { type Quorum, serversOf, votersOf } from "./quorum.ts";
-import type { Situation } from "./situation.ts";
+import { leadingLoss, type Situation } from "./situation.ts";
 
 type Words = Pick<LiveState, "tone" | "title" | "detail">;
 
@@ -24,8 +24,19 @@ export function nowOf(all: Situation): LiveState {
     } as const;
     return { ...common, ...words, checkedAt: health.checkedAt };
   }
-  if (health.state !== "no_leader")
-    return { ...common, ...checkWords(all), keys: live.check.keys, checkedAt: live.check.checkedAt };
+  if (health.state !== "no_leader") {
+    const words = checkWords(all);
+    const limit = isEnterprise(health.consulVersion)
+      ? "Snapkeep checks the default namespace for losses, but no other namespaces or partitions."
+      : "";
+    return {
+      ...common,
+      ...words,
+      detail: sentences(words.detail, limit),
+      keys: live.check.keys,
+      checkedAt: live.check.checkedAt,
+    };
+  }
   const servers = quorum === null ? [] : serversOf(quorum);
   return { ...common, ...quorumWords(quorum), servers, checkedAt: quorum?.askedAt ?? health.checkedAt };
 }
@@ -37,7 +48,7 @@ function quorumWords(quorum: Quorum | null): Words {
   return { tone: "bad", title, detail: `A leader needs ${needed}.` };
 }
 
-function checkWords({ live: { check, losses, removal }, lastGood, nowMs }: Situation): Words {
+function checkWords({ live: { check, losses, large }, lastGood, nowMs }: Situation): Words {
   const detail = check.problem ?? "";
   // Other losses aren't added to the one that leads, so that the count is that of the headline.
   const counted = losses[0]?.leads ? losses.slice(0, 1) : losses;
@@ -50,15 +61,14 @@ function checkWords({ live: { check, losses, removal }, lastGood, nowMs }: Situa
         ? "is missing"
         : "are missing"
       : `${isOne ? "was" : "were"} missing when last seen`;
-    const isBad = removal !== null || losses.some((loss) => loss.isCritical);
-    const tone = isBad ? "bad" : losses.some((loss) => loss.leads) ? "warning" : "neutral";
+    const isBad = large !== null || losses.some((loss) => loss.isCritical);
+    const tone = isBad ? "bad" : leadingLoss({ check, losses, large }) ? "warning" : "neutral";
     const others = losses.length - counted.length;
     const more =
       others === 0 ? "" : `The timeline also has ${countOf(others, "other loss", "other losses")}.`;
     return { tone, title: `${lossWords(parts)} ${verb}`, detail: sentences(detail, more) };
   }
-  if (removal !== null)
-    return { tone: "bad", title: `The latest snapshot lacks ${removalText(removal)}`, detail };
+  if (large !== null) return { tone: "bad", title: `The latest snapshot lacks ${large.words}`, detail };
   if (check.state === "off")
     return {
       tone: "neutral",

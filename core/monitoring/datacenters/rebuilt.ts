@@ -1,8 +1,8 @@
-import { type Loss, lossWords, type Removal } from "#core/inspect/changes/contract.ts";
+import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
-import { removalText } from "./loss-words.ts";
 import type { Situation } from "./situation.ts";
 
 type SnapshotMoment = { snapshotId: string; takenAt: string };
@@ -11,7 +11,7 @@ type SnapshotMoment = { snapshotId: string; takenAt: string };
 export type Rebuild = {
   snapshot: SnapshotMoment;
   /** What the servers lack. null: they reject the token, as the old ones would after it was deleted. */
-  lacking: { words: string; loss: Loss | Removal } | null;
+  lacking: { words: string; loss: Loss | LargeLoss } | null;
 };
 
 export const restoreOntoLabel = "Restore onto new servers…";
@@ -42,11 +42,11 @@ export function rebuildOf(all: Situation): Rebuild | null {
 /** Finds data that only the old servers had. A small datacenter can lose all its keys without a large loss. */
 function emptiedBefore(
   newServersSince: string | undefined,
-  { removal, losses, check }: Situation["live"],
+  { large, losses, check }: Situation["live"],
 ): Rebuild | null {
   const isOfOldServers = ({ takenAt }: SnapshotMoment) => takenAt < (newServersSince ?? "");
-  if (removal?.lastFull && isOfOldServers(removal.lastFull))
-    return { snapshot: removal.lastFull, lacking: { words: removalText(removal), loss: removal } };
+  if (large?.snapshot && isOfOldServers(large.snapshot))
+    return { snapshot: large.snapshot, lacking: { words: large.words, loss: large } };
   if (check.keys !== 0) return null;
   const loss = losses.find(
     (one) => one.isRestorable && one.selections.length > 0 && isOfOldServers(one.snapshot),

@@ -1,4 +1,5 @@
-import type { LiveState, Loss } from "#core/inspect/changes/contract.ts";
+import type { Loss } from "#core/inspect/changes/contract.ts";
+import type { LossState } from "#core/inspect/changes/index.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -16,7 +17,7 @@ export type Situation = {
   toRestore: SnapshotChoice | null;
   /** Consul's words if it rejects the ACL token now, or did so for the latest snapshot. */
   denial: string | null;
-  live: Pick<LiveState, "check" | "losses" | "removal">;
+  live: Pick<LossState, "check" | "losses" | "large">;
   /** The open alerts of the datacenter, of its cluster and of Snapkeep itself, in this order. */
   alerts: readonly AlertView[];
   facts: readonly Pick<Fact, "name" | "state" | "title">[];
@@ -24,7 +25,7 @@ export type Situation = {
   nowMs: number;
 };
 
-/** The loss that the verdict is about. */
-export function leadingLoss({ losses, removal }: Situation["live"]): Loss | undefined {
-  return losses.find((one) => (removal === null ? one.leads : one.isCritical));
+/** The loss that the verdict is about. A notice never is. */
+export function leadingLoss({ losses, large }: Situation["live"]): Loss | undefined {
+  return losses.find((one) => (large === null ? one.leads && one.severity !== "notice" : one.isCritical));
 }

@@ -41,12 +41,12 @@ const quorumKeptMs = minuteMs;
 const notChecked: Situation["live"] = {
   check: { state: "waiting", checkedAt: null, keys: null, problem: null, notChecked: [] },
   losses: [],
-  removal: null,
+  large: null,
 };
 
 /** A list can't read the history of hundreds of datacenters, and the search for losses has seen the rest. */
 const mayLackRecords = ({ live, laterCopy }: FullSituation): boolean =>
-  live.losses.length > 0 || live.removal !== null || laterCopy !== undefined;
+  live.losses.length > 0 || live.large !== null || laterCopy !== undefined;
 
 /** Collects what is stored about datacenters. Those without a loss or a found copy add no query. */
 export function createSituations(deps: SituationDeps) {

@@ -60,9 +60,14 @@ export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: b
   });
 }
 
+/** How many records a loss has removed, if its title only has a name. */
+function sizeWords(loss: Loss): string {
+  const removed = loss.original ?? loss;
+  return removed.count > 1 && lossPhrase(removed)[0]?.isName ? lossWords(removed.parts) : "";
+}
+
 export function lossRow(loss: Loss): TimelineRow {
-  const phrase = lossPhrase(loss);
-  const title = say("Removed ", phrase);
+  const title = say("Removed ", lossPhrase(loss.original ?? loss));
   return row({
     id: loss.id,
     kind: "loss",
@@ -73,8 +78,8 @@ export function lossRow(loss: Loss): TimelineRow {
     at: new Date(
       Math.min(Date.parse(loss.firstSeenAt), Date.parse(loss.missingIn?.takenAt ?? loss.firstSeenAt)),
     ),
-    tone: loss.isCritical ? "bad" : loss.leads ? "warning" : "neutral",
-    detail: loss.count > 1 && phrase[0]?.isName ? lossWords(loss.parts) : "",
+    tone: loss.isCritical ? "bad" : loss.leads && loss.severity === "warning" ? "warning" : "neutral",
+    detail: listed(sizeWords(loss), loss.original !== undefined && `${lossWords(loss.parts)} still missing`),
   });
 }
 
@@ -86,7 +91,7 @@ export function endedLossRow(loss: Loss): TimelineRow {
     kind: "removed",
     tone: "neutral",
     action: null,
-    detail: listed(open.detail, "back again"),
+    detail: listed(sizeWords(loss), "back again"),
   };
 }
 

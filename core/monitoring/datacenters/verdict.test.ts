@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Loss, MissingPart, Removal } from "#core/inspect/changes/contract.ts";
+import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import { verdictKinds } from "./names.ts";
@@ -35,7 +35,7 @@ const fine: Situation = {
   live: {
     check: { state: "checked", checkedAt: at("03:14"), keys: 4_812, problem: null, notChecked: [] },
     losses: [],
-    removal: null,
+    large: null,
   },
   alerts: [],
   facts: [{ name: "drill", state: "not_needed", title: "No restore proven yet" }],
@@ -73,15 +73,10 @@ const lossOf = (...parts: MissingPart[]): Loss => ({
   leads: true,
   isCritical: false,
   removalId: null,
-  severity: "notice",
+  severity: "warning",
   isRestorable: true,
 });
-const removal = {
-  id: "m-1",
-  state: "suspected",
-  lost: [{ what: "keys", folder: null, usual: 180, left: 0 }],
-  lastFull: snapshot,
-} as Removal;
+const large = { id: "m-1", words: "180 of 180 keys", snapshot };
 const alert = (condition: string, severity: string, title: string) =>
   ({ condition, severity, title, detail: "", action: null }) as AlertView;
 const live = (change: Partial<Situation["live"]>, all = fine): Situation => ({
@@ -104,7 +99,7 @@ it("is the first one that applies, and only the last is green", () => {
     (all) => live({ losses: [lossOf(keys, policy)] }, all),
     (all) => ({ ...all, nowMs: Date.parse(at("05:00")) }),
     (all) => ({ ...all, lastGood: null }),
-    (all) => live({ removal }, all),
+    (all) => live({ large }, all),
     (all) => ({ ...all, health: { ...all.health, state: "no_leader" } }),
     (all) => ({ ...all, health: { ...all.health, state: "unreachable" } }),
   ];
@@ -164,6 +159,23 @@ it("offers the plan of a loss, and after it a full restore if nodes are lost", (
   expect(of({ ...keys, of: 40 }).headline).toBe("dc1 lost 30 keys in payments/routes/");
 });
 
+it("stays green with a notice, and adds its sentence and its button", () => {
+  const all = live({ losses: [{ ...lossOf(keys), severity: "notice" }] });
+  expect(verdictOf(all)).toMatchObject({
+    kind: "protected",
+    sentence: expect.stringContaining("At 03:11 UTC, Snapkeep noticed the removal of payments/routes/."),
+    actions: [{ kind: "take" }, { label: "Restore 30 keys…" }],
+  });
+  expect(nowOf(all).tone).toBe("neutral");
+});
+
+it("says only on Consul Enterprise that other namespaces aren't checked", () => {
+  const details = ["1.21.3", "1.21.3+ent"].map(
+    (consulVersion) => nowOf(withHealth({ consulVersion })).detail,
+  );
+  expect(details).toEqual(["", expect.stringContaining("other namespaces")]);
+});
+
 it("offers no restore from a snapshot that is gone", () => {
   const { sentence, actions } = verdictOf(live({ losses: [{ ...lossOf(keys), isRestorable: false }] }));
   expect(sentence).toContain("was deleted or is damaged");
@@ -218,10 +230,10 @@ it.each<[string, Situation, boolean]>([
     },
     false,
   ],
-  ["are new and lack most records", live({ removal }, replaced), true],
+  ["are new and lack most records", live({ large }, replaced), true],
   [
     "are new and empty in the latest snapshot, too",
-    live({ removal }, { ...replaced, toRestore: onlyLatest({ id: "s-empty", takenAt: at("03:12") }) }),
+    live({ large }, { ...replaced, toRestore: onlyLatest({ id: "s-empty", takenAt: at("03:12") }) }),
     true,
   ],
   [
@@ -231,9 +243,9 @@ it.each<[string, Situation, boolean]>([
   ],
   ["are new and lack some keys", live(fewKeys, replaced), false],
   ["are new and have the data", replaced, false],
-  ["are the old ones and lack most records", live({ removal }), false],
-  ["were new before the snapshot", live({ removal }, withHealth({ newServersSince: at("01:00") })), false],
-  ["are new and have no leader", live({ removal }, withHealth({ state: "no_leader" }, replaced)), false],
+  ["are the old ones and lack most records", live({ large }), false],
+  ["were new before the snapshot", live({ large }, withHealth({ newServersSince: at("01:00") })), false],
+  ["are new and have no leader", live({ large }, withHealth({ state: "no_leader" }, replaced)), false],
 ])("decides whether to offer a restore first if the servers %s", (_, all, isOffered) => {
   const { tone, actions } = verdictOf(all);
   expect(actions[0]?.label === "Restore onto new servers…").toBe(isOffered);
@@ -247,13 +259,13 @@ it.each([
 ] as const)("if the pick is %s, new servers get %s, whatever an open loss names", (pick, query) => {
   const offered = (id: string) => ({ id, takenAt: at("03:00"), countsText: "" });
   const toRestore = { pick, latest: offered("s-3"), complete: offered("s-2"), reason: "" };
-  const { actions } = verdictOf(live({ removal }, { ...rejected, toRestore }));
+  const { actions } = verdictOf(live({ large }, { ...rejected, toRestore }));
   expect(actions[0]).toMatchObject({ href: `/restores/new?${query}&servers=new` });
 });
 
 it("offers empty new servers the latest snapshot of the old ones, not that of an earlier loss", () => {
   const toRestore = onlyLatest({ id: "s-2", takenAt: at("03:00") });
-  expect(verdictOf(live({ removal }, { ...replaced, toRestore })).actions[0]).toMatchObject({
+  expect(verdictOf(live({ large }, { ...replaced, toRestore })).actions[0]).toMatchObject({
     snapshotId: "s-2",
   });
 });
@@ -279,7 +291,7 @@ it.each<[string, string, string, Situation]>([
 });
 
 it.each<[string, Situation, string]>([
-  ["no snapshot has the removed records", live({ removal: { ...removal, lastFull: null } }), "intended"],
+  ["no snapshot has the removed records", live({ large: { ...large, snapshot: null } }), "intended"],
   ["an alert is open and the servers know the token", withAlerts(fine, failing), "take"],
 ])("offers no restore if %s", (_, all, only) => {
   expect(verdictOf(all).actions.map(({ kind }) => kind)).toEqual([only]);

@@ -1,14 +1,15 @@
-import { type Loss, lossWords, type Removal } from "#core/inspect/changes/contract.ts";
+import { lossWords } from "#core/inspect/changes/contract.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import { ageWords, objectiveWords, utcShort } from "#core/kernel/time-words.ts";
+import { ageWords, objectiveWords } from "#core/kernel/time-words.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { kindOf } from "#core/monitoring/alerts/index.ts";
 import type { FactName } from "#core/monitoring/protection/names.ts";
 import { conditionOf, datacenterHref } from "#core/platform/clusters/names.ts";
-import type { DatacenterAction, DatacenterVerdict, Phrase, Tone, VerdictKind } from "./contract.ts";
-import { intendedAction, lossPhrase, removalText, restoreActions, restoreAll } from "./loss-words.ts";
+import type { DatacenterAction, DatacenterVerdict, VerdictKind } from "./contract.ts";
+import { largeLoss, otherLoss, withNotice } from "./loss-verdicts.ts";
+import { restoreActions } from "./loss-words.ts";
 import { say, sentences, textOf, withoutStop } from "./phrase.ts";
 import { votersOf } from "./quorum.ts";
 import { connectAndRestore } from "./rebuilt.ts";
@@ -16,19 +17,10 @@ import { rebuiltVerdict } from "./rebuilt-verdict.ts";
 import { leadingLoss, type Situation } from "./situation.ts";
 import { takeStale } from "./steps.ts";
 import { deniedText, replaceToken } from "./token-words.ts";
-
-type RuleResult = {
-  tone: Tone;
-  label: string;
-  headline: Phrase;
-  sentence: string;
-  actions: DatacenterAction[];
-};
-type Rule = (situation: Situation) => RuleResult | null;
+import { type Rule, type RuleResult, time } from "./verdict-rule.ts";
 
 const take: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
 export const checkCluster = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;
-const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
 
 function unsavedText(all: Situation): string {
   if (all.laterCopy !== undefined)
@@ -71,47 +63,6 @@ const noLeader: Rule = (all) => {
   };
 };
 
-function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
-  const what = lossWords(loss.parts);
-  const seenMs = all.nowMs - Date.parse(loss.firstSeenAt);
-  const others = all.live.losses.filter((one) => one !== loss && one.leads).length;
-  return {
-    label: `Lost ${what}`,
-    headline: say(`${all.name} lost `, lossPhrase(loss)),
-    sentence: sentences(
-      `Snapkeep noticed it ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
-      loss.isRestorable
-        ? `The snapshot of ${time(loss.snapshot.takenAt, all)} has the ${what}.`
-        : "The last snapshot that had the records was deleted or is damaged.",
-      others === 0 ? "" : `The timeline has ${countOf(others, "more loss", "more losses")}.`,
-    ),
-    actions: loss.isRestorable ? restoreActions(loss) : [intendedAction(loss)],
-  };
-}
-
-function removalFound(removal: Removal, all: Situation): Omit<RuleResult, "tone"> {
-  const { lastFull } = removal;
-  return {
-    label: `Lost ${removalText(removal)}`,
-    headline: say(`${all.name} lost ${removalText(removal)}`),
-    sentence:
-      lastFull === null
-        ? "No snapshot that has them is left."
-        : `The snapshot of ${time(lastFull.takenAt, all)} is the last one that has them.`,
-    actions: [...(lastFull === null ? [] : [restoreAll(lastFull.snapshotId)]), intendedAction(removal)],
-  };
-}
-
-/** A large loss counts at once. Only its alert waits for a second look. */
-const removal: Rule = (all) => {
-  if (all.live.removal === null) return null;
-  const loss = leadingLoss(all.live);
-  return {
-    tone: "bad",
-    ...(loss === undefined ? removalFound(all.live.removal, all) : lossFound(loss, all)),
-  };
-};
-
 /** Names the ACL token as the reason for missing snapshots, because another attempt fails the same way. */
 function withDenial(found: RuleResult, { denial, health }: Situation): RuleResult {
   if (denial === null) return found;
@@ -148,13 +99,6 @@ const overdue: Rule = (all) => {
     sentence: sentences(ageText(all), loss === undefined ? "" : `It also lost ${lossWords(loss.parts)}.`),
   };
   return withDenial(found, all);
-};
-
-const loss: Rule = (all) => {
-  const found = leadingLoss(all.live);
-  return found === undefined
-    ? null
-    : { tone: found.isCritical ? "bad" : "warning", ...lossFound(found, all) };
 };
 
 /** Earlier rules judge these from the current state, which their saved alerts follow with a delay. */
@@ -250,10 +194,10 @@ const unknown: Rule = (all) => {
 const rules = {
   unreachable,
   no_leader: noLeader,
-  removal,
+  removal: largeLoss,
   none,
   overdue,
-  loss,
+  loss: otherLoss,
   warning,
   gap,
   unknown,
@@ -275,15 +219,16 @@ export function verdictOf(all: Situation): DatacenterVerdict {
   const rebuilt = rebuiltVerdict(all);
   for (const [kind, rule] of Object.entries(rules)) {
     const found = rule(all);
-    if (found !== null) return toVerdict(kind as VerdictKind, rebuilt ?? found);
+    if (found !== null) return toVerdict(kind as VerdictKind, rebuilt ?? withNotice(found, all));
   }
   if (rebuilt !== null) return toVerdict("loss", rebuilt);
   const headline = say(`${all.name} is protected`);
-  return toVerdict("protected", {
+  const fine: RuleResult = {
     tone: "good",
     label: "Protected",
     headline,
     sentence: ageText(all),
     actions: [take],
-  });
+  };
+  return toVerdict("protected", withNotice(fine, all));
 }

@@ -20,9 +20,12 @@ export async function gatherAlerts(
       if (condition === "loss" || condition === "removal") {
         const intended = marks
           .filter((one) => one.clusterId === clusterId && one.datacenter === datacenter)
-          .filter(({ at }) => at >= since && at <= (endedAt ?? always.until))
-          // Several losses can be open at once. Only the keys of earlier versions don't name theirs.
-          .filter(({ targetId }) => alert.key.endsWith(`/${targetId}`) || /\/(loss|removal)$/.test(alert.key))
+          // A loss can be marked after its alert has closed. Only the keys of earlier versions don't name theirs.
+          .filter(({ at, targetId }) =>
+            /\/(loss|removal)$/.test(alert.key)
+              ? at >= since && at <= (endedAt ?? always.until)
+              : alert.key.endsWith(`/${targetId}`),
+          )
           .map(({ actorName, reason }) => ({ byName: actorName, reason: reason ?? "" }));
         losses.push({ ...toListed(alert), intended });
       } else if (alert.severity === "critical") {

@@ -143,7 +143,7 @@ export const evidence = z.object({
       ),
     }),
   ),
-  /** Losses of records that raised an alert, and who marked one as intended while that alert was active. */
+  /** Losses of records that raised an alert, and who marked one as intended. An alert can close before the records are back. */
   losses: z.array(alert.extend({ intended: z.array(z.object({ byName: z.string(), reason: z.string() })) })),
   /** Critical alerts other than losses. Repeats share a row, from the first start to the last end, with the last title. */
   criticalAlerts: z.array(alert.extend({ condition: z.string(), count: z.number() })),

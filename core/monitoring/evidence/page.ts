@@ -115,7 +115,7 @@ function alertsPart({ losses, criticalAlerts }: Evidence): Markup {
   ];
   return html`<h2>Losses</h2>
 ${table(
-  ["Datacenter", "Alert", "From", "Until", "Marked as intended"],
+  ["Datacenter", "Alert", "Raised", "Closed", "Marked as intended"],
   losses.map((one) => [
     nameOf(one),
     one.title,

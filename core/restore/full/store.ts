@@ -154,7 +154,7 @@ export function createRestoreStore(db: Database) {
           state: { in: ["running", "interrupted", "succeeded", "unknown"] },
         },
         orderBy: { sendNumber: { sort: "desc", nulls: "last" } },
-        select: { id: true, snapshotId: true, firstByteSentAt: true },
+        select: { id: true, snapshotId: true, firstByteSentAt: true, returnOf: true },
       }),
     /** The latest successful restore of a datacenter with the time of its first sent byte. */
     lastSucceeded: (clusterId: string, datacenter: string) =>

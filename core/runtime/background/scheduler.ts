@@ -61,7 +61,9 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     ...services,
     store: stores.lossRows,
     take: (dc) => execute("snapshots.take", as("removal check"), dc, systemRequest()),
+    searchLosses: losses.search.catchUp,
     restoringDatacenters,
+    everyMs: options.liveChecksEveryMs,
     writtenAt: (dc, since) => services.ownWrites.writtenAt(dc, since, new Date(services.clock.nowMs())),
   });
   const copier = createCopier({

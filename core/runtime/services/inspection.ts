@@ -21,6 +21,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     summarize: (): Promise<void> => summarizer.work(),
     datacenters: health.lastKnown,
     restoredIn: stores.restores.lastReplacing,
+    restoredFrom: deps.ownWrites.restoredFrom,
     deletedIn: deps.ownWrites.deletedIn,
     onNews: () => events.tell(["datacenters"]),
     everyMs: options.liveChecksEveryMs,

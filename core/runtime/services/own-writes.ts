@@ -52,6 +52,16 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
       return { keys, configEntries };
     },
 
+    /** The IDs of the snapshots that were restored, in full or in part. A rollback repairs no deletion. */
+    async restoredFrom(dc: Datacenter, since: Date, until: Date): Promise<string[]> {
+      const restore = await restores.lastReplacing(dc, since, until);
+      const all = [
+        ...(restore?.returnOf === null ? [restore] : []),
+        ...(await partialRestores.inEffectIn(dc, since, until)),
+      ];
+      return [...new Set(all.map(({ snapshotId }) => snapshotId))];
+    },
+
     /** When something was last written back. */
     async writtenAt(dc: Datacenter, since: Date, until: Date): Promise<Date | null> {
       const restored = await restores.lastReplacing(dc, since, until);

@@ -10,7 +10,7 @@ import { Stage, signIn } from "../stage.mjs";
 const host = "127.0.0.1";
 const datacenters = 50;
 const destinations = ["first", "second"];
-const usualRules = { last: 24, hourly: 48, daily: 30, weekly: 12, monthly: 12, leastDays: 1 };
+const usualRules = { last: 24, hourly: 96, daily: 30, weekly: 12, monthly: 12, leastDays: 1 };
 
 /** A Snapkeep in `folder` with a fleet of clusters, which all have the address of one Consul server. */
 export async function createInstallation({ folder, consul, receiver, environment }) {

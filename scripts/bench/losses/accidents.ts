@@ -12,9 +12,18 @@ export type Accident = {
 };
 type Deletes = Accident["deletes"];
 
-const below = (prefix: string): Deletes => ({ name }) => name.startsWith(prefix);
-const itsFolderIn = (parent: string): Deletes => ({ name }, application) => name.startsWith(`${parent}${application}/`);
-const its = (wanted: LossKind): Deletes => ({ kind, name }, application) => kind === wanted && name === application;
+const below =
+  (prefix: string): Deletes =>
+  ({ name }) =>
+    name.startsWith(prefix);
+const itsFolderIn =
+  (parent: string): Deletes =>
+  ({ name }, application) =>
+    name.startsWith(`${parent}${application}/`);
+const its =
+  (wanted: LossKind): Deletes =>
+  ({ kind, name }, application) =>
+    kind === wanted && name === application;
 const itsFolder = itsFolderIn("config/");
 const withPreviews = ["previews", "together"] as const;
 

@@ -1,5 +1,14 @@
 // Gives the product's rule what hourly snapshots of a made-up cluster would show. It decides nothing itself.
-import { type Ages, type Deleted, groupsOf, isWorthSending, judgeByAge, learnedMs, youngMs } from "#core/inspect/changes/age-rule.ts";
+import {
+  type Ages,
+  type Deleted,
+  groupsOf,
+  isWorthSending,
+  judgeByAge,
+  learnedMs,
+  youngMs,
+} from "#core/inspect/changes/age-rule.ts";
+import { remembered } from "#core/inspect/changes/remembered.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Accident } from "./accidents.ts";
@@ -34,11 +43,13 @@ export async function replay({ records }: Cluster) {
   }
 
   async function judge(hour: number, victims: ReadonlyMap<MadeRecord, Deleted> = new Map()) {
-    const ordinary = (deleted.get(hour) ?? []).filter((one) => !hasName(one, hour)).map((one) => toDeleted(one, hour));
+    const ordinary = (deleted.get(hour) ?? [])
+      .filter((one) => !hasName(one, hour))
+      .map((one) => toDeleted(one, hour));
     const isLeft = (record: MadeRecord) => existsAt(record, hour) && !victims.has(record);
     const judged = await judgeByAge([ordinary, [...victims.values()]], {
       history: history.slice(Math.max(0, hour - learnedMs / hourMs), hour),
-      survives: (folder) => byLevel.some((folders) => folders.get(folder)?.some(isLeft)),
+      survives: remembered((folder) => byLevel.some((folders) => folders.get(folder)?.some(isLeft))),
       addedTo: (folder) => created.get(hour)?.filter(({ name }) => name.startsWith(folder)).length ?? 0,
     });
     return { ...judged, ordinary };
@@ -60,7 +71,9 @@ export async function replay({ records }: Cluster) {
         isYoung: hour - days * day > weekBefore(hour),
         wasRestored: restoredDaysAgo !== undefined,
       };
-      const hit = records.filter((one) => existsAt(one, hour - 1) && existsAt(one, hour) && deletes(one, application));
+      const hit = records.filter(
+        (one) => existsAt(one, hour - 1) && existsAt(one, hour) && deletes(one, application),
+      );
       const victims = new Map(hit.map((one) => [one, { ...toDeleted(one, hour), ...newer }]));
       return isSent([...victims.values()], (await judge(hour, victims)).isExcused);
     },

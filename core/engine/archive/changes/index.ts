@@ -1,17 +1,19 @@
-export {
-  countAbsentKeys,
-  countKeyGrowth,
-  countNewerKeys,
-  findAbsentPaths,
-  hasKey,
-  type KeyNames,
-  keyNamesIn,
-  rootFolder,
-} from "./absent-keys.ts";
 export { type ChangedKeys, type ChangedPath, findChangedKeys } from "./changed-keys.ts";
 export * from "./contract.ts";
 export { countRecords, folderName } from "./counts.ts";
-export { type Earlier, type FoundMissing, findMissingKeys } from "./missing-keys.ts";
+export { type Earlier, type FoundMissing, findLastHolders } from "./last-holders.ts";
+export {
+  addKey,
+  countKeyGrowth,
+  countNewerKeys,
+  hasKey,
+  isAmong,
+  keyNamesIn,
+  type ListedKey,
+  listKeys,
+  rootFolder,
+} from "./listed-keys.ts";
+export { findMissingKeys, type KeyTest, type MissingKeyFinder } from "./missing-keys.ts";
 export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
 export { type Outline, outlineOf } from "./outline.ts";
 export { outlineArchive } from "./outline-archive.ts";

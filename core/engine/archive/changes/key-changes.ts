@@ -1,18 +1,12 @@
-import { allKeys, type KeyRange, type KvReader } from "../contents-index/kv-reader.ts";
+import type { KvReader } from "../contents-index/kv-reader.ts";
 import type { KvSlice } from "../contents-index/kv-sequence.ts";
 import { isLongKey, shortKey } from "../contents-index/short-key.ts";
 import type { Change, ChangeCounts } from "./contract.ts";
 
 /**
- * Called for each change, with the key's bytes from `start` to `end`, which are overwritten later, and its ModifyIndex.
+ * Called for each change, with the key's bytes from `start` to `end`, which are overwritten later.
  */
-export type OnKeyChange = (
-  change: Change,
-  keys: Buffer,
-  start: number,
-  end: number,
-  modifyIndex: number,
-) => void;
+export type OnKeyChange = (change: Change, keys: Buffer, start: number, end: number) => void;
 
 type Counts = { -readonly [name in keyof ChangeCounts]: number };
 
@@ -25,7 +19,6 @@ export async function compareKeys(
   before: KvReader,
   after: KvReader,
   onChange: OnKeyChange,
-  range: KeyRange = allKeys,
 ): Promise<ChangeCounts> {
   const counts: Counts = { added: 0, changed: 0, removed: 0, churn: 0 };
   const tell = ({ block, marks, at }: Side, change: Change) => {
@@ -35,10 +28,9 @@ export async function compareKeys(
       return;
     }
     counts[change] += 1;
-    const modifyIndex = marks.modifyIndexes[at] ?? 0;
-    onChange(change, block.keys, block.ends[at] ?? 0, block.ends[at + 1] ?? 0, modifyIndex);
+    onChange(change, block.keys, block.ends[at] ?? 0, block.ends[at + 1] ?? 0);
   };
-  const [olds, news] = [before.slices(range), after.slices(range)];
+  const [olds, news] = [before.slices(), after.slices()];
   let [old, now] = [await next(olds), await next(news)];
   while (old !== null || now !== null) {
     // Continues to the end of the shorter block without waiting.

@@ -1,133 +1,67 @@
-import { keyBytesOfId, sharedFolder, startsWith, toKeyName } from "../contents-index/key-bytes.ts";
-import { keyAlone, keysBelow } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import type { KeyPath, MissingKeys } from "./contract.ts";
-import { compareKeys } from "./key-changes.ts";
+import type { KeyPath, PathChanges } from "./contract.ts";
+import { addKey, type ListedKey, listKeys, type Naming, rootFolder } from "./listed-keys.ts";
+import { createNameSet, type NameSet } from "./name-set.ts";
+import { createPathTally } from "./path-tally.ts";
 
-/** An earlier snapshot, and the folders or keys that were removed after it. */
-export type Earlier<Source> = {
-  readonly source: Source;
-  readonly keyPaths: readonly KeyPath[];
-  /** Null where its index can't be read. */
-  readonly open: () => Promise<ContentsIndex | null>;
+export type KeyTest = (key: ListedKey) => boolean;
+
+/** The missing keys of a snapshot. Each function reads them from its index again, so they take no memory. */
+export type MissingKeyFinder = {
+  /** The same with a further condition. */
+  where: (test: KeyTest) => MissingKeyFinder;
+  list: (keyPaths: readonly KeyPath[]) => AsyncGenerator<ListedKey[]>;
+  /** At most 20 folders or keys that cover them, like `removedFrom` of a summary. */
+  paths: () => Promise<PathChanges[]>;
+  /** Their names in the form that losses store. */
+  hashes: (keyPaths: readonly KeyPath[]) => Promise<Buffer>;
+  /**
+   * @param counted keys that don't count again. It gets the new ones.
+   * @returns `of`: how many keys the folder has. `modifyIndex`: of the missing key that was written last.
+   */
+  count: (
+    keyPath: KeyPath,
+    counted?: NameSet,
+  ) => Promise<{ count: number; of: number; names: string[]; modifyIndex: number }>;
 };
 
-export type FoundMissing<Source> = {
-  /** Most keys first. */
-  readonly keyPaths: readonly MissingKeys<Source>[];
-  /** False: older snapshots were not searched, because there was too much to compare. */
-  readonly isWhole: boolean;
-};
+const namesShown = 20;
 
-/** How many names are kept to count each key only once. */
-const namesMax = 200_000;
-
-/**
- * Finds the keys that are missing in the latest snapshot. Each counts in the last snapshot that had it.
- * @param earlier newest first
- * @param comparedMax search no older snapshot after this many keys; a million take a second on one core
- * @throws ContentsIndexError if an index is damaged
- */
-export async function findMissingKeys<Source>(
-  latest: ContentsIndex,
-  earlier: readonly Earlier<Source>[],
-  comparedMax = 1_500_000,
-): Promise<FoundMissing<Source>> {
-  const found: Writable<MissingKeys<Source>>[] = [];
-  const counted = new Set<string>();
-  let compared = 0;
-  let isWhole = true;
-  for (const { source, keyPaths, open } of earlier) {
-    const before = compared > comparedMax || counted.size > namesMax ? null : await open();
-    if (before === null) {
-      isWhole = false;
-      continue;
-    }
-    const here: Writable<MissingKeys<Source>>[] = [];
-    for (const keyPath of inFolders(keyPaths)) {
-      const bytes = keyBytesOfId(keyPath.keyId);
-      const range = keyPath.isFolder ? keysBelow(bytes) : keyAlone(bytes);
-      const of = keyPath.isFolder ? (await before.kv.stats(bytes)).keys : 1;
-      const { lastIndex } = before.facts;
-      const missing = { ...keyPath, keys: 0, of, modifyIndex: 0, source, lastIndex };
-      const onChange: Parameters<typeof compareKeys>[2] = (change, keys, start, end, modifyIndex) => {
-        if (change !== "removed") return;
-        const { size } = counted;
-        if (size <= namesMax && counted.add(keys.toString("latin1", start, end)).size === size) return;
-        missing.keys += 1;
-        missing.modifyIndex = Math.max(missing.modifyIndex, modifyIndex);
-      };
-      await compareKeys(before.kv, latest.kv, onChange, range);
-      compared += of + (keyPath.isFolder ? (await latest.kv.stats(bytes)).keys : 1);
-      if (missing.keys > 0) here.push(missing);
-    }
-    found.push(...(await asWholeFolders(here, before)));
+/** Finds the keys that a snapshot has, and that another snapshot or Consul lacks. Locks are never missing. */
+export function findMissingKeys(index: ContentsIndex, isMissing: KeyTest, naming?: Naming): MissingKeyFinder {
+  async function* list(keyPaths: readonly KeyPath[]) {
+    for (const keyPath of keyPaths)
+      for await (const keys of listKeys(index, keyPath, naming))
+        yield keys.filter((key) => !key.isLock && isMissing(key));
   }
-  return { keyPaths: together(found).sort((a, b) => b.keys - a.keys), isWhole };
-}
 
-/** Groups several keys of a folder into the folder. Keys inside another listed folder count there. */
-function inFolders(keyPaths: readonly KeyPath[]): KeyPath[] {
-  const folders = new Map<string, KeyPath[]>();
-  for (const keyPath of keyPaths) {
-    const bytes = keyBytesOfId(keyPath.keyId);
-    const folder = keyPath.isFolder ? bytes : bytes.subarray(0, bytes.lastIndexOf("/") + 1);
-    const id = folder.toString("base64url");
-    folders.set(id, [...(folders.get(id) ?? []), keyPath]);
-  }
-  return [...folders]
-    .flatMap(([id, inside]) =>
-      inside.length === 1 || id === "" ? inside : [{ ...toKeyName(keyBytesOfId(id)), isFolder: true }],
-    )
-    .sort((a, b) => b.keyId.length - a.keyId.length);
-}
-
-/** A folder that lost all its keys is a single loss, whatever it contained. */
-async function asWholeFolders<Source>(
-  here: readonly Writable<MissingKeys<Source>>[],
-  before: ContentsIndex,
-): Promise<Writable<MissingKeys<Source>>[]> {
-  let left = here.map((keyPath) => ({ keyPath, name: keyBytesOfId(keyPath.keyId) }));
-  for (const folder of sharedFolders(left.map(({ name }) => name))) {
-    const inside = left.filter(({ name }) => startsWith(name, folder)).map(({ keyPath }) => keyPath);
-    const [first] = inside;
-    if (first === undefined || inside.length === 1) continue;
-    const keys = inside.reduce((sum, one) => sum + one.keys, 0);
-    if (keys !== (await before.kv.stats(folder)).keys) continue;
-    const modifyIndex = Math.max(...inside.map((one) => one.modifyIndex));
-    const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
-    left = [...left.filter(({ keyPath }) => !inside.includes(keyPath)), { keyPath: whole, name: folder }];
-  }
-  return left.map(({ keyPath }) => keyPath);
-}
-
-/**
- * The innermost folder of each group of names, outermost first, without the root. There are fewer of them than names,
- * however deep the names are.
- */
-function sharedFolders(names: readonly Buffer[]): Buffer[] {
-  const sorted = names.toSorted(Buffer.compare);
-  return sorted
-    .slice(1)
-    .map((name, at) => sharedFolder(name, sorted[at] ?? name))
-    .filter((folder) => folder.length > 0)
-    .sort((a, b) => a.length - b.length);
-}
-
-type Writable<T> = { -readonly [Name in keyof T]: T[Name] };
-
-/**
- * Merges the losses of a folder in several steps into one, if the snapshot before the first step has the last version
- * of all its keys.
- */
-function together<Source>(found: readonly Writable<MissingKeys<Source>>[]): MissingKeys<Source>[] {
-  return found.filter((newer, at) => {
-    const older = found
-      .slice(at + 1)
-      .find(({ keyId, lastIndex }) => keyId === newer.keyId && lastIndex >= newer.modifyIndex);
-    if (older === undefined) return true;
-    older.keys += newer.keys;
-    older.modifyIndex = Math.max(older.modifyIndex, newer.modifyIndex);
-    return false;
-  });
+  return {
+    where: (test) => findMissingKeys(index, (key) => isMissing(key) && test(key), naming),
+    list,
+    async paths() {
+      const tally = createPathTally();
+      for await (const keys of list([rootFolder]))
+        for (const { bytes, start, end } of keys) tally.add("removed", bytes, start, end);
+      return tally.top(20, 1);
+    },
+    async hashes(keyPaths) {
+      const names = createNameSet();
+      for await (const keys of list(keyPaths)) for (const key of keys) addKey(names, key);
+      return names.hashes();
+    },
+    async count(keyPath, counted = createNameSet()) {
+      const names: string[] = [];
+      const found = { count: 0, of: 0, names, modifyIndex: 0 };
+      for await (const keys of listKeys(index, keyPath, naming))
+        for (const key of keys) {
+          if (key.isLock) continue;
+          found.of += 1;
+          if (!isMissing(key) || !addKey(counted, key)) continue;
+          found.count += 1;
+          found.modifyIndex = Math.max(found.modifyIndex, key.modifyIndex);
+          if (names.length < namesShown) names.push(key.bytes.toString("utf8", key.start, key.end));
+        }
+      return found;
+    },
+  };
 }

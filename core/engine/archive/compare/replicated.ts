@@ -14,7 +14,7 @@ const neverSent = /(?:^|\] )exported-services\//;
  */
 export function explainReplicated(
   { kind, identity }: { readonly kind: RecordKind; readonly identity: string },
-  record: OtherRecord | null,
+  record: Pick<OtherRecord, "fields"> | null,
   { datacenter, acls }: Primary,
 ): ByConsul | null {
   const isSent = () => {
@@ -36,4 +36,4 @@ export function explainReplicated(
 }
 
 /** Tokens from before 1.4 that were never migrated have none, and replication skips them. */
-const hasAccessor = ({ fields }: OtherRecord): boolean => textOf(fields, "AccessorID") !== "";
+const hasAccessor = ({ fields }: Pick<OtherRecord, "fields">): boolean => textOf(fields, "AccessorID") !== "";

@@ -7,11 +7,11 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import type { Turn } from "#core/platform/jobs/index.ts";
 import type { LiveCheck } from "../contract.ts";
+import { type IndexDeps, openIndex, unreadableIndex } from "../losses/inventory.ts";
 import type { LiveNames } from "../losses/missing-parts.ts";
-import type { Search } from "../losses/search.ts";
-import { type IndexDeps, openIndex, unreadableIndex } from "../losses/sight.ts";
 import type { LossStore, Taken } from "../losses/store.ts";
 import { kindWords } from "../names.ts";
+import type { Search } from "../search/search.ts";
 import { findWanted, type Wanted } from "./lists.ts";
 import { type Listings, readNames } from "./read-names.ts";
 
@@ -60,7 +60,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
 
   /** The snapshots of open losses can have types that the latest one lacks. */
   async function* indexesOf(dc: Datacenter, latest: Taken): AsyncGenerator<ContentsIndex> {
-    const base = await search.baseAfter(dc, latest, new Date(clock.nowMs()));
+    const { base } = await search.baseAfter(dc, latest, new Date(clock.nowMs()));
     const losses = (await store.open(dc)).filter(({ parts }) => parts.some(({ kind }) => kind !== "kv"));
     for (const id of new Set([
       (base ?? latest).id,
@@ -87,7 +87,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const latest = await store.takenUntil(dc, clock.seenMs());
     if (latest === null) return { ...fine, state: "waiting" };
     if (memory.basis?.latestId !== latest.id) memory.basis = null;
-    if (memory.basis === null) await search.catchUp(dc);
+    await search.catchUp(dc);
     if (!(await clusters.get(dc.clusterId)).liveCheck) {
       Object.assign(memory, emptyMemory());
       return { ...fine, state: "off" };

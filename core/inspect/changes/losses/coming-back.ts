@@ -1,8 +1,22 @@
-import { countNewerKeys, rootFolder } from "#core/engine/archive/changes/index.ts";
+import {
+  countNewerKeys,
+  createNameSet,
+  findMissingKeys,
+  isAmong,
+  keyNamesIn,
+} from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { ComingBack, Loss, MissingPart } from "../contract.ts";
 import { lossKinds } from "../names.ts";
-import { byKindAndSize, createPartFinder, joinPaths, type LiveNames } from "./missing-parts.ts";
+import {
+  byKindAndSize,
+  joinPaths,
+  type LiveNames,
+  namesShown,
+  selectionsOf,
+  toKeyParts,
+} from "./missing-parts.ts";
+import { namedRecords, type RecordKind, recordNamesIn } from "./record-names.ts";
 
 type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
 
@@ -12,28 +26,59 @@ type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
  */
 export async function findComingBack(
   snapshotId: string,
-  { picked, latest, live }: Sides,
+  sides: Sides,
   losses: readonly Loss[],
 ): Promise<ComingBack> {
-  const finder = createPartFinder(live, latest);
+  const { picked, latest, live } = sides;
+  const present = live.get("kv") ?? (await keyNamesIn(latest));
+  // Each key and each record type counts once, in the first part that has it.
+  const counted = createNameSet();
+  const missing = findMissingKeys(picked, (key) => !isAmong(present, key) && !isAmong(counted, key));
+  const kindsLeft = new Set(lossKinds.filter((kind) => kind !== "kv"));
   const of = (lossId: string | null, parts: readonly MissingPart[]) =>
     parts.map((part) => ({ ...part, lossId })).sort(byKindAndSize);
   const parts: ComingBack["parts"] = [];
   for (const { id, snapshot, parts: lost } of losses) {
-    const found = await finder.keys(
-      picked,
+    const found = await toKeyParts(
+      missing,
       lost.flatMap(({ place: keyPath }) => keyPath ?? []),
+      counted,
     );
-    for (const { kind } of lost) if (kind !== "kv") found.push(...(await finder.records(picked, kind)));
+    for (const { kind } of lost)
+      if (kind !== "kv" && kindsLeft.delete(kind)) found.push(...(await recordParts(kind, sides)));
     // The loss has the counts that all screens show, also while there are no live names.
     const isOwn = snapshot.snapshotId === snapshotId;
     parts.push(...(isOwn ? lost.map((part) => ({ ...part, lossId: id })) : of(id, found)));
   }
-  const others = await finder.keys(picked, joinPaths(await finder.keyPaths(picked, rootFolder)));
-  for (const kind of lossKinds) if (kind !== "kv") others.push(...(await finder.records(picked, kind)));
+  const others = await toKeyParts(missing, joinPaths(await missing.paths()), counted);
+  for (const kind of kindsLeft) others.push(...(await recordParts(kind, sides)));
   parts.push(...of(null, others));
   const count = parts.reduce((sum, part) => sum + part.count, 0);
   const keys = live.get("kv");
   if (keys === undefined) return { comparedWith: "snapshot", count, parts, newerKeys: null };
   return { comparedWith: "live", count, parts, newerKeys: await countNewerKeys(picked, keys) };
+}
+
+async function recordParts(kind: RecordKind, { picked, latest, live }: Sides): Promise<MissingPart[]> {
+  const present = live.get(kind) ?? (await recordNamesIn(latest, kind));
+  const identities: string[] = [];
+  const shown = new Set<string>();
+  let of = 0;
+  for await (const { identity, names } of namedRecords(picked, kind)) {
+    of += 1;
+    if (names.some((name) => present.has(Buffer.from(name)))) continue;
+    identities.push(identity);
+    if (shown.size < namesShown) shown.add(names.at(-1) ?? identity);
+  }
+  if (identities.length === 0) return [];
+  return [
+    {
+      kind,
+      place: null,
+      count: identities.length,
+      of,
+      names: [...shown],
+      selections: selectionsOf(kind, identities),
+    },
+  ];
 }

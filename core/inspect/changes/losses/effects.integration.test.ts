@@ -10,12 +10,16 @@ import {
   counts,
   fill,
   prepareLossFixture,
+  proxy,
   remove,
   restore,
   save,
+  secondLook,
   snapkeep,
   take,
 } from "#testing/fixtures/loss-fixture.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import { clusterId } from "#testing/runtime.ts";
 
 prepareLossFixture();
 
@@ -28,7 +32,7 @@ describe("a channel", () => {
     await remove("");
     await check();
     expect(await usual()).toEqual([]);
-    await check(2 * minuteMs);
+    await secondLook();
     expect([await usual(), await losses()]).toMatchObject([raised("critical"), raised("critical")]);
     expect(await alerts()).toMatchObject([{ condition: "removal" }]);
     // Neither time nor as many other keys resolve it.
@@ -44,7 +48,7 @@ describe("a channel", () => {
     const usual = await channel("usual");
     await save({ watchedFolders: ["payments/"] });
     await remove("payments/");
-    await take();
+    await checkTwice();
     await fill("payments/routes/eu/", 30);
     expect(await counts(2 * minuteMs)).toEqual([50]);
     expect(await usual()).toMatchObject(raised("critical"));
@@ -67,12 +71,16 @@ describe("a channel", () => {
     const full = await take(40 * dayMs);
     await call("DELETE", "config/service-defaults/fleet");
     for (const at of dozen) await call("PUT", "catalog/deregister", { Node: `n${at}` });
+    // Without its second look, the warning is sent as the live check has seen it.
+    await proxy.use({ kind: "answer-at-once", status: 500, text: "broken" }, { path: "/v1/snapshot" });
     await checkTwice();
+    await snapkeep.runtime.checkRemovals();
+    await proxy.clear();
     expect(await usual()).toMatchObject(raised("warning"));
     await take();
     await take(10 * minuteMs);
     expect(await usual()).toMatchObject(raised("critical"));
-    expect((await check()).losses[0]).toMatchObject({ count: 12, snapshot: { snapshotId: full } });
+    expect((await check()).losses[0]).toMatchObject({ count: 13, snapshot: { snapshotId: full } });
   });
 
   it("gets nothing if a deploy deletes a folder and writes most of it again", async () => {
@@ -90,7 +98,9 @@ describe("a channel", () => {
       await channel("usual"),
       await channel("losses", { only: ["loss"], repeatHours: 1 }),
     ];
-    await remove("payments/limits/");
+    await fill("young/", 20);
+    await take();
+    await remove("young/");
     await checkTwice();
     expect([await usual(), await losses()]).toMatchObject([[], raised("notice")]);
     await take(hourMs);
@@ -135,12 +145,13 @@ describe("what applications depend on", () => {
   it("includes a linked policy that was created again, until the links are restored", async () => {
     const [linked, unused] = [await policy("linked"), await policy("unused")];
     await call("PUT", "acl/token", { Policies: [{ ID: linked }] });
-    await take();
+    await take(8 * dayMs);
     await call("DELETE", `acl/policy/${unused}`);
     expect((await checkTwice()).losses).toMatchObject([{ severity: "notice", leads: false }]);
     await call("DELETE", `acl/policy/${linked}`);
     await policy("linked");
-    const [loss] = (await checkTwice()).losses;
+    await check();
+    const [loss] = (await check(2 * minuteMs)).losses;
     expect(loss).toMatchObject({ severity: "warning", parts: [{ names: ["linked"] }] });
     // Only a snapshot shows whether the tokens were linked again.
     expect(await alerts()).toEqual([]);
@@ -163,7 +174,7 @@ describe("what applications depend on", () => {
       Selector: "value.team == a",
     });
     await call("PUT", "acl/binding-rule", { ...bind, Selector: "value.team == b" });
-    await take();
+    await take(8 * dayMs);
     await call("DELETE", `acl/binding-rule/${rule.ID}`);
     await take();
     await call("DELETE", `acl/role/${role.ID}`);
@@ -185,7 +196,7 @@ describe("what applications depend on", () => {
         Services: names.map((Name) => ({ Name })),
       });
     await gateway("db", "mail", "ldap");
-    await take();
+    await take(8 * dayMs);
     await gateway("db");
     const [loss] = (await check()).losses;
     expect(loss).toMatchObject({ severity: "warning", count: 1 });
@@ -193,7 +204,12 @@ describe("what applications depend on", () => {
       "mail in terminating-gateway/out",
       "ldap in terminating-gateway/out",
     ]);
-    await restore(loss);
+    // Only the button adds to an entry that exists.
+    const [button] = (await snapkeep.execute("datacenters.get", { clusterId, datacenter: "dc1" })).verdict
+      .actions;
+    if (button?.kind !== "restorePart") throw new Error("The verdict offers no partial restore.");
+    const { plan, apply } = partialRestoreWords(() => snapkeep, button.snapshotId);
+    await apply((await plan(button.selections)).id);
     expect(await counts()).toEqual([]);
   });
 

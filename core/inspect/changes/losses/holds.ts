@@ -35,7 +35,7 @@ export function createLossHolds(deps: {
         if (its === undefined) return null;
         // What a deploy wrote again before the second look is worth no more than a notice.
         const isSlight = (loss: (typeof its)[number]) =>
-          isNotice(loss) || (!loss.isSeenTwice && loss.endedAt !== null && loss.markedBy === null);
+          isNotice(loss.level) || (!loss.isSeenTwice && loss.endedAt !== null && loss.markedBy === null);
         return its.every(isSlight) ? "notice" : "loss";
       };
     },

@@ -151,7 +151,7 @@ it("raises none for records that are written again within minutes", async () => 
   expect((await alerts()).open).toEqual([]);
 });
 
-it("believes the first snapshot when no second one can be taken", async () => {
+it("sends the alert anyway when no second one can be taken", async () => {
   await empty();
   await take(60 * minuteMs);
   await proxy.use({ kind: "answer-at-once", status: 500, text: "broken" }, { path: "/v1/snapshot" });

@@ -14,24 +14,31 @@ const inFolder = (folder: string): Change => ({
 const lossOf = (change: Change): StoredLoss => ({
   ...newLoss({ clusterId: "c", clusterName: "c", datacenter: "dc1" }, { at, seenAt: at }),
   ...inFolder("a/"),
-  level: "notice",
+  currentLevel: "notice",
   ...change,
 });
 const sent = { isSeenTwice: true };
 const later = { startedAt: new Date(secondLookMs) };
-const large: Change = { level: "critical", falls: [{ name: "keys", usual: 100, left: 0 }] };
+const token: Change = {
+  ...later,
+  parts: [{ kind: "acl-token", place: null, count: 1, of: 1, names: [], selections: [] }],
+};
+const large: Change = { currentLevel: "critical", lostCounts: [{ name: "keys", usual: 100, left: 0 }] };
 
 it.each<[string, Change, Change, boolean]>([
   ["the loss waits for its second look", {}, { ...large, ...inFolder("b/") }, true],
   ["its deletion is still running", sent, {}, true],
-  ["the folder of a notice loses a few more", sent, { ...later, level: "small" }, true],
+  ["the folder of a notice loses a few more", sent, { ...later, currentLevel: "small" }, true],
+  ["the second look at a warning finds a token", { currentLevel: "warning" }, token, true],
+  ["a token goes after a warning was sent", { ...sent, currentLevel: "warning" }, token, false],
+  ["a token goes after a notice", {}, token, false],
   ["they are removed later", {}, later, false],
   ["a snapshot was taken in between", {}, { snapshotId: "next" }, false],
   ["the loss was marked", { endedAt: at }, {}, false],
   ["it was sent, and they are in another folder", sent, inFolder("b/"), false],
-  ["it was sent, and they are worse", sent, { level: "warning" }, false],
-  ["it was sent as critical, and only they are large", { ...sent, level: "critical" }, large, false],
-  ["the folder of a critical loss loses a few more", large, { ...later, level: "small" }, false],
+  ["it was sent, and they are worse", sent, { currentLevel: "warning" }, false],
+  ["it was sent as critical, and only they are large", { ...sent, currentLevel: "critical" }, large, false],
+  ["the folder of a critical loss loses a few more", large, { ...later, currentLevel: "small" }, false],
 ])("whether missing records join a loss if %s", (_name, loss, next, joins) => {
   expect(continues(lossOf(loss), lossOf(next))).toBe(joins);
 });

@@ -5,21 +5,28 @@ import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, type LossLevel, lossLevels } from "../names.ts";
-import { fewerLeast, isLargeFall, type Lost, type Reason } from "../rule.ts";
+import type { Lost, Reason } from "../rule.ts";
 import type { LossRecord } from "../store.ts";
-import { overlap, toFolder } from "./missing-parts.ts";
+import { countOfParts } from "./lost-counts.ts";
+import type { Missing } from "./missing.ts";
 
 /** A row of `Loss`, which describes its fields, without the exact records. */
-export type StoredLoss = Omit<LossRecord, `${string}Json`> & {
+export type StoredLoss = Omit<LossRecord, `${string}Json` | "currentLevel"> & {
+  currentLevel: LossLevel;
   parts: MissingPart[];
-  falls: Lost[];
+  originalParts: MissingPart[] | null;
+  /** The counts that make it large. */
+  lostCounts: Lost[];
   counts: RecordCounts;
 };
 
+/** A loss with its exact records. They are unknown until the index of its snapshot was read. */
+export type Followed = StoredLoss & { missing: Missing | null };
+
 /** A deploy has this long to write again what it has deleted. */
 export const secondLookMs = 2 * minuteMs;
-/** How long a notice makes the headline. A loss of Friday evening is still there on Monday morning. */
-export const headlineMs = 3 * dayMs;
+/** How long a loss that isn't critical stays in the verdict. One of Friday evening is still there on Monday morning. */
+const newsMs = 3 * dayMs;
 export const keptMs = 30 * dayMs;
 
 export const newLoss = (
@@ -31,6 +38,11 @@ export const newLoss = (
   clusterName,
   datacenter,
   level: "small",
+  currentLevel: "small",
+  alertedAt: null,
+  largeUntil: null,
+  restoredBy: null,
+  originalParts: null,
   startedAt: at,
   isSeenTwice: false,
   grewAt: at,
@@ -40,7 +52,7 @@ export const newLoss = (
   missingInId: null,
   missingInAt: null,
   parts: [],
-  falls: [],
+  lostCounts: [],
   counts: {},
   endedAt: null,
   markedBy: null,
@@ -50,62 +62,52 @@ export const newLoss = (
   keepsUpTo: null,
 });
 
-export const isLarge = ({ falls }: Pick<StoredLoss, "falls">): boolean => falls.length > 0;
 export const rankOf = (level: LossLevel): number => lossLevels.indexOf(level);
-export const isNotice = ({ level }: Pick<StoredLoss, "level">): boolean => rankOf(level) <= rankOf("notice");
-export const countOfParts = (parts: readonly { count: number }[]): number =>
-  parts.reduce((sum, { count }) => sum + count, 0);
+export const isNotice = (level: LossLevel): boolean => rankOf(level) <= rankOf("notice");
+
+export const wasLarge = ({ lostCounts }: StoredLoss): boolean => lostCounts.length > 0;
+export const isLarge = (loss: StoredLoss): boolean => wasLarge(loss) && loss.largeUntil === null;
+
+/** Whether a snapshot of this time shows a large loss. */
+export const wasLargeAt = (
+  { startedAt, missingInAt, largeUntil, endedAt }: StoredLoss,
+  atMs: number,
+): boolean =>
+  atMs >= Math.min(startedAt.getTime(), missingInAt?.getTime() ?? Infinity) &&
+  atMs < ((largeUntil ?? endedAt)?.getTime() ?? Infinity);
+
+/** A critical loss is news until it ends, and any other for three days. */
+export const isNews = ({ currentLevel, alertedAt, startedAt }: StoredLoss, nowMs: number): boolean =>
+  currentLevel === "critical" || Math.abs(nowMs - (alertedAt ?? startedAt).getTime()) < newsMs;
+
+/** The parts of a loss at its largest. */
+export const originalPartsOf = ({ parts, originalParts }: StoredLoss): MissingPart[] =>
+  originalParts !== null && countOfParts(originalParts) > countOfParts(parts) ? originalParts : parts;
 
 /** The distance counts in both directions, because the clock may have been set back. */
 export const isLater = (now: Date, then: Date): boolean =>
   Math.abs(now.getTime() - then.getTime()) >= secondLookMs;
 
-/** Under which name `countRecords` counts a record type. */
-export function countedAs(kind: LossKind): string {
-  if (kind.startsWith("acl-")) return "acl";
-  if (kind === "config-entry" || kind === "intention") return "config";
-  return kind === "kv" ? "keys" : `${kind}s`;
-}
-
-/** The folder whose keys are counted under a name, or null for other records. */
-export const countedFolder = (name: string): string | null =>
-  name === "keys" ? "" : (/^folder:(.*)$/s.exec(name)?.[1] ?? null);
-
-/** The parts that are counted under a name. */
-export function partsUnder(name: string, parts: readonly MissingPart[]): MissingPart[] {
-  const folder = countedFolder(name);
-  return parts.filter((part) =>
-    folder === null ? countedAs(part.kind) === name : overlap(toFolder(folder), part.place),
-  );
-}
-
-/** Whether these parts are as large as a fall. Otherwise the fall is the sum of several removals. */
-export function explains(parts: readonly MissingPart[], { name, left }: Lost, percent: number): boolean {
-  return isLargeFall(left + countOfParts(partsUnder(name, parts)), left, percent);
-}
-
-/** `isWatched`: it has a key of a watched folder. `isNeeded`: it has a record that applications depend on. */
-type Effect = Pick<StoredLoss, "falls" | "parts"> & { isWatched: boolean; isNeeded: boolean };
-
-export function levelOf(effect: Effect): LossLevel {
-  if (isLarge(effect) || effect.isWatched) return "critical";
-  if (effect.isNeeded) return "warning";
-  return countOfParts(effect.parts) >= fewerLeast ? "notice" : "small";
-}
+const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl-binding-rule"];
 
 const areaOf = (part: MissingPart): string => `${part.kind} ${/^[^/]*\//.exec(part.place?.text ?? "") ?? ""}`;
 
 /**
- * Whether newly missing records belong to a loss: its deletion is still running, or a folder goes on losing a few. What
- * was sent takes in nothing worse and nothing of another folder or record type, because no channel would get that.
+ * Whether newly missing records belong to a loss: its deletion is still running, its second look finds what the live check
+ * can't list, or a folder goes on losing a few. What was sent takes in nothing of another folder or record type, which
+ * no channel would get, and nothing worse, which needs its own second look.
  */
 export function continues(loss: StoredLoss, next: StoredLoss): boolean {
   if (loss.endedAt !== null || loss.snapshotId !== next.snapshotId) return false;
   const isRunning = !isLater(next.startedAt, loss.grewAt);
-  if (isRunning && !loss.isSeenTwice) return true;
+  const isCompleted =
+    !isNotice(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
+  if (!loss.isSeenTwice && (isRunning || isCompleted)) return true;
   if (!next.parts.every((part) => loss.parts.some((one) => areaOf(one) === areaOf(part)))) return false;
-  if (next.level === "small" && isNotice(loss)) return true;
-  return isRunning && rankOf(next.level) <= rankOf(loss.level) && (isLarge(loss) || !isLarge(next));
+  if (next.currentLevel === "small" && isNotice(loss.currentLevel)) return true;
+  return (
+    isRunning && rankOf(next.currentLevel) <= rankOf(loss.currentLevel) && (isLarge(loss) || !isLarge(next))
+  );
 }
 
 /** The snapshot of a critical loss stays for 30 days from its end. */
@@ -115,10 +117,10 @@ export const endedAt = (loss: StoredLoss, { at, seenAt }: { at: Date; seenAt: Da
 });
 
 /** A large or intended loss explains the counts that it left, so that only a further fall is another large one. */
-export const reasonOf = ({ grewAt, markedBy, counts, falls }: StoredLoss): Reason => ({
+export const reasonOf = ({ grewAt, markedBy, counts, lostCounts }: StoredLoss): Reason => ({
   atMs: grewAt.getTime(),
   most: {
     ...(markedBy === null ? {} : counts),
-    ...Object.fromEntries(falls.map(({ name, left }) => [name, left])),
+    ...Object.fromEntries(lostCounts.map(({ name, left }) => [name, left])),
   },
 });

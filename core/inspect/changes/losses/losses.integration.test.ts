@@ -50,14 +50,14 @@ it("shows a folder that was deleted after the snapshot, until its plan is applie
       selections: [{ prefix: "payments/routes/", onlyMissing: true, lossId: expect.any(String) }],
     },
   ]);
-  await check(2 * minuteMs);
+  const missingIn = { snapshotId: await take(2 * minuteMs) };
   expect(await alerts()).toMatchObject([
-    { condition: "loss", severity: "notice", title: "dc1 in default is missing 60 keys." },
+    { condition: "loss", severity: "warning", title: "dc1 in default is missing 60 keys." },
   ]);
 
   // A new snapshot, retention and a restart change nothing about it.
   await snapkeep.execute("retention.save", { clusterId, last: 1 });
-  const missingIn = { snapshotId: await take(2 * hourMs) };
+  await take(2 * hourMs);
   await check();
   await snapkeep.runtime.sweep();
   await startAgain();
@@ -217,7 +217,7 @@ it("finds other records by their names, also after they got new IDs", async () =
   const { ID } = await call<{ ID: string }>("PUT", "acl/policy", { Name: "web", Rules: 'acl = "read"' });
   await call("PUT", "config", { Kind: "service-defaults", Name: "web", Protocol: "http" });
   await call("PUT", "catalog/register", { Node: "Old", Address: "192.0.2.1", Service: { Service: "db" } });
-  await take();
+  await take(8 * dayMs);
   await call("DELETE", `acl/policy/${ID}`);
   await call("DELETE", "config/service-defaults/web");
   await call("PUT", "catalog/deregister", { Node: "Old" });

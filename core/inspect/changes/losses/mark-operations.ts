@@ -5,7 +5,8 @@ import { conflict, noSuch } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { confirmRemovalInput, lossWords, markIntendedInput } from "../contract.ts";
-import { countOfParts, type StoredLoss } from "./loss.ts";
+import type { StoredLoss } from "./loss.ts";
+import { countOfParts } from "./lost-counts.ts";
 import type { LossStore } from "./store.ts";
 import { intendedWords } from "./words.ts";
 

@@ -1,24 +1,10 @@
-import {
-  countAbsentKeys,
-  createNameSet,
-  findAbsentPaths,
-  hasKey,
-  type KeyNames,
-  type KeyPath,
-  keyNamesIn,
-  type NameSet,
-} from "#core/engine/archive/changes/index.ts";
-import {
-  type ContentsIndex,
-  keyBytesOfId,
-  sharedFolder,
-  toKeyName,
-} from "#core/engine/archive/contents-index/index.ts";
+import type { KeyPath, MissingKeyFinder, NameSet } from "#core/engine/archive/changes/index.ts";
+import { keyBytesOfId, sharedFolder, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
 import { folderOf } from "../routine.ts";
-import { namedRecords, type RecordKind, recordNamesIn } from "./record-names.ts";
+import type { RecordKind } from "./record-names.ts";
 
 /** The names that Consul listed, by record type. */
 export type LiveNames = ReadonlyMap<LossKind, NameSet>;
@@ -29,61 +15,27 @@ const prefixCharsMax = 2_000;
 export const namesShown = 20;
 const onlyMissing = true as const;
 
-/**
- * Finds what snapshots have and the datacenter lacks. Each record counts once, in the first part that has it.
- * @param latest stands in for the datacenter where there are no live names
- */
-export function createPartFinder(live: LiveNames, latest: ContentsIndex) {
-  const counted = createNameSet();
-  const countedRecords = new Set<string>();
-  const records = new Map<LossKind, NameSet>(live);
-  async function keysAt(keyPath: KeyPath): Promise<KeyNames> {
-    const present = live.get("kv") ?? (await keyNamesIn(latest, keyPath));
-    return { isAbsent: (keys, start, end) => !hasKey(present, keys, start, end), counted };
-  }
-
-  return {
-    /** The folders or keys below a folder that lack something. */
-    keyPaths: async (index: ContentsIndex, folder: KeyPath) =>
-      findAbsentPaths(index, folder, await keysAt(folder)),
-
-    async keys(index: ContentsIndex, keyPaths: readonly KeyPath[]): Promise<MissingPart[]> {
-      const parts: MissingPart[] = [];
-      for (const keyPath of keyPaths) parts.push(...(await keyPart(index, keyPath, await keysAt(keyPath))));
-      return parts;
-    },
-
-    async records(index: ContentsIndex, kind: RecordKind): Promise<MissingPart[]> {
-      const identities: string[] = [];
-      const shown = new Set<string>();
-      let of = 0;
-      for await (const { identity, names } of namedRecords(index, kind)) {
-        const present = records.get(kind) ?? (await recordNamesIn(latest, kind));
-        records.set(kind, present);
-        of += 1;
-        const key = `${kind}:${kind === "service" ? identity : names.at(-1)}`;
-        if (names.some((name) => present.has(Buffer.from(name))) || countedRecords.has(key)) continue;
-        countedRecords.add(key);
-        identities.push(identity);
-        if (shown.size < namesShown) shown.add(names.at(-1) ?? identity);
-      }
-      if (identities.length === 0) return [];
-      const selections = selectionsOf(kind, identities);
-      return [{ kind, place: null, count: identities.length, of, names: [...shown], selections }];
-    },
-  };
-}
-
-/** The absent keys of a folder or one key, or nothing. */
-export async function keyPart(
-  index: ContentsIndex,
-  keyPath: KeyPath,
-  names: KeyNames,
+/** One part for each folder or key that lacks something. @param counted the keys that other parts have */
+export async function toKeyParts(
+  keys: MissingKeyFinder,
+  keyPaths: readonly KeyPath[],
+  counted: NameSet,
 ): Promise<MissingPart[]> {
-  const found = await countAbsentKeys(index, keyPath, names);
-  if (found.count === 0) return [];
-  const selection = keyPath.isFolder ? { prefix: keyPath.text } : { keyId: keyPath.keyId };
-  return [{ kind: "kv", place: keyPath, ...found, selections: [{ ...selection, onlyMissing }] }];
+  const parts: MissingPart[] = [];
+  for (const keyPath of keyPaths) {
+    const { count, of, names } = await keys.count(keyPath, counted);
+    const selection = keyPath.isFolder ? { prefix: keyPath.text } : { keyId: keyPath.keyId };
+    if (count > 0)
+      parts.push({
+        kind: "kv",
+        place: keyPath,
+        count,
+        of,
+        names,
+        selections: [{ ...selection, onlyMissing }],
+      });
+  }
+  return parts;
 }
 
 export const byKindAndSize = (a: MissingPart, b: MissingPart): number =>

@@ -1,32 +1,13 @@
 // A loss knows exactly which records it lacks. So later removals can't join it, and only its own records can end it.
 
 import { z } from "zod";
-import {
-  createNameSet,
-  findAbsentPaths,
-  hashBytes,
-  hasKey,
-  type KeyNames,
-  type NameSet,
-  rootFolder,
-} from "#core/engine/archive/changes/index.ts";
-import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
+import { createNameSet, hashBytes, type NameSet } from "#core/engine/archive/changes/index.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
-import type { MissingPart } from "../contract.ts";
 import { lossKinds } from "../names.ts";
 import { isFull } from "../rule.ts";
-import { countOfParts } from "./loss.ts";
-import {
-  byKindAndSize,
-  commonFolder,
-  joinPaths,
-  keyPart,
-  namesShown,
-  selectionsOf,
-} from "./missing-parts.ts";
+import { type Inventory, turnoverKinds } from "./inventory.ts";
+import { countOfParts } from "./lost-counts.ts";
 import type { RecordKind } from "./record-names.ts";
-import { countIn, type Sight, turnoverKinds } from "./sight.ts";
 
 const missingRecord = z.object({
   kind: z.enum(lossKinds).exclude(["kv"]),
@@ -37,6 +18,10 @@ const missingRecord = z.object({
   isNeeded: z.boolean(),
   /** It is an item of the config entry with this identity. */
   isItem: z.literal(true).exactOptional(),
+  /** It is young or routine, so it makes no warning. */
+  isExcused: z.boolean().exactOptional(),
+  /** The digest of a token's permissions. It is needed until another token has them. */
+  permissions: z.string().exactOptional(),
 });
 export type MissingRecord = z.infer<typeof missingRecord>;
 /** The net fall of a type with turnover. */
@@ -45,33 +30,47 @@ const shortfall = z.object({
   count: z.number(),
   of: z.number(),
   names: z.array(z.string()),
+  /** The numbers leave out the records of others. Those of earlier versions include them. */
+  isOwn: z.literal(true).exactOptional(),
+  isOfAgents: z.boolean().exactOptional(),
 });
 export type Shortfall = z.infer<typeof shortfall>;
-const nameHashes = z
+export const nameHashes = z
   .string()
   .transform((text): Buffer => Buffer.from(text, "base64"))
   .refine(({ length }) => length % hashBytes === 0);
 const recordSet = z.object({
-  /** The hashes of the keys' names. Those in watched folders are in both lists. */
+  /** The hashes of the keys' names. The next two lists are parts of it. */
   keys: nameHashes,
   watchedKeys: nameHashes,
+  excusedKeys: nameHashes.prefault(""),
   records: z.array(missingRecord),
   shortfalls: z.array(shortfall),
 });
 const missingSet = recordSet.extend({
   /** What has come back since the latest snapshot. No comparison with that snapshot would miss it if it went again. */
   back: recordSet.exactOptional(),
+  /** What was missing before the restore in `restoredBy`. */
+  beforeRestore: recordSet.exactOptional(),
 });
 export type Missing = z.infer<typeof missingSet>;
 
-/** A plan takes 200 selections, and the other types need some of them. */
-const entriesMax = 20;
-
-const toStored = ({ keys, watchedKeys, back, ...rest }: Missing): object => ({
+const toStored = ({
+  keys,
+  watchedKeys,
+  excusedKeys,
+  records,
+  shortfalls,
+  back,
+  beforeRestore,
+}: Missing): object => ({
   keys: keys.toString("base64"),
   watchedKeys: watchedKeys.toString("base64"),
+  excusedKeys: excusedKeys.toString("base64"),
+  records: records.map((record) => missingRecord.parse(record)),
+  shortfalls,
   back: back && toStored(back),
-  ...rest,
+  beforeRestore: beforeRestore && toStored(beforeRestore),
 });
 
 export const toMissingJson = (missing: Missing): string => JSON.stringify(toStored(missing));
@@ -84,9 +83,19 @@ export const sizeOf = ({ keys, records, shortfalls }: Missing): number =>
 export const together = (all: readonly Missing[]): Missing => ({
   keys: Buffer.concat(all.map(({ keys }) => keys)),
   watchedKeys: Buffer.concat(all.map(({ watchedKeys }) => watchedKeys)),
+  excusedKeys: Buffer.concat(all.map(({ excusedKeys }) => excusedKeys)),
   records: all.flatMap(({ records }) => records),
   shortfalls: all.flatMap(({ shortfalls }) => shortfalls),
 });
+
+/** An earlier version has decided not to send these records. */
+export const allExcused = (missing: Missing): Missing => ({
+  ...missing,
+  excusedKeys: missing.keys,
+  records: missing.records.map((record) => ({ ...record, isExcused: true })),
+});
+
+export const recordKey = ({ kind, names }: MissingRecord): string => `${kind} ${names}`;
 
 export function toNameSet(hashes: Buffer): NameSet {
   const names = createNameSet();
@@ -97,11 +106,12 @@ export function toNameSet(hashes: Buffer): NameSet {
 /** The keys and records that aren't in a part of them. */
 export function without(all: Missing, part: Missing): Missing {
   const keys = toNameSet(part.keys);
-  const records = new Set(part.records);
+  const records = new Set(part.records.map(recordKey));
   return {
     keys: keys.lacking(all.keys),
     watchedKeys: keys.lacking(all.watchedKeys),
-    records: all.records.filter((one) => !records.has(one)),
+    excusedKeys: keys.lacking(all.excusedKeys),
+    records: all.records.filter((one) => !records.has(recordKey(one))),
     shortfalls: [],
   };
 }
@@ -109,128 +119,44 @@ export function without(all: Missing, part: Missing): Missing {
 export const isLinkable = (kind: RecordKind): boolean => kind === "acl-policy" || kind === "acl-role";
 
 /** unseen: its type wasn't read. unsure: only a snapshot can tell. */
-export async function presenceOf({ kind, names, isNeeded, isItem }: MissingRecord, sight: Sight) {
-  const present = await sight.names(isItem ? "config-entry" : kind);
+export async function presenceOf({ kind, names, isNeeded, isItem }: MissingRecord, inventory: Inventory) {
+  const present = await inventory.names(isItem ? "config-entry" : kind);
   if (present === null) return "unseen";
   const found = names.findIndex((name) => present.has(Buffer.from(name)));
   if (found < 0) return "missing";
   if (found === 0 || !isLinkable(kind) || !isNeeded) return "present";
   // It was created again with a new ID. That doesn't help the tokens that link to the old one.
-  const linked = await sight.linkedIds();
+  const linked = await inventory.linkedIds();
   if (linked === null) return "unsure";
   return linked.has(names[0] ?? "") ? "missing" : "present";
 }
 
-/** @returns `left`: what isn't back. `seen`: the part of it that this sight shows to be missing. */
+/** @returns `left`: what isn't back. `seen`: the part of it that this inventory shows to be missing. */
 export async function stillMissing(
   missing: Missing,
-  sight: Sight,
+  inventory: Inventory,
 ): Promise<{ left: Missing; seen: Missing }> {
   const [left, seen] = [together([]), together([])];
-  const present = missing.keys.length === 0 ? null : await sight.names("kv");
-  for (const list of ["keys", "watchedKeys"] as const) {
+  const present = missing.keys.length === 0 ? null : await inventory.names("kv");
+  for (const list of ["keys", "watchedKeys", "excusedKeys"] as const) {
     left[list] = present?.lacking(missing[list]) ?? missing[list];
     if (present !== null) seen[list] = left[list];
   }
-  for (const record of missing.records) {
-    const presence = await presenceOf(record, sight);
+  for (const stored of missing.records) {
+    const isReplaced =
+      stored.permissions !== undefined && (await inventory.permissions())?.all.has(stored.permissions);
+    const record = isReplaced ? { ...stored, isNeeded: false } : stored;
+    const presence = await presenceOf(record, inventory);
     if (presence !== "present") left.records.push(record);
     if (presence === "missing") seen.records.push(record);
   }
   for (const one of missing.shortfalls) {
-    const now = await sight.turnover(one.kind);
+    const all = await inventory.turnover(one.kind);
+    const now = all !== null && one.isOwn ? all - (await inventory.foreign(one.kind)) : all;
     if (now !== null && isFull(now, one.of)) continue;
     const shortfall = { ...one, count: Math.min(one.count, one.of - (now ?? 0)) };
     left.shortfalls.push(shortfall);
     if (now !== null) seen.shortfalls.push(shortfall);
   }
   return { left, seen };
-}
-
-/**
- * Describes missing records by folder and type.
- * @param index of the snapshot that has them. If it can't be read, the parts from before say where the keys were.
- */
-export async function toParts(
-  missing: Missing,
-  index: ContentsIndex | null,
-  before: readonly MissingPart[] = [],
-): Promise<MissingPart[]> {
-  const parts = await keyParts(
-    missing.keys,
-    index,
-    before.filter(({ kind }) => kind === "kv"),
-  );
-  const entries = new Set(missing.records.flatMap((one) => (one.isItem ? [] : one.identity)));
-  const records = groupBy(
-    missing.records.filter(({ isItem, identity }) => !isItem || !entries.has(identity)),
-    ({ kind }) => kind,
-  );
-  for (const kind of new Set([...records.keys(), ...missing.shortfalls.map(({ kind }) => kind)])) {
-    const part = recordPart(
-      kind,
-      records.get(kind) ?? [],
-      missing.shortfalls.filter((one) => one.kind === kind),
-    );
-    const of = index === null ? (before.find((one) => one.kind === kind)?.of ?? 0) : countIn(index, kind);
-    parts.push({ ...part, of: Math.max(of, part.count) });
-  }
-  return parts.sort(byKindAndSize);
-}
-
-async function keyParts(
-  hashes: Buffer,
-  index: ContentsIndex | null,
-  before: readonly MissingPart[],
-): Promise<MissingPart[]> {
-  const count = hashes.length / hashBytes;
-  if (count === 0) return [];
-  if (count === countOfParts(before)) return [...before];
-  if (index === null) {
-    const folder = commonFolder(before.flatMap((part) => part.place ?? []));
-    const of = before.reduce((sum, part) => sum + part.of, 0);
-    return [
-      {
-        kind: "kv",
-        place: folder,
-        count,
-        of,
-        names: [],
-        selections: before.flatMap((part) => part.selections),
-      },
-    ];
-  }
-  const missing = toNameSet(hashes);
-  const names: KeyNames = {
-    isAbsent: (keys, start, end) => hasKey(missing, keys, start, end),
-    counted: createNameSet(),
-  };
-  const parts: MissingPart[] = [];
-  for (const keyPath of joinPaths(await findAbsentPaths(index, rootFolder, names)))
-    parts.push(...(await keyPart(index, keyPath, names)));
-  return parts;
-}
-
-function recordPart(
-  kind: RecordKind,
-  records: readonly MissingRecord[],
-  shortfalls: readonly Shortfall[],
-): Omit<MissingPart, "of"> {
-  const whole = records.flatMap(({ isItem, identity }) => (isItem ? [] : identity));
-  const entries = [...new Set(records.flatMap(({ isItem, identity }) => (isItem ? identity : [])))];
-  const names = [...records.flatMap((one) => one.names.slice(-1)), ...shortfalls.flatMap((one) => one.names)];
-  const selections: MissingPart["selections"] =
-    kind === "acl-token" && shortfalls.length > 0 ? [{ kind, onlyMissing: true }] : selectionsOf(kind, whole);
-  const items = { kind: "config-entry", onlyMissing: false } as const;
-  selections.push(
-    ...(entries.length > entriesMax ? [items] : entries.map((identity) => ({ ...items, identity }))),
-  );
-  return {
-    kind,
-    place: null,
-    count:
-      (kind === "config-entry" ? whole.length + entries.length : records.length) + countOfParts(shortfalls),
-    names: names.slice(0, namesShown),
-    selections,
-  };
 }

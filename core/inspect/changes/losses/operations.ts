@@ -4,7 +4,11 @@ import { lossesAnswer, lossesInput, removalsInput, removalsPage } from "../contr
 import type { LossReports } from "./reports.ts";
 import { withOnlyMissing } from "./views.ts";
 
-export function createLossOperations({ losses }: { losses: Pick<LossReports, "all" | "removals"> }) {
+export function createLossOperations({
+  losses,
+}: {
+  losses: Pick<LossReports, "all" | "openRemovals" | "removals">;
+}) {
   return {
     "losses.list": operation({
       api: ["GET /losses", "List what is missing in each datacenter now"],
@@ -14,16 +18,22 @@ export function createLossOperations({ losses }: { losses: Pick<LossReports, "al
       audit: "none",
       auditAction: "loss.list",
       target: () => ({ kind: "loss", id: null, label: "losses" }),
-      run: async ({ reach }, { clusterId, datacenter }) => ({
-        datacenters: (await losses.all())
-          .filter(
-            (one) =>
-              one.clusterId === (clusterId ?? one.clusterId) &&
-              one.datacenter === (datacenter ?? one.datacenter) &&
-              touches(reach, one),
-          )
-          .map((one) => ({ ...one, losses: one.losses.map(withOnlyMissing) })),
-      }),
+      async run({ reach }, { clusterId, datacenter }) {
+        const wanted = (await losses.all()).filter(
+          (one) =>
+            one.clusterId === (clusterId ?? one.clusterId) &&
+            one.datacenter === (datacenter ?? one.datacenter) &&
+            touches(reach, one),
+        );
+        const removals = await losses.openRemovals({ clusterId, datacenter, reach });
+        return {
+          datacenters: wanted.map(({ large, ...state }) => ({
+            ...state,
+            losses: state.losses.map(withOnlyMissing),
+            removal: removals.find(({ id }) => id === large?.id) ?? null,
+          })),
+        };
+      },
     }),
     "removals.list": operation({
       api: ["GET /removals", "List the losses of a large part of a datacenter's records"],

@@ -1,15 +1,14 @@
-import type { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import type { Reach } from "#core/platform/access/contract.ts";
-import type { ClusterView, RemovalFacts } from "#core/platform/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { LiveCheck, LiveState, Removal, RemovalsPage, removalsInput } from "../contract.ts";
+import type { LiveCheck, LiveState, Loss } from "../contract.ts";
 import { isLarge, type StoredLoss } from "./loss.ts";
-import type { LossFilter, LossPeriod, LossStore, StoredCheck } from "./store.ts";
-import { type ShownLoss, toLosses, toRemoval, toRemovalFacts } from "./views.ts";
+import { createRemovals } from "./removals.ts";
+import type { LossPeriod, LossStore, StoredCheck } from "./store.ts";
+import { goodSnapshotOf, type ShownLoss, toLosses } from "./views.ts";
+import { lostWords } from "./words.ts";
 
 export type LossReports = ReturnType<typeof createLossReports>;
 export type ReportDeps = {
@@ -19,6 +18,11 @@ export type ReportDeps = {
   datacenters: () => readonly Datacenter[] | Promise<readonly Datacenter[]>;
   clock: Clock;
 };
+
+/** The latest open large loss. It has no entry in `losses` if only counts show it. `words`: "180 of 180 keys". */
+export type LargeLoss = { id: string; words: string; snapshot: Loss["snapshot"] | null };
+/** What is missing in a datacenter now. */
+export type LossState = Omit<LiveState, "removal"> & { large: LargeLoss | null };
 
 const unchecked = { checkedAt: null, keys: null, problem: null, notChecked: [] };
 
@@ -41,20 +45,21 @@ export function createLossReports({ store, clusters, datacenters, clock }: Repor
     { clusterId, datacenter }: Datacenter,
     check: LiveCheck,
     open: readonly ShownLoss[],
-  ): LiveState {
-    const large = open.find(isLarge);
-    const removal = large === undefined ? null : toRemoval(large);
-    return { clusterId, datacenter, check, losses: toLosses(open, clock.nowMs()), removal };
+  ): LossState {
+    const [large = null] = open
+      .filter(isLarge)
+      .map((loss) => ({ id: loss.id, words: lostWords(loss.lostCounts), snapshot: goodSnapshotOf(loss) }));
+    return { clusterId, datacenter, check, losses: toLosses(open, clock.nowMs()), large };
   }
 
   return {
-    async of(dc: Datacenter): Promise<LiveState> {
+    async of(dc: Datacenter): Promise<LossState> {
       const check = checkOf(await store.check(dc), await clusters.get(dc.clusterId));
       return toState(dc, check, await shown(await store.open(dc)));
     },
 
     /** @param least leaves out small losses with `notice`. A fleet can have thousands of them. */
-    async all(least: "small" | "notice" = "small"): Promise<LiveState[]> {
+    async all(least: "small" | "notice" = "small"): Promise<LossState[]> {
       const known = new Map((await clusters.list()).map((cluster) => [cluster.id, cluster]));
       const checks = await store.checks();
       const open = groupBy(await shown(await store.open({}, least)), keyOf);
@@ -71,26 +76,11 @@ export function createLossReports({ store, clusters, datacenters, clock }: Repor
 
     /** The open losses that can have an alert. */
     alerting: async (): Promise<ShownLoss[]> => shown(await store.open({}, "notice")),
-    ofAlert: store.ofAlert,
+    async ofAlert(key: string): Promise<ShownLoss | null> {
+      const loss = await store.ofAlert(key);
+      return loss && ((await shown([loss]))[0] ?? null);
+    },
 
-    async removals(
-      { cursor, limit, ...filter }: z.output<typeof removalsInput>,
-      reach: Reach,
-    ): Promise<RemovalsPage> {
-      const found = await store.largePage({ ...filter, reach }, readTimeCursor(cursor), limit);
-      const { rows, nextCursor } = toTimePage(found, limit, ({ startedAt }) => startedAt);
-      return { rows: (await shown(rows)).map(toRemoval), nextCursor };
-    },
-    openRemoval: async (filter: LossFilter): Promise<Removal | null> =>
-      (await shown(await store.openLarge(filter))).map(toRemoval)[0] ?? null,
-    /** The large losses that were seen twice, newest first. */
-    async removalFacts(): Promise<(Datacenter & { removal: RemovalFacts })[]> {
-      const all = await shown((await store.openLarge()).filter(({ isSeenTwice }) => isSeenTwice));
-      return all.map((loss) => ({
-        clusterId: loss.clusterId,
-        datacenter: loss.datacenter,
-        removal: toRemovalFacts(loss),
-      }));
-    },
+    ...createRemovals(store, shown),
   };
 }

@@ -20,6 +20,7 @@ const good = { state: { in: ["verified", "stale"] } } as const;
 const select = { id: true, takenAt: true, seenAt: true } as const;
 /** Only a history that was never searched has more. Large losses in the rest still show in the counts. */
 const unsearchedMax = 100;
+const betweenMax = 2_000;
 const idsAtOnce = 500;
 
 const at = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
@@ -88,11 +89,12 @@ export function createSearchStore({ prisma }: Database) {
       const row = await prisma.snapshot.findFirst({ where, orderBy: { seenAt: "desc" }, select });
       return row && toTaken(row);
     },
-    /** The first snapshot that Snapkeep took from a time on. */
-    takenFrom: (dc: Datacenter, since: Date) =>
-      prisma.snapshot.findFirst({
-        where: { ...at(dc), ...taken, takenAt: { gte: since } },
+    /** The snapshots that Snapkeep took between two times, oldest first. */
+    takenBetween: (dc: Datacenter, since: Date, until: Date) =>
+      prisma.snapshot.findMany({
+        where: { ...at(dc), ...taken, takenAt: { gte: since, lte: until } },
         orderBy: { takenAt: "asc" },
+        take: betweenMax,
         select,
       }),
     /** A snapshot of any origin, if its archive is good. */

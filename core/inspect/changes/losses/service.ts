@@ -5,10 +5,10 @@ import type { ComingBack } from "../contract.ts";
 import { liveNamesOf } from "../live/check.ts";
 import { createLiveChecks, type LiveDeps } from "../live/worker.ts";
 import type { Summary } from "../routine.ts";
+import { createSearch, type SearchDeps } from "../search/search.ts";
 import { findComingBack } from "./coming-back.ts";
+import { openIndex } from "./inventory.ts";
 import { createLossReports, type ReportDeps } from "./reports.ts";
-import { createSearch, type SearchDeps } from "./search.ts";
-import { openIndex } from "./sight.ts";
 
 export type Losses = ReturnType<typeof createLosses>;
 

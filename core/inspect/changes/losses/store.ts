@@ -9,8 +9,8 @@ import { missingPart } from "../contract.ts";
 import { storedCounts } from "../count-store.ts";
 import { type LossLevel, lossLevels } from "../names.ts";
 import type { LossRecord } from "../store.ts";
-import type { Followed } from "./look.ts";
-import { endedAt, rankOf, type StoredLoss } from "./loss.ts";
+import { createAgesStore } from "./ages-store.ts";
+import { endedAt, type Followed, rankOf, type StoredLoss } from "./loss.ts";
 import { storedMissing, toMissingJson } from "./missing.ts";
 import { createSearchStore } from "./search-store.ts";
 
@@ -23,6 +23,7 @@ const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
 /** The exact records can take megabytes, and only the judge needs them. */
 const listed = { orderBy: newestFirst, omit: { missingJson: true } } as const;
 const large = { fallsJson: { not: "[]" } };
+const stillLarge = { ...large, endedAt: null, largeUntil: null };
 const marked = { markedBy: { not: null } };
 const openAndCritical = { endedAt: null, level: "critical" } as const;
 
@@ -35,7 +36,7 @@ const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
 });
 
 const storedParts = storedJson("the records of a loss", z.array(missingPart));
-export const storedFalls = storedJson(
+export const storedLostCounts = storedJson(
   "the size of a loss",
   z.array(z.object({ name: z.string(), usual: z.number(), left: z.number() })),
 );
@@ -43,20 +44,29 @@ export const storedFalls = storedJson(
 /** Its level and its snapshot are columns, so a loss with unreadable details still keeps the snapshot. */
 const toLoss = ({
   partsJson,
+  originalPartsJson,
   fallsJson,
   countsJson,
   ...row
 }: Omit<LossRecord, "missingJson">): StoredLoss => ({
   ...row,
+  currentLevel: row.currentLevel ?? row.level,
+  originalParts: storedParts.readOr(originalPartsJson, null),
   parts: storedParts.readOr(partsJson, []),
-  falls: storedFalls.readOr(fallsJson, []),
+  lostCounts: storedLostCounts.readOr(fallsJson, []),
   counts: storedCounts.readOr(countsJson, {}),
 });
 
-const toRow = ({ parts, falls, counts, missing: _, ...loss }: Followed) => ({
+const toFollowed = ({ missingJson, ...row }: LossRecord): Followed => ({
+  ...toLoss(row),
+  missing: storedMissing.readOr(missingJson, null),
+});
+
+const toRow = ({ parts, originalParts, lostCounts, counts, missing: _, ...loss }: Followed) => ({
   ...loss,
+  originalPartsJson: originalParts && JSON.stringify(originalParts),
   partsJson: JSON.stringify(parts),
-  fallsJson: JSON.stringify(falls),
+  fallsJson: JSON.stringify(lostCounts),
   countsJson: JSON.stringify(counts),
 });
 
@@ -65,18 +75,20 @@ export function createLossStore(db: Database) {
 
   return {
     ...createSearchStore(db),
+    ages: createAgesStore(db),
     transaction,
     /** Newest first, like all lists. */
     async open(filter: LossFilter = {}, least: LossLevel = "small") {
       const where = { ...within(filter), endedAt: null, level: { in: lossLevels.slice(rankOf(least)) } };
       return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
     },
-    /** Open losses that are more than a notice, and those whose records have come back since a time. */
+    /** The losses that channels get or have got, if they are open or their records have come back since a time. */
     async urgent(backSince: Date) {
-      const OR = [{ endedAt: null }, { endedAt: { gte: backSince }, markedBy: null }];
-      return (
-        await prisma.loss.findMany({ where: { level: { in: ["warning", "critical"] }, OR }, ...listed })
-      ).map(toLoss);
+      const AND = [
+        { OR: [{ currentLevel: { in: lossLevels.slice(rankOf("warning")) } }, { alertedAt: { not: null } }] },
+        { OR: [{ endedAt: null }, { endedAt: { gte: backSince }, markedBy: null }] },
+      ];
+      return (await prisma.loss.findMany({ where: { AND }, ...listed })).map(toLoss);
     },
     /** The losses of a period whose records were back before any snapshot lacked them. */
     async backBeforeSnapshot(dc: Datacenter, { from, until }: LossPeriod, take: number) {
@@ -85,9 +97,7 @@ export function createLossStore(db: Database) {
       return (await prisma.loss.findMany({ where, take, ...listed })).map(toLoss);
     },
     openLarge: async (filter: LossFilter = {}) =>
-      (await prisma.loss.findMany({ where: { ...within(filter), ...large, endedAt: null }, ...listed })).map(
-        toLoss,
-      ),
+      (await prisma.loss.findMany({ where: { ...within(filter), ...stillLarge }, ...listed })).map(toLoss),
     async largePage(filter: LossFilter, after: TimeCursor | null, limit: number) {
       const where = { AND: [within(filter), large, behind("startedAt", after)] };
       return (await prisma.loss.findMany({ where, take: limit + 1, ...listed })).map(toLoss);
@@ -114,14 +124,20 @@ export function createLossStore(db: Database) {
       const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { alertKey }] }, ...listed });
       return row && toLoss(row);
     },
+    /** The losses that were large since a time, unless a user has marked that as intended. */
+    async largeSince(dc: Datacenter, since: Date) {
+      const OR = [
+        stillLarge,
+        { largeUntil: { gte: since } },
+        { largeUntil: null, markedBy: null, endedAt: { gte: since } },
+      ];
+      return (await prisma.loss.findMany({ where: { ...within(dc), ...large, OR }, ...listed })).map(toLoss);
+    },
     /** The losses that explain lower counts. */
     async lowering(dc: Datacenter, since: Date) {
       const where = {
         ...within(dc),
-        OR: [
-          { ...large, endedAt: null },
-          { ...marked, endedAt: { gte: since } },
-        ],
+        OR: [stillLarge, { ...marked, largeUntil: null, endedAt: { gte: since } }],
       };
       return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
     },
@@ -129,17 +145,30 @@ export function createLossStore(db: Database) {
     holding: (filter: LossFilter, seenAfter: Date) =>
       prisma.loss.findMany({
         where: { ...within(filter), OR: [openAndCritical, { seenAt: { gt: seenAfter } }] },
-        omit: { missingJson: true, partsJson: true, fallsJson: true, countsJson: true },
+        omit: {
+          missingJson: true,
+          partsJson: true,
+          originalPartsJson: true,
+          fallsJson: true,
+          countsJson: true,
+        },
       }),
 
-    /** Open losses, and marked ones whose records the latest snapshot still has. */
-    async followed(dc: Datacenter): Promise<Followed[]> {
-      const where = { ...within(dc), OR: [{ endedAt: null }, { ...marked, missingInId: null }] };
-      const rows = await prisma.loss.findMany({ where, orderBy: newestFirst });
-      return rows.map(({ missingJson, ...row }) => ({
-        ...toLoss(row),
-        missing: storedMissing.readOr(missingJson, null),
-      }));
+    /** Open losses, marked ones whose records the latest snapshot still has, and those of a restore that was rolled back. */
+    async followed(dc: Datacenter, rolledBack: string | null = null): Promise<Followed[]> {
+      const reopened = rolledBack === null ? [] : [{ restoredBy: rolledBack, markedBy: null }];
+      const where = { ...within(dc), OR: [{ endedAt: null }, { ...marked, missingInId: null }, ...reopened] };
+      return (await prisma.loss.findMany({ where, orderBy: newestFirst })).map(toFollowed);
+    },
+    /** Rewrites each open loss that a version without ages has stored. */
+    async upgradeOpen(change: (loss: Followed) => Followed): Promise<void> {
+      for (;;) {
+        const row = await prisma.loss.findFirst({ where: { endedAt: null, currentLevel: null } });
+        if (row === null) return;
+        const { currentLevel, alertedAt, missing } = change(toFollowed(row));
+        const data = { currentLevel, alertedAt, missingJson: missing && toMissingJson(missing) };
+        await prisma.loss.updateMany({ where: { id: row.id }, data });
+      }
     },
     /** Writes what has changed. A loss that a user has marked in the meantime stays as it is. */
     async save(before: readonly Followed[], after: readonly Followed[], tx: Tx = prisma): Promise<void> {
@@ -155,7 +184,12 @@ export function createLossStore(db: Database) {
       }
     },
     /** Lets a loss be sent without a second look. */
-    believe: (id: string) => prisma.loss.updateMany({ where: { id }, data: { isSeenTwice: true } }),
+    async confirm(id: string, alertedAt: Date): Promise<void> {
+      await prisma.loss.updateMany({
+        where: { id, isSeenTwice: false, endedAt: null },
+        data: { isSeenTwice: true, alertedAt },
+      });
+    },
     async mark(
       loss: StoredLoss,
       by: { markedBy: string; reason: string },
@@ -171,11 +205,19 @@ export function createLossStore(db: Database) {
         data: { removalId: null },
       });
     },
-    /** Forgets the losses that no longer keep a snapshot. Large ones stay as a history. */
+    /** Forgets the losses that no longer keep a snapshot. Large ones stay as a history, without their records. */
     async forget(seenUntil: Date): Promise<void> {
       const where = { seenAt: { lte: seenUntil }, fallsJson: "[]", NOT: openAndCritical };
       // Each write is announced to the open pages.
       if ((await prisma.loss.count({ where })) > 0) await prisma.loss.deleteMany({ where });
+      const restored = {
+        seenAt: { lte: seenUntil },
+        endedAt: { not: null },
+        restoredBy: { not: null },
+        missingJson: { not: null },
+      };
+      if ((await prisma.loss.count({ where: restored })) > 0)
+        await prisma.loss.updateMany({ where: restored, data: { missingJson: null } });
     },
   };
 }

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { expect, it } from "vitest";
@@ -28,10 +28,11 @@ async function upgradeFromRemovals(losses: readonly Loss[]): Promise<void> {
     path.join(migrationsFolder, "20261224035634_mass_removals", "migration.sql"),
     "utf8",
   );
-  const upgrade = readFileSync(
-    path.join(migrationsFolder, "20261228101356_one_loss", "migration.sql"),
-    "utf8",
-  );
+  const upgrade = readdirSync(migrationsFolder)
+    .filter((name) => /_(one_loss|losses_by_age)$/.test(name))
+    .sort()
+    .map((name) => readFileSync(path.join(migrationsFolder, name, "migration.sql"), "utf8"))
+    .join("\n");
   const pieces = losses.flatMap(({ parts, snapshot, missingIn, removalId, firstSeenAt }) =>
     parts.map((part) => ({
       ...part,
@@ -51,6 +52,7 @@ async function upgradeFromRemovals(losses: readonly Loss[]): Promise<void> {
         "missingInAt", "snapshotAt", "fallsJson", '{}', "snapshotId", "markedBy", "endedAt", iif("markedBy" IS NULL, NULL, "seenAt"), "reason"
       FROM "Loss" WHERE "fallsJson" <> '[]';
       DROP TABLE "Loss";
+      DROP TABLE "SnapshotAges";
       DROP INDEX "Snapshot_clusterId_datacenter_seenAt_idx";
       ALTER TABLE "LossReport" DROP COLUMN "searchedAt";
       UPDATE "Alarm" SET "key" = "clusterId" || '/dc1/' || "condition";`);
@@ -69,15 +71,21 @@ async function keptAfter(days: number): Promise<string[]> {
 it("keeps open incidents and all snapshots before a removal, and tells their records from later losses", async () => {
   await take();
   await remove("app/");
+  await checkTwice();
+  await fill("young/", 20);
   await take();
-  await remove("payments/limits/");
+  await remove("young/");
   const { losses } = await checkTwice();
   const ids = async () => (await alerts()).map(({ id }) => id);
   const before = await ids();
   expect(before).toHaveLength(2);
   await upgradeFromRemovals(losses);
   const upgraded = (await check()).losses;
-  expect(upgraded).toMatchObject(losses.map(({ id: _, ...loss }) => loss));
+  const withoutIds = (all: readonly Loss[]) =>
+    all.map((loss) =>
+      JSON.stringify(loss, (name, value) => (name === "id" || name === "lossId" ? undefined : value)),
+    );
+  expect(withoutIds(upgraded)).toEqual(withoutIds(losses));
   expect(await ids()).toEqual(before);
   await snapkeep.execute("retention.save", { clusterId, last: 1 });
   expect(await keptAfter(1)).toContain(first);

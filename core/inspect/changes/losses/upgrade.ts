@@ -1,4 +1,4 @@
-// Earlier versions stored the losses of a datacenter as one JSON text, which a migration in SQL can't take apart.
+// Upgrades the losses of earlier versions. They are in JSON, which a migration in SQL can't take apart.
 
 import { z } from "zod";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -8,8 +8,11 @@ import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { missingPart, loss as shownLoss } from "../contract.ts";
-import type { Followed } from "./look.ts";
-import { levelOf, newLoss, rankOf } from "./loss.ts";
+import type { LossLevel } from "../names.ts";
+import { fewerLeast } from "../rule.ts";
+import { type Followed, isNotice, newLoss, rankOf } from "./loss.ts";
+import { countOfParts } from "./lost-counts.ts";
+import { allExcused } from "./missing.ts";
 import { byKindAndSize, overlap, toFolder } from "./missing-parts.ts";
 import type { LossStore } from "./store.ts";
 
@@ -32,12 +35,21 @@ export const storedReport = storedJson(
 const togetherMs = 10 * minuteMs;
 const neverNeeded: readonly string[] = ["kv", "node", "service", "acl-token"];
 
-/** Moves those losses to their own rows. Each keeps its ID, its snapshot, and the key of its open alert. */
-export async function upgradeLosses(deps: {
-  store: LossStore;
-  clusters: Pick<ClusterService, "list">;
-  clock: SeenClock;
-}): Promise<void> {
+type Deps = { store: LossStore; clusters: Pick<ClusterService, "list">; clock: SeenClock };
+
+export async function upgradeLosses(deps: Deps): Promise<void> {
+  await moveToRows(deps);
+  await deps.store.upgradeOpen((loss) => withoutNews(loss, deps.clock));
+}
+
+/** The upgrade sends nothing: a notice stays one at any age, and the three days of a warning begin now. */
+function withoutNews(loss: Followed, clock: SeenClock): Followed {
+  if (isNotice(loss.level)) return { ...loss, missing: loss.missing && allExcused(loss.missing) };
+  return { ...loss, alertedAt: loss.isSeenTwice ? new Date(clock.nowMs()) : null };
+}
+
+/** 1.0 stored all losses of a datacenter in one text. Each keeps its ID, its snapshot, and the key of its open alert. */
+async function moveToRows(deps: Deps): Promise<void> {
   const { store, clock } = deps;
   if ((await store.formerReports()).length === 0) return;
   const clusters = await deps.clusters.list();
@@ -57,7 +69,11 @@ export async function upgradeLosses(deps: {
         .filter(({ endedAt, alertKey, level }) => endedAt === null && alertKey === null && level !== "small")
         .sort((a, b) => rankOf(b.level) - rankOf(a.level) || b.startedAt.getTime() - a.startedAt.getTime());
       if (urgent !== undefined) urgent.alertKey = `${report.clusterId}/${report.datacenter}/loss`;
-      await store.save(removals, losses, tx);
+      await store.save(
+        removals,
+        losses.map((loss) => withoutNews(loss, clock)),
+        tx,
+      );
     }
   });
 }
@@ -84,16 +100,12 @@ function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock
   const formerId = `${snapshot.snapshotId}-${seenAtMs.toString(36)}`;
   if (removalId !== null)
     return removals.filter(({ id }) => id === removalId).map((removal) => ({ ...removal, parts, formerId }));
-  const isWatched = cluster.watchedFolders.some((folder) =>
-    parts.some((part) => overlap(toFolder(folder), part.place)),
-  );
-  const isNeeded = parts.some(({ kind }) => !neverNeeded.includes(kind));
+  const level = formerLevel(pieces, cluster);
   const dc = { clusterId: cluster.id, clusterName: cluster.name, datacenter };
   const loss: Followed = {
     ...newLoss(dc, { at: new Date(seenAtMs), seenAt: new Date(clock.seenMs()) }),
-    level: pieces.some(({ isLarge }) => isLarge)
-      ? "critical"
-      : levelOf({ parts, falls: [], isWatched, isNeeded }),
+    level,
+    currentLevel: level,
     isSeenTwice: true,
     snapshotId: snapshot.snapshotId,
     snapshotAt: new Date(snapshot.takenAt),
@@ -104,4 +116,11 @@ function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock
     missing: null,
   };
   return [isIntended ? { ...loss, endedAt: new Date(clock.nowMs()), markedBy: "A user" } : loss];
+}
+
+function formerLevel(pieces: readonly Piece[], { watchedFolders }: ClusterView): LossLevel {
+  const isWatched = (piece: Piece) => watchedFolders.some((folder) => overlap(toFolder(folder), piece.place));
+  if (pieces.some((piece) => piece.isLarge || isWatched(piece))) return "critical";
+  if (pieces.some(({ kind }) => !neverNeeded.includes(kind))) return "warning";
+  return countOfParts(pieces) >= fewerLeast ? "notice" : "small";
 }

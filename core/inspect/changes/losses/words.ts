@@ -2,7 +2,8 @@ import { allOf, formatCount } from "#core/kernel/words.ts";
 import type { Effect } from "#core/platform/approvals/index.ts";
 import { lossWords } from "../names.ts";
 import type { Lost } from "../rule.ts";
-import { countOfParts, isLarge, partsUnder, type StoredLoss } from "./loss.ts";
+import { isLarge, type StoredLoss } from "./loss.ts";
+import { countOfParts, partsUnder } from "./lost-counts.ts";
 
 const nouns: Record<string, string> = {
   keys: "keys",
@@ -24,9 +25,10 @@ export function lostWords(lost: readonly Lost[]): string {
 }
 
 /** What a loss lacks. Keys are counted by name, because new ones would hide some in the total. */
-export function missingWords({ falls, parts }: StoredLoss): string {
+export function missingWords(loss: StoredLoss): string {
+  const { parts } = loss;
   const keys = countOfParts(partsUnder("keys", parts));
-  const lost = falls
+  const lost = (isLarge(loss) ? loss.lostCounts : [])
     .filter(({ name }) => parts.length === 0 || partsUnder(name, parts).length > 0)
     .map((one) => (one.name === "keys" && keys > 0 ? { ...one, left: Math.max(0, one.usual - keys) } : one))
     .filter(({ usual, left }) => left < usual);
@@ -35,7 +37,7 @@ export function missingWords({ falls, parts }: StoredLoss): string {
 
 /** Describes a mark to the user who must approve it. A loss that has changed needs a new request. */
 export function intendedWords(loss: StoredLoss): Effect {
-  const types = loss.falls.map(({ name }) => name).sort();
+  const types = loss.lostCounts.map(({ name }) => name).sort();
   return {
     text: `mark the loss of ${missingWords(loss)} as intended`,
     state: isLarge(loss) ? types.join(" ") : `${loss.formerId ?? loss.id} ${countOfParts(loss.parts)}`,

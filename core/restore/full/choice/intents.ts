@@ -38,8 +38,8 @@ export async function intentsOf(
 }
 
 /** A mark only excuses its own records, not another accident that is open beside it. */
-function ofLoss({ parts, falls, snapshotAt, grewAt }: StoredLoss): Intent[] {
-  const left = Object.fromEntries(falls.map((fall) => [fall.name, fall.left]));
+function ofLoss({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): Intent[] {
+  const left = Object.fromEntries(lostCounts.map((lost) => [lost.name, lost.left]));
   const removed: Record<string, number> = {};
   for (const { kind, count } of parts) removed[countedAs(kind)] = (removed[countedAs(kind)] ?? 0) + count;
   return [

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { kvRecord, makeIndex, sourceOf, testFacts } from "../contents-index/index-for-tests.ts";
 import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
-import { findMissingKeys } from "./missing-keys.ts";
+import { findLastHolders } from "./last-holders.ts";
 import { summarizeChanges } from "./summarize.ts";
 
 /** Names of keys, and when each was written last. */
@@ -30,7 +30,7 @@ async function missingIn(states: readonly State[]) {
     }));
     earlier.unshift({ source: at, keyPaths, open: async () => index });
   }
-  return findMissingKeys(latest, earlier);
+  return findLastHolders(latest, earlier);
 }
 
 const name = fc
@@ -104,7 +104,7 @@ it("keeps steps apart when keys were written between them: the older snapshot ha
 it("treats a single key separately, and reports an unreadable snapshot", async () => {
   const [latest, before] = [await open({ ab: 0 }, 1), await open({ a: 0, ab: 0 }, 0)];
   const keyPath = { keyId: Buffer.from("a").toString("base64url"), text: "a", isUtf8: true, isFolder: false };
-  const found = await findMissingKeys(latest, [
+  const found = await findLastHolders(latest, [
     { source: "unread", keyPaths: [keyPath], open: async () => null },
     { source: "read", keyPaths: [keyPath], open: async () => before },
   ]);
@@ -118,6 +118,6 @@ it("a long key in the index of an earlier version is only missing if its shorten
   const latest = await open({ [kept]: 10 }, 1);
   const { removedFrom: keyPaths } = await summarizeChanges(before, latest);
   expect(keyPaths.reduce((sum, { removed }) => sum + removed, 0)).toBe(2);
-  const found = await findMissingKeys(latest, [{ source: 0, keyPaths, open: async () => before }]);
+  const found = await findLastHolders(latest, [{ source: 0, keyPaths, open: async () => before }]);
   expect(found.keyPaths.map(({ keys }) => keys)).toEqual([2]);
 });

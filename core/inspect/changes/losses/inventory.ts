@@ -6,14 +6,18 @@ import {
   type NameSet,
   type RecordCounts,
   recordsOf,
-  rootFolder,
 } from "#core/engine/archive/changes/index.ts";
-import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { Primary } from "#core/engine/archive/compare/index.ts";
+import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
 import { ownerOf } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { LossKind } from "../names.ts";
+import { remembered } from "../remembered.ts";
+import { countedAs } from "./lost-counts.ts";
+import { countForeign, isForeign } from "./owners.ts";
 import { linkedIdsIn, namedRecords, recordNamesIn } from "./record-names.ts";
+import { type TokenPermissions, tokenPermissionsIn } from "./token-permissions.ts";
 
 export type IndexDeps = { contents: Pick<ContentsService, "openWhole"> };
 
@@ -22,18 +26,27 @@ export const turnoverKinds = ["node", "service", "acl-token"] as const;
 export type TurnoverKind = (typeof turnoverKinds)[number];
 
 /** What a datacenter has at one moment. Each function returns null for what can't be seen this way. */
-export type Sight = {
+export type Inventory = {
   names: (kind: LossKind) => Promise<NameSet | null>;
   turnover: (kind: TurnoverKind) => Promise<number | null>;
+  /** How many of those belong to a peer or to the primary. */
+  foreign: (kind: TurnoverKind) => Promise<number>;
+  permissions: () => Promise<TokenPermissions | null>;
   linkedIds: () => Promise<ReadonlySet<string> | null>;
 };
 export type Lists = ReadonlyMap<LossKind, { count: number; names: NameSet | null }>;
 
-export const openIndex = (
+/** null: it can't be read. One failed read isn't enough for that, because only large losses show without an index. */
+export function openIndex(
   { contents }: IndexDeps,
   id: string,
   making: AbortSignal | null = null,
-): Promise<ContentsIndex | null> => contents.openWhole(id, making).catch(() => null);
+): Promise<ContentsIndex | null> {
+  return contents
+    .openWhole(id, making)
+    .catch(() => contents.openWhole(id, null))
+    .catch(() => null);
+}
 
 export const unreadableIndex = (): AppError =>
   new AppError({ code: "storage_failed", userMessage: "The contents of the latest snapshot can't be read." });
@@ -41,31 +54,31 @@ export const unreadableIndex = (): AppError =>
 export const countIn = (index: ContentsIndex, kind: LossKind): number =>
   index.kinds().find((one) => one.kind === kind)?.count ?? 0;
 
-function remembered<Key, Value>(find: (key: Key) => Promise<Value>): (key: Key) => Promise<Value> {
-  const known = new Map<Key, Promise<Value>>();
-  return (key) => {
-    const found = known.get(key) ?? find(key);
-    known.set(key, found);
-    return found;
-  };
-}
-
-export function snapshotSight(index: ContentsIndex): Sight {
-  const linkedIds = remembered(linkedIdsIn);
+export function snapshotInventory(index: ContentsIndex, primary: Primary | null = null): Inventory {
+  const [linkedIds, permissions] = [remembered(linkedIdsIn), remembered(tokenPermissionsIn)];
+  async function countIssued(counts: (token: IndexedRecord) => boolean): Promise<number> {
+    let issued = 0;
+    for await (const token of namedRecords(index, "acl-token"))
+      if (ownerOf(token) === "issuer" && counts(token)) issued += 1;
+    return issued;
+  }
   return {
-    names: remembered((kind) => (kind === "kv" ? keyNamesIn(index, rootFolder) : recordNamesIn(index, kind))),
-    turnover: remembered(async (kind) => {
-      if (kind !== "acl-token") return countIn(index, kind);
-      let issued = 0;
-      for await (const record of namedRecords(index, kind)) if (ownerOf(record) === "issuer") issued += 1;
-      return issued;
-    }),
+    names: remembered((kind) => (kind === "kv" ? keyNamesIn(index) : recordNamesIn(index, kind))),
+    turnover: remembered(async (kind) =>
+      kind === "acl-token" ? countIssued(() => true) : countIn(index, kind),
+    ),
+    foreign: remembered((kind) =>
+      kind === "acl-token"
+        ? countIssued((token) => isForeign(token, primary))
+        : countForeign(index, countedAs(kind), primary),
+    ),
+    permissions: () => permissions(index),
     linkedIds: () => linkedIds(index),
   };
 }
 
 /** @param base the snapshot that the datacenter is compared with */
-export function liveSight(lists: Lists, base: ContentsIndex): Sight {
+export function liveInventory(lists: Lists, base: ContentsIndex): Inventory {
   return {
     names: async (kind) => lists.get(kind)?.names ?? null,
     turnover: remembered(async (kind) => {
@@ -82,6 +95,8 @@ export function liveSight(lists: Lists, base: ContentsIndex): Sight {
       // Consul lists services without their instances, and a new one can have any number.
       return kind === "service" && added > 0 ? null : countIn(base, kind) - gone + added;
     }),
+    foreign: snapshotInventory(base).foreign,
+    permissions: async () => null,
     linkedIds: async () => null,
   };
 }

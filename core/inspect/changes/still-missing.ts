@@ -1,12 +1,12 @@
-import { type FoundMissing, findMissingKeys } from "#core/engine/archive/changes/index.ts";
+import { type FoundMissing, findLastHolders } from "#core/engine/archive/changes/index.ts";
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { MissingKeys } from "./contract.ts";
 import {
   createEarlierSnapshots,
+  type EarlierSnapshots,
   type Good,
   type IndexAccess,
-  type Looked,
   toHeldBy,
 } from "./earlier-snapshots.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
@@ -18,24 +18,24 @@ const answersMax = 20;
 type MissingInSnapshots = FoundMissing<Good>;
 
 /** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
-export function createMissingKeys(deps: IndexAccess & { store: ChangeStore }) {
+export function createStillMissing(deps: IndexAccess & { store: ChangeStore }) {
   const answers = new Map<string, Promise<MissingInSnapshots | null>>();
   const earlierOf = createEarlierSnapshots(deps);
 
   /** Null: the index of the latest snapshot can't be read. */
-  async function find({ openLatest, earlier }: Looked): Promise<MissingInSnapshots | null> {
+  async function find({ openLatest, earlier }: EarlierSnapshots): Promise<MissingInSnapshots | null> {
     const index = await openLatest();
     if (index === null) return null;
-    return findMissingKeys(index, earlier).catch((error: unknown) => {
+    return findLastHolders(index, earlier).catch((error: unknown) => {
       if (error instanceof ContentsIndexError) return null;
       throw error;
     });
   }
 
-  function findOnce(looked: Looked): Promise<MissingInSnapshots | null> {
-    const { latest, earlier } = looked;
+  function findOnce(snapshots: EarlierSnapshots): Promise<MissingInSnapshots | null> {
+    const { latest, earlier } = snapshots;
     const key = JSON.stringify([latest.id, ...earlier.map(({ source, keyPaths }) => [source.id, keyPaths])]);
-    const found = answers.get(key) ?? find(looked);
+    const found = answers.get(key) ?? find(snapshots);
     answers.delete(key);
     answers.set(key, found);
     // An index that could not be read may be available next time.
@@ -48,9 +48,9 @@ export function createMissingKeys(deps: IndexAccess & { store: ChangeStore }) {
   }
 
   return async (filter: ChangeFilter & Datacenter): Promise<MissingKeys | null> => {
-    const looked = await earlierOf(filter);
-    if (looked === null) return null;
-    const found = await findOnce(looked);
+    const snapshots = await earlierOf(filter);
+    if (snapshots === null) return null;
+    const found = await findOnce(snapshots);
     if (found === null) return null;
     return {
       places: found.keyPaths.slice(0, pathsMax).map(({ source, lastIndex, ...keyPath }) => ({
@@ -58,8 +58,8 @@ export function createMissingKeys(deps: IndexAccess & { store: ChangeStore }) {
         last: { ...toHeldBy(source), raftIndex: lastIndex },
       })),
       keys: found.keyPaths.reduce((sum, { keys }) => sum + keys, 0),
-      from: toHeldBy(looked.latest),
-      isWhole: found.isWhole && looked.isWhole,
+      from: toHeldBy(snapshots.latest),
+      isWhole: found.isWhole && snapshots.isWhole,
     };
   };
 }

@@ -1,0 +1,127 @@
+// Reads the keys of a snapshot under the names that Consul lists, so that both can be compared.
+import { isUtf8 } from "node:buffer";
+import { keyBytesOfId, toKeyName } from "../contents-index/key-bytes.ts";
+import { keyAlone, keysBelow } from "../contents-index/kv-reader.ts";
+import type { ContentsIndex } from "../contents-index/open.ts";
+import { longKeyStart } from "../contents-index/short-key.ts";
+import type { KeyPath } from "./contract.ts";
+import { createNameSet, type NameSet } from "./name-set.ts";
+
+/** The folder that contains all keys. */
+export const rootFolder: KeyPath = { keyId: "", text: "", isUtf8: true, isFolder: true };
+
+/** Its name is in `bytes` from `start` to `end`, because a view for each of a million keys would be slow. */
+export type ListedKey = {
+  bytes: Buffer;
+  start: number;
+  end: number;
+  isLock: boolean;
+  createIndex: number;
+  modifyIndex: number;
+};
+
+/**
+ * listed: as Consul lists keys, which leaves out Enterprise's other namespaces and partitions. exact: those keys, and
+ * names that aren't UTF-8, get a substitute name of their own. That only works between two snapshots.
+ */
+export type Naming = "listed" | "exact";
+
+const defaultNamespace = /^(default)?\/(default)?$/;
+const replacement = Buffer.from("\ufffd");
+
+/** The keys of a folder, or one key, block by block. */
+export async function* listKeys(
+  { kv }: ContentsIndex,
+  keyPath: KeyPath,
+  naming: Naming = "listed",
+): AsyncGenerator<ListedKey[]> {
+  const path = keyBytesOfId(keyPath.keyId);
+  for await (const { block, start, end } of kv.slices(keyPath.isFolder ? keysBelow(path) : keyAlone(path))) {
+    const { locks, namespaces, createIndexes, modifyIndexes } = block.marks();
+    const keys: ListedKey[] = [];
+    for (let at = start; at < end; at += 1) {
+      const key = {
+        bytes: block.keys,
+        start: block.ends[at] ?? 0,
+        end: block.ends[at + 1] ?? 0,
+        isLock: locks[at] === 1,
+        createIndex: createIndexes[at] ?? 0,
+        modifyIndex: modifyIndexes[at] ?? 0,
+      };
+      const namespace = namespaces.get(at)?.replace(defaultNamespace, "") ?? "";
+      if (naming === "exact") keys.push(withExactName(key, namespace));
+      else if (namespace === "") keys.push(key);
+    }
+    yield keys;
+  }
+}
+
+function withExactName(key: ListedKey, namespace: string): ListedKey {
+  if (namespace === "" && isText(key.bytes, key.start, key.end)) return key;
+  const bytes = Buffer.from(`${namespace}\0${key.bytes.toString("hex", key.start, key.end)}`);
+  return { ...key, bytes, start: 0, end: bytes.length };
+}
+
+/** Consul's JSON has U+FFFD for each byte that isn't UTF-8. Node's decoder would join some of them. */
+function asListed(key: Uint8Array): Buffer {
+  const parts: Uint8Array[] = [];
+  for (let at = 0; at < key.length; ) {
+    const from = at;
+    const length = [1, 2, 3, 4].find((bytes) => isUtf8(key.subarray(from, from + bytes)));
+    parts.push(length === undefined ? replacement : key.subarray(at, at + length));
+    at += length ?? 1;
+  }
+  return Buffer.concat(parts);
+}
+
+function isText(keys: Uint8Array, start: number, end: number): boolean {
+  let at = start;
+  while (at < end && (keys[at] ?? 0) < 0x80) at += 1;
+  return at === end || isUtf8(keys.subarray(at, end));
+}
+
+export function hasKey(names: NameSet, keys: Uint8Array, start = 0, end = keys.length): boolean {
+  if (names.has(keys, start, end)) return true;
+  return !isText(keys, start, end) && names.has(asListed(keys.subarray(start, end)));
+}
+
+export const isAmong = (names: NameSet, { bytes, start, end }: ListedKey): boolean =>
+  hasKey(names, bytes, start, end);
+
+/** Adds a key under the name that Consul lists. @returns false if the set had it already */
+export const addKey = (names: NameSet, { bytes, start, end }: ListedKey): boolean =>
+  isText(bytes, start, end) ? names.add(bytes, start, end) : names.add(asListed(bytes.subarray(start, end)));
+
+/** A path from the index of an earlier version can be longer than the shortened names of its keys. */
+function withShortenedKeys(keyPath: KeyPath): KeyPath {
+  const start = longKeyStart(keyBytesOfId(keyPath.keyId));
+  return start === null ? keyPath : { ...toKeyName(Buffer.from(start)), isFolder: true };
+}
+
+/** The names of a snapshot's keys in some folders. */
+export async function keyNamesIn(
+  index: ContentsIndex,
+  keyPaths: readonly KeyPath[] = [rootFolder],
+  naming?: Naming,
+): Promise<NameSet> {
+  const names = createNameSet();
+  for (const keyPath of keyPaths.map(withShortenedKeys))
+    for await (const keys of listKeys(index, keyPath, naming)) for (const key of keys) addKey(names, key);
+  return names;
+}
+
+async function countKeys(index: ContentsIndex, counts: (key: ListedKey) => boolean): Promise<number> {
+  let count = 0;
+  for await (const keys of listKeys(index, rootFolder)) count += keys.filter(counts).length;
+  return count;
+}
+
+/** How many of the names a snapshot lacks. Restoring it removes these keys. */
+export async function countNewerKeys(index: ContentsIndex, names: NameSet): Promise<number> {
+  // Names that aren't UTF-8 can be listed as the same one.
+  return Math.max(0, names.size() - (await countKeys(index, (key) => isAmong(names, key))));
+}
+
+/** How many more names there are than keys in a snapshot, or fewer if it is negative. Its locks don't count. */
+export const countKeyGrowth = async (index: ContentsIndex, names: NameSet): Promise<number> =>
+  names.size() - (await countKeys(index, (key) => !key.isLock || isAmong(names, key)));

@@ -1,0 +1,33 @@
+// A datacenter only loses what it owns. Its snapshots also have the services of peers and the records of its primary.
+import { isLasting, recordsOf } from "#core/engine/archive/changes/index.ts";
+import { explainReplicated, type Primary } from "#core/engine/archive/compare/index.ts";
+import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
+import { lossKinds } from "../names.ts";
+import { countedAs } from "./lost-counts.ts";
+
+const ofPeer = /^\[(?:[^\]]* )?peer=/;
+
+/** @param primary null if Snapkeep doesn't check it. Then only this datacenter can show the loss. */
+export const isForeign = (record: IndexedRecord, primary: Primary | null): boolean =>
+  ofPeer.test(record.identity) || (primary !== null && explainReplicated(record, record, primary) !== null);
+
+/** How many of the records that `countRecords` counts under a name belong to others. */
+export async function countForeign(
+  index: ContentsIndex,
+  name: string,
+  primary: Primary | null,
+): Promise<number> {
+  let count = 0;
+  for (const kind of lossKinds.filter((one) => one !== "kv" && countedAs(one) === name)) {
+    if ((kind === "node" || kind === "service") && !(await mentionsPeer(index, kind))) continue;
+    for await (const record of recordsOf(index, kind))
+      if (isForeign(record, primary) && isLasting(record)) count += 1;
+  }
+  return count;
+}
+
+/** Spares each live check the decoding of a large catalog. */
+async function mentionsPeer(index: ContentsIndex, kind: "node" | "service"): Promise<boolean> {
+  for await (const lines of index.lines(kind)) if (lines.some((line) => line.includes("peer="))) return true;
+  return false;
+}

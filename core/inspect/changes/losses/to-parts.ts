@@ -1,0 +1,102 @@
+import { createNameSet, findMissingKeys, hashBytes, isAmong } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { MissingPart } from "../contract.ts";
+import { countIn } from "./inventory.ts";
+import { countOfParts } from "./lost-counts.ts";
+import { type Missing, type MissingRecord, type Shortfall, toNameSet } from "./missing.ts";
+import {
+  byKindAndSize,
+  commonFolder,
+  joinPaths,
+  namesShown,
+  selectionsOf,
+  toKeyParts,
+} from "./missing-parts.ts";
+import type { RecordKind } from "./record-names.ts";
+
+/** A plan takes 200 selections, and the other types need some of them. */
+const entriesMax = 20;
+
+/**
+ * Describes missing records by folder and type.
+ * @param index of the snapshot that has them. If it can't be read, the parts from before say where the keys were.
+ */
+export async function toParts(
+  missing: Missing,
+  index: ContentsIndex | null,
+  before: readonly MissingPart[] = [],
+): Promise<MissingPart[]> {
+  const parts = await keyParts(
+    missing.keys,
+    index,
+    before.filter(({ kind }) => kind === "kv"),
+  );
+  const entries = new Set(missing.records.flatMap((one) => (one.isItem ? [] : one.identity)));
+  const records = groupBy(
+    missing.records.filter(({ isItem, identity }) => !isItem || !entries.has(identity)),
+    ({ kind }) => kind,
+  );
+  for (const kind of new Set([...records.keys(), ...missing.shortfalls.map(({ kind }) => kind)])) {
+    const part = recordPart(
+      kind,
+      records.get(kind) ?? [],
+      missing.shortfalls.filter((one) => one.kind === kind),
+    );
+    const of = index === null ? (before.find((one) => one.kind === kind)?.of ?? 0) : countIn(index, kind);
+    parts.push({ ...part, of: Math.max(of, part.count) });
+  }
+  return parts.sort(byKindAndSize);
+}
+
+async function keyParts(
+  hashes: Buffer,
+  index: ContentsIndex | null,
+  before: readonly MissingPart[],
+): Promise<MissingPart[]> {
+  const count = hashes.length / hashBytes;
+  if (count === 0) return [];
+  if (count === countOfParts(before)) return [...before];
+  if (index === null) {
+    const folder = commonFolder(before.flatMap((part) => part.place ?? []));
+    const of = before.reduce((sum, part) => sum + part.of, 0);
+    return [
+      {
+        kind: "kv",
+        place: folder,
+        count,
+        of,
+        names: [],
+        selections: before.flatMap((part) => part.selections),
+      },
+    ];
+  }
+  const missing = toNameSet(hashes);
+  const keys = findMissingKeys(index, (key) => isAmong(missing, key));
+  return toKeyParts(keys, joinPaths(await keys.paths()), createNameSet());
+}
+
+function recordPart(
+  kind: RecordKind,
+  records: readonly MissingRecord[],
+  shortfalls: readonly Shortfall[],
+): Omit<MissingPart, "of"> {
+  const whole = records.flatMap(({ isItem, identity }) => (isItem ? [] : identity));
+  const entries = [...new Set(records.flatMap(({ isItem, identity }) => (isItem ? identity : [])))];
+  const names = [...records.flatMap((one) => one.names.slice(-1)), ...shortfalls.flatMap((one) => one.names)];
+  const selections: MissingPart["selections"] =
+    kind === "acl-token" && shortfalls.length > 0 ? [{ kind, onlyMissing: true }] : selectionsOf(kind, whole);
+  const items = { kind: "config-entry", onlyMissing: false } as const;
+  selections.push(
+    ...(entries.length > entriesMax ? [items] : entries.map((identity) => ({ ...items, identity }))),
+  );
+  return {
+    kind,
+    place: null,
+    count:
+      (kind === "config-entry" ? whole.length + entries.length : records.length) + countOfParts(shortfalls),
+    names: names.slice(0, namesShown),
+    ...(shortfalls.some(({ isOfAgents }) => isOfAgents) && { isOfAgents: true }),
+    selections,
+  };
+}

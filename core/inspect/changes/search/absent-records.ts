@@ -1,0 +1,68 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { fieldsOf, ownerOf, type RecordFields } from "#core/engine/archive/index.ts";
+import { type Inventory, snapshotInventory } from "../losses/inventory.ts";
+import { isLinkable, type MissingRecord, presenceOf } from "../losses/missing.ts";
+import { isForeign } from "../losses/owners.ts";
+import { boundId, itemsOf, namedRecords, type RecordKind } from "../losses/record-names.ts";
+import { lossKinds } from "../names.ts";
+import type { Observation } from "./observation.ts";
+
+/** `createIndex` is 0 if it is unknown. Consul has none for the items of a config entry. */
+export type AbsentRecord = MissingRecord & { createIndex: number };
+
+/** Besides keys, these types are missed one by one. */
+export const namedKinds = lossKinds.filter((kind) => kind !== "kv" && kind !== "node" && kind !== "service");
+
+export const createIndexOf = (fields: RecordFields): number =>
+  Number((fieldsOf(fields, "Entry") ?? fields).CreateIndex) || 0;
+
+export async function findAbsentRecords(
+  index: ContentsIndex,
+  { inventory, primary }: Pick<Observation, "inventory" | "primary">,
+): Promise<AbsentRecord[]> {
+  const before = snapshotInventory(index);
+
+  async function absentOf(kind: RecordKind): Promise<AbsentRecord[]> {
+    const present = await inventory.names(kind);
+    if (present === null) return [];
+    const absent: AbsentRecord[] = [];
+    for await (const record of namedRecords(index, kind)) {
+      if (ownerOf(record) === "issuer" || isForeign(record, primary)) continue;
+      const { identity, names, fields } = record;
+      const candidates = (kind === "config-entry" ? itemsOf(fields) : []).map(
+        (item): AbsentRecord => ({ ...item, identity, isNeeded: true, isItem: true, createIndex: 0 }),
+      );
+      if (!present.has(Buffer.from(names[0] ?? ""))) {
+        const whole = { kind, identity, names, createIndex: createIndexOf(fields) };
+        candidates.push({ ...whole, ...(await needOf(whole, before, inventory)) });
+      }
+      for (const one of candidates) if ((await presenceOf(one, inventory)) !== "present") absent.push(one);
+    }
+    if (kind !== "acl-token" || absent.length === 0) return absent;
+    // Other programs issue tokens, too. If half of them were replaced, that is turnover.
+    const fewer = (await countManualTokens(before)) - (await countManualTokens(inventory));
+    return 2 * fewer > absent.length ? absent : absent.filter(({ isNeeded }) => isNeeded);
+  }
+
+  const found: AbsentRecord[][] = [];
+  for (const kind of namedKinds) found.push(await absentOf(kind));
+  return found.flat();
+}
+
+const countManualTokens = async ({ names, turnover }: Inventory): Promise<number> =>
+  ((await names("acl-token"))?.size() ?? 0) - ((await turnover("acl-token")) ?? 0);
+
+/** Applications depend on a linked policy or role, on the only token with its permissions, and on all other records. */
+async function needOf(
+  { kind, identity, names: [id = "", name = ""] }: Omit<MissingRecord, "isNeeded">,
+  before: Inventory,
+  now: Inventory,
+): Promise<Pick<MissingRecord, "isNeeded" | "permissions">> {
+  if (kind === "acl-token") {
+    const permissions = (await before.permissions())?.byToken.get(identity);
+    if (permissions === undefined) return { isNeeded: false };
+    return { isNeeded: !(await now.permissions())?.all.has(permissions), permissions };
+  }
+  const linked = isLinkable(kind) ? ((await now.linkedIds()) ?? (await before.linkedIds())) : null;
+  return { isNeeded: linked === null || linked.has(id) || linked.has(boundId(kind, name)) };
+}

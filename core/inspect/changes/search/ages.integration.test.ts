@@ -1,0 +1,134 @@
+import { describe, expect, it } from "vitest";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import {
+  alerts,
+  call,
+  channel,
+  check,
+  checkTwice,
+  counts,
+  fill,
+  first,
+  prepareLossFixture,
+  remove,
+  restore,
+  snapkeep,
+  startAgain,
+  stored,
+  take,
+} from "#testing/fixtures/loss-fixture.ts";
+import { askRecords } from "#testing/test-records.ts";
+
+prepareLossFixture();
+
+const newest = async () => (await check()).losses.filter(({ missingIn }) => missingIn === null);
+
+/** Three previews come and go beside the folders of `payments/`, which are many raft indexes older. */
+async function runPreviews(): Promise<void> {
+  for (let write = 0; write < 60; write += 1) await call("PUT", "kv/app/0", write);
+  for (const number of [1, 2, 3]) {
+    await fill(`payments/preview-${number}/`, 20);
+    await take();
+    await remove(`payments/preview-${number}/`);
+    await take();
+  }
+}
+
+it("sends an old folder among previews, also after its restore has made it new", async () => {
+  const usual = await channel("usual");
+  await runPreviews();
+  expect([await usual(), await counts()]).toEqual([[], [20, 20, 20]]);
+  await remove("payments/limits/");
+  const [loss] = (await checkTwice()).losses;
+  expect(await usual()).toMatchObject([{ type: "alarm.raised", severity: "warning" }]);
+  await restore(loss);
+  await take();
+  const taught = await askRecords(
+    snapkeep.dataFolder,
+    `SELECT "id" FROM "SnapshotAges" WHERE "agesJson" <> '{}'`,
+  );
+  expect(taught).toHaveLength(3);
+  await remove("payments/limits/");
+  expect(await newest()).toMatchObject([{ count: 20, severity: "warning" }]);
+});
+
+it("doesn't send keys that were replaced, and keeps their loss", async () => {
+  const usual = await channel("usual");
+  await remove("payments/limits/");
+  await fill("payments/quotas/", 20);
+  expect((await checkTwice()).losses).toMatchObject([
+    { count: 20, severity: "notice", snapshot: { snapshotId: first } },
+  ]);
+  expect(await usual()).toEqual([]);
+});
+
+it("holds the snapshot of a young config entry as firmly as that of an old one", async () => {
+  await call("PUT", "config", { Kind: "service-defaults", Name: "young" });
+  await take();
+  await call("DELETE", "config/service-defaults/young");
+  expect((await checkTwice()).losses).toMatchObject([{ severity: "notice" }]);
+  expect(await askRecords(snapkeep.dataFolder, `SELECT "level" FROM "Loss"`)).toEqual([{ level: "warning" }]);
+});
+
+describe("a token", () => {
+  const create = async (ServiceName: string) =>
+    (await call<{ AccessorID: string }>("PUT", "acl/token", { ServiceIdentities: [{ ServiceName }] }))
+      .AccessorID;
+
+  it("is in the alert and the button of the keys that went with it", async () => {
+    const token = await create("limits");
+    await take(8 * dayMs);
+    await call("DELETE", `acl/token/${token}`);
+    await remove("payments/limits/");
+    const { losses } = await checkTwice();
+    expect(await alerts()).toMatchObject([{ title: "dc1 in default is missing 20 keys and 1 ACL token." }]);
+    expect(await restore(losses[0])).toBe(21);
+  });
+
+  it("is needed while no other has its permissions", async () => {
+    const [rotated, only] = [await create("rotated"), await create("only")];
+    await take(8 * dayMs);
+    await create("rotated");
+    for (const token of [rotated, only]) await call("DELETE", `acl/token/${token}`);
+    await take();
+    await take(2 * minuteMs);
+    expect((await stored()).losses).toMatchObject([{ severity: "warning", parts: [{ names: [only] }] }]);
+    await create("only");
+    await take();
+    expect((await stored()).losses).toMatchObject([{ severity: "notice" }]);
+  });
+});
+
+describe("after the upgrade from 1.1", () => {
+  async function upgrade(level: string): Promise<void> {
+    await askRecords(snapkeep.dataFolder, `DELETE FROM "SnapshotAges"`);
+    await askRecords(
+      snapkeep.dataFolder,
+      `UPDATE "Loss" SET "level" = '${level}', "currentLevel" = NULL, "alertedAt" = NULL`,
+    );
+    await startAgain();
+  }
+
+  it("summaries without ages say for a week what is routine", async () => {
+    await runPreviews();
+    await upgrade("notice");
+    await remove("payments/limits/");
+    expect(await newest()).toEqual([]);
+    await take(8 * dayMs);
+    await remove("payments/routes/eu/");
+    expect(await newest()).toMatchObject([{ count: 30, severity: "warning" }]);
+  });
+
+  it.each([
+    ["notice", false],
+    ["warning", true],
+  ])("an old %s neither gets worse nor closes", async (severity, leads) => {
+    await remove("payments/limits/");
+    await checkTwice();
+    await take(5 * dayMs);
+    await upgrade(severity);
+    await fill("payments/limits/", 1);
+    expect((await check()).losses).toMatchObject([{ count: 19, severity, leads }]);
+    expect(await alerts()).toMatchObject([{ severity }]);
+  });
+});

@@ -1,0 +1,112 @@
+import { expect, it } from "vitest";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import {
+  call,
+  channel,
+  check,
+  checkTwice,
+  fill,
+  first,
+  letClockTick,
+  prepareLossFixture,
+  remove,
+  snapkeep,
+  stored,
+  take,
+} from "#testing/fixtures/loss-fixture.ts";
+import { restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { clusterId } from "#testing/runtime.ts";
+
+prepareLossFixture();
+
+const dc = { clusterId, datacenter: "dc1" };
+const twenty = [...Array(20).keys()];
+const critical = [{ type: "alarm.raised", severity: "critical" }];
+const resolved = (words: string) => [{ type: "alarm.resolved", detail: expect.stringContaining(words) }];
+
+it("closes the incident of a warning after three days, and keeps the loss", async () => {
+  const usual = await channel("usual", { repeatHours: 0 });
+  await remove("payments/limits/");
+  await checkTwice();
+  expect(await usual()).toMatchObject([{ severity: "warning" }]);
+  await take(3 * dayMs - minuteMs);
+  expect(await usual()).toEqual([]);
+  expect((await check()).losses).toMatchObject([{ severity: "warning", leads: false }]);
+  expect(await usual()).toMatchObject(resolved("Snapkeep keeps it until 2027-03-31 13:01 UTC."));
+});
+
+it("is as severe as what is still missing, and keeps its size and its snapshot", async () => {
+  const usual = await channel("usual");
+  await remove("app/");
+  await checkTwice();
+  expect(await usual()).toMatchObject(critical);
+  await fill("app/", 97);
+  expect(await check()).toMatchObject({ removal: null, losses: [{ count: 3, severity: "notice" }] });
+  expect(await usual()).toMatchObject(resolved("dc1 still lacks 3 keys"));
+  const { rows } = await snapkeep.execute("datacenters.timeline", dc);
+  expect(rows.find(({ kind }) => kind === "loss")?.detail).toBe("100 keys, 3 keys still missing");
+  expect(await refusal(snapkeep.execute("snapshots.delete", { id: first }))).toContain("the last snapshot");
+
+  await take(3 * dayMs);
+  await remove("app/");
+  await checkTwice();
+  expect(await usual()).toMatchObject(critical);
+});
+
+it("is open again after the rollback of its restore", async () => {
+  const usual = await channel("usual");
+  await remove("");
+  const [loss] = (await checkTwice()).losses;
+  await usual();
+  letClockTick();
+  const restores = restoreWords(() => snapkeep, first);
+  const { id } = await restores.restore();
+  await take();
+  expect(await usual()).toMatchObject(resolved("The records are back."));
+  const rollback = await snapkeep.execute("restores.returnToSafety", {
+    id,
+    confirmDatacenter: "dc1",
+    reason: "doubts",
+  });
+  await restores.ended(rollback.id);
+  await take();
+  expect((await check()).losses).toMatchObject([{ id: loss?.id, count: 180, severity: "critical" }]);
+  expect(await usual()).toMatchObject(critical);
+});
+
+it.each([
+  ["by itself", "notice"],
+  ["through a restore", "critical"],
+])("the second fall of a fleet that came back %s is %s", async (how, severity) => {
+  async function fleet(verb: "register" | "deregister"): Promise<void> {
+    for (const at of twenty)
+      await call("PUT", `catalog/${verb}`, { Node: `worker-${at}`, Address: "127.0.0.1" });
+  }
+  await fleet("register");
+  await take();
+  const full = await take(40 * dayMs);
+  await fleet("deregister");
+  await take();
+  expect((await checkTwice()).losses).toMatchObject([{ severity: "critical" }]);
+  letClockTick();
+  await (how === "by itself" ? fleet("register") : restoreWords(() => snapkeep, full).restore());
+  await take();
+  await take(5 * dayMs);
+  await fleet("deregister");
+  await take();
+  expect((await stored()).losses).toMatchObject([{ count: 20, severity }]);
+});
+
+it("says to register the services of an agent again, and offers no restore", async () => {
+  for (const at of twenty) await call("PUT", "agent/service/register", { Name: `db-${at}` });
+  await take();
+  await take(40 * dayMs);
+  for (const at of twenty) await call("PUT", `agent/service/deregister/db-${at}`);
+  await take();
+  await check();
+  expect((await snapkeep.execute("datacenters.get", dc)).verdict).toMatchObject({
+    sentence: expect.stringContaining("Register the 20 service instances again"),
+    actions: [{ kind: "intended" }],
+  });
+});

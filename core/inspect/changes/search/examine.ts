@@ -1,0 +1,47 @@
+import type { Ages } from "../age-rule.ts";
+import { type Followed, isLarge, isLater, isNotice } from "../losses/loss.ts";
+import { follow } from "./follow.ts";
+import { type JudgeDeps, judge } from "./judge.ts";
+import type { Observation } from "./observation.ts";
+
+/** Updates the stored losses of a datacenter by one observation. @returns `ages`: what it teaches about routine */
+export async function examine(
+  observation: Observation,
+  deps: JudgeDeps,
+): Promise<{ open: Followed[]; ages: Ages }> {
+  const { store } = deps;
+  const { snapshot, restore } = observation;
+  const stored = await store.followed(observation, restore?.returnOf ?? null);
+  const followed: Followed[] = [];
+  for (const loss of stored) followed.push(await follow(loss, observation));
+  // The usual counts depend on which losses have ended.
+  await store.save(stored, followed);
+
+  const known = followed.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
+  const found = await judge(observation, known, deps);
+  const losses = found.losses.map((loss) => noteSnapshot(confirm(loss, observation), observation));
+  await store.save(known, losses);
+
+  const open = losses.filter(({ endedAt }) => endedAt === null);
+  if (snapshot !== null) await store.noteShown(snapshot.id, open.find(isLarge)?.id ?? found.restoreId);
+  const isWipe = losses.some((loss) => isLarge(loss) && loss.missingInId === snapshot?.id);
+  return { open, ages: isWipe ? {} : found.ages };
+}
+
+/** The second look at a warning or a critical loss has to be a snapshot, because only that shows tokens. */
+function confirm(loss: Followed, { snapshot, at }: Observation): Followed {
+  if (loss.isSeenTwice || loss.endedAt !== null || !isLater(at, loss.startedAt)) return loss;
+  if (isNotice(loss.currentLevel)) return { ...loss, isSeenTwice: true };
+  return snapshot === null ? loss : { ...loss, isSeenTwice: true, alertedAt: at };
+}
+
+/** From its first snapshot on, nothing can find the records of a marked loss again, so it can forget them. */
+function noteSnapshot(loss: Followed, { snapshot, at, seenAt }: Observation): Followed {
+  if (snapshot === null || loss.missingInId !== null || seenAt < loss.seenAt) return loss;
+  return {
+    ...loss,
+    missingInId: snapshot.id,
+    missingInAt: at,
+    missing: loss.endedAt === null ? loss.missing : null,
+  };
+}

@@ -1,0 +1,41 @@
+// Finds the counts of which a datacenter has lost a large part.
+import { countedFolder } from "../losses/lost-counts.ts";
+import { countForeign } from "../losses/owners.ts";
+import { findLost, isLargeFall, type Lost, type Reason, referencesAt } from "../rule.ts";
+import type { UsualCounts } from "../usual-counts.ts";
+import type { Observation } from "./observation.ts";
+
+/** @returns `restoreId`: the restore by Snapkeep that explains other low counts */
+export async function findLostCounts(observation: Observation, usualCounts: UsualCounts) {
+  const { at, counts, percent, snapshot } = observation;
+  const { history, reasons, explained, restoreId } = await usualCounts.usualBefore(
+    observation,
+    new Date(at.getTime() + 1),
+    counts,
+  );
+  const earlier = history.filter(({ id }) => id !== snapshot?.id);
+  const lostDespite = (all: readonly Reason[]) =>
+    findLost(counts, referencesAt(at.getTime(), earlier, all), percent);
+  const lostCounts: Lost[] = [];
+  for (const lost of lostDespite(explained))
+    if (await isOwn(lost, observation, usualCounts)) lostCounts.push(lost);
+  return { lostCounts, restoreId: restoreId !== null && lostDespite(reasons).length > 0 ? restoreId : null };
+}
+
+/**
+ * Stored counts include the records of peers and of the primary, in every version. So both sides are counted again
+ * without them. If that is impossible, the loss counts as the datacenter's own.
+ */
+async function isOwn(lost: Lost, observation: Observation, usualCounts: UsualCounts): Promise<boolean> {
+  const { name, usual, left } = lost;
+  const { snapshot, primary, percent } = observation;
+  if (countedFolder(name) !== null) return true;
+  // Besides keys, the live check only counts types that a primary replicates.
+  if (snapshot === null) return primary === null;
+  const full = await usualCounts.findBefore(observation, [lost], observation.at);
+  const index = await observation.open(full?.id ?? null);
+  const foreign = index === null ? 0 : await countForeign(index, name, primary).catch(() => 0);
+  if (foreign === 0) return true;
+  const ownLeft = Math.max(0, left - (await countForeign(snapshot.index, name, primary)));
+  return isLargeFall((full?.counts[name] ?? usual) - foreign, ownLeft, percent);
+}

@@ -1,0 +1,39 @@
+import type { NameSet, RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { Primary } from "#core/engine/archive/compare/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Inventory } from "../losses/inventory.ts";
+
+export type OpenSnapshot = { id: string; takenAt: Date; index: ContentsIndex };
+
+/** What users have deleted through Snapkeep, and therefore on purpose. */
+export type OwnDeletions = { keys: NameSet; configEntries: ReadonlySet<string> };
+
+/** A full restore. `returnOf`: the restore that it rolls back. */
+export type OwnRestore = { id: string; snapshotId: string; returnOf: string | null };
+
+/** A datacenter as one snapshot or one live check shows it, with all that is needed to judge it. */
+export type Observation = Datacenter & {
+  clusterName: string;
+  percent: number;
+  watchedFolders: readonly string[];
+  /** The datacenter that replicates records to this one, if Snapkeep checks it. */
+  primary: Primary | null;
+  /** Its moment, by the wall clock and by the time that Snapkeep has been running. */
+  at: Date;
+  seenAt: Date;
+  /** null: it is from the live check. */
+  snapshot: OpenSnapshot | null;
+  inventory: Inventory;
+  counts: RecordCounts;
+  /**
+   * What the datacenter should have: the snapshot before, or the one that was restored since. null: there is none, or
+   * its index can't be read. Then only the counts show a loss.
+   */
+  base: (OpenSnapshot & { counts: RecordCounts }) | null;
+  /** What Snapkeep has done since the snapshot before. */
+  restore: OwnRestore | null;
+  deleted: OwnDeletions | null;
+  /** @param mayMake whether a missing index is created from the archive */
+  open: (snapshotId: string | null, mayMake?: boolean) => Promise<ContentsIndex | null>;
+};

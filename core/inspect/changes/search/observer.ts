@@ -1,0 +1,81 @@
+import { countRecords } from "#core/engine/archive/changes/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import {
+  type IndexDeps,
+  type Lists,
+  liveCounts,
+  liveInventory,
+  openIndex,
+  snapshotInventory,
+  unreadableIndex,
+} from "../losses/inventory.ts";
+import type { Taken } from "../losses/store.ts";
+import type { JudgeDeps } from "./judge.ts";
+import type { Observation, OpenSnapshot, OwnDeletions, OwnRestore } from "./observation.ts";
+import { createPrimaries, type PrimaryDeps } from "./primaries.ts";
+
+export type ObserverDeps = IndexDeps &
+  JudgeDeps &
+  PrimaryDeps & {
+    clusters: Pick<ClusterService, "get">;
+    /** The latest restore between two times that may have replaced all data. */
+    restoredIn: (dc: Datacenter, since: Date, until: Date) => Promise<OwnRestore | null>;
+    deletedIn: (dc: Datacenter, since: Date, until: Date) => Promise<OwnDeletions>;
+  };
+
+/** Turns a snapshot or the lists of a live check into an observation. In each function, `last` is the snapshot before. */
+export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
+  const { store, clusters, usualCounts, clock } = deps;
+  const primaryOf = createPrimaries(deps);
+  const open: Observation["open"] = async (id, mayMake) =>
+    id === null ? null : openIndex(deps, id, mayMake ? stopping : null);
+
+  /** After a restore, the datacenter is meant to have what the restored snapshot has. */
+  async function baseAfter(dc: Datacenter, last: Taken | null, until: Date) {
+    const restore = last && (await deps.restoredIn(dc, last.takenAt, until));
+    return { restore, base: restore === null ? last : await store.good(restore.snapshotId) };
+  }
+
+  async function surroundings({ clusterId, datacenter }: Datacenter, last: Taken | null, at: Date) {
+    const dc = { clusterId, datacenter };
+    const { name, removalPercent, watchedFolders } = await clusters.get(clusterId);
+    const { restore, base } = await baseAfter(dc, last, at);
+    const index = base && (await open(base.id));
+    return {
+      ...dc,
+      clusterName: name,
+      percent: removalPercent,
+      watchedFolders,
+      primary: await primaryOf(dc),
+      at,
+      base: base && index && { ...base, index, counts: (await usualCounts.countsOf(base.id)) ?? {} },
+      restore,
+      // An unreadable plan explains nothing, and must not stop the search.
+      deleted: last && (await deps.deletedIn(dc, last.takenAt, at).catch(() => null)),
+      open,
+    };
+  }
+
+  return {
+    baseAfter,
+    async ofSnapshot(
+      dc: Datacenter,
+      snapshot: Taken & OpenSnapshot,
+      last: Taken | null,
+    ): Promise<Observation> {
+      const { index, takenAt, seenAt } = snapshot;
+      const common = await surroundings(dc, last, takenAt);
+      const counts = await countRecords(index, common.watchedFolders);
+      return { ...common, seenAt, snapshot, counts, inventory: snapshotInventory(index, common.primary) };
+    },
+    async ofLists(dc: Datacenter, lists: Lists, last: Taken): Promise<Observation> {
+      const seenAt = new Date(clock.seenMs());
+      const common = await surroundings(dc, last, new Date(clock.nowMs()));
+      const index = common.base?.index ?? (await open(last.id));
+      if (index === null) throw unreadableIndex();
+      const counts = common.base === null ? {} : await liveCounts(lists, index, common.base.counts);
+      return { ...common, seenAt, snapshot: null, counts, inventory: liveInventory(lists, index) };
+    },
+  };
+}

@@ -1,0 +1,89 @@
+// What a user has restored was deleted by accident, whether Snapkeep had reported it or not.
+import {
+  addKey,
+  createNameSet,
+  findMissingKeys,
+  isAmong,
+  keyNamesIn,
+  type ListedKey,
+  type NameSet,
+  rootFolder,
+} from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { withoutGroups } from "../age-rule.ts";
+import type { RestoredNames } from "../losses/ages-store.ts";
+import { toNameSet } from "../losses/missing.ts";
+import { itemsOf, namedRecords, recordNamesIn } from "../losses/record-names.ts";
+import type { LossStore } from "../losses/store.ts";
+import { type AbsentRecord, createIndexOf, namedKinds } from "./absent-records.ts";
+import { groupsIn } from "./find-absent.ts";
+import type { OpenSnapshot } from "./observation.ts";
+
+/** A restored record can have a new ID, so only its last name counts. */
+const storedName = ({ kind, names }: Pick<AbsentRecord, "kind" | "names">) =>
+  Buffer.from(`\0${kind} ${names.at(-1)}`);
+
+/** Says which records Snapkeep has restored since a time. */
+export async function readRestored(dc: Datacenter, since: Date, store: LossStore) {
+  const all = (await store.ages.restoredSince(dc, since)).map((one) => ({
+    ...one,
+    names: toNameSet(one.names),
+  }));
+  const has = (createIndex: number, isIn: (names: NameSet) => boolean) =>
+    all.some(({ names, lastIndex }) => createIndex <= lastIndex && isIn(names));
+  return {
+    hasKey: (key: ListedKey) => has(key.createIndex, (names) => isAmong(names, key)),
+    hasRecord: (record: AbsentRecord) => has(record.createIndex, (names) => names.has(storedName(record))),
+  };
+}
+
+type Around = { before: ContentsIndex; after: ContentsIndex };
+
+/**
+ * Finds the records that restores have brought back between two snapshots, and takes their deletion out of the history.
+ * @param sources the snapshots that were restored, in full or in part
+ */
+export async function learnFromRestores(
+  dc: Datacenter,
+  sources: readonly OpenSnapshot[],
+  around: Around,
+  store: LossStore,
+): Promise<RestoredNames | null> {
+  const names = createNameSet();
+  for (const { index, takenAt } of sources) {
+    const groups = createNameSet();
+    for await (const keys of restoredKeys(index, around)) {
+      for (const key of keys) addKey(names, key);
+      for (const group of groupsIn(keys)) groups.add(Buffer.from(group));
+    }
+    for await (const record of restoredRecords(index, around)) {
+      names.add(storedName(record));
+      groups.add(Buffer.from(record.kind));
+    }
+    await store.ages.revise(dc, takenAt, (ages) =>
+      withoutGroups(ages, (group) => groups.has(Buffer.from(group))),
+    );
+  }
+  return names.size() === 0 ? null : { names: names.hashes(), lastIndex: around.after.facts.lastIndex };
+}
+
+/** A new CreateIndex shows a record that was deleted and restored without a snapshot in between. */
+async function* restoredKeys(source: ContentsIndex, { before, after }: Around) {
+  const [offered, had] = [await keyNamesIn(source), await keyNamesIn(before)];
+  yield* findMissingKeys(after, (key) => key.createIndex > before.facts.lastIndex || !isAmong(had, key))
+    .where((key) => isAmong(offered, key))
+    .list([rootFolder]);
+}
+
+async function* restoredRecords(source: ContentsIndex, { before, after }: Around) {
+  for (const kind of namedKinds) {
+    const [offered, had] = [await recordNamesIn(source, kind), await recordNamesIn(before, kind)];
+    for await (const { names, fields } of namedRecords(after, kind))
+      for (const record of [{ kind, names }, ...(kind === "config-entry" ? itemsOf(fields) : [])]) {
+        const name = Buffer.from(record.names.at(-1) ?? "");
+        if (offered.has(name) && (createIndexOf(fields) > before.facts.lastIndex || !had.has(name)))
+          yield record;
+      }
+  }
+}

@@ -1,0 +1,117 @@
+import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type Lists, openIndex } from "../losses/inventory.ts";
+import { isLater } from "../losses/loss.ts";
+import type { Taken } from "../losses/store.ts";
+import { examine } from "./examine.ts";
+import type { OpenSnapshot } from "./observation.ts";
+import { createObserver, type ObserverDeps } from "./observer.ts";
+import { learnFromRestores } from "./restored.ts";
+
+export type Search = ReturnType<typeof createSearch>;
+export type SearchDeps = ObserverDeps & {
+  clusters: Pick<ClusterService, "exists">;
+  /** The IDs of the snapshots that were restored between two times, in full or in part. */
+  restoredFrom: (dc: Datacenter, since: Date, until: Date) => Promise<readonly string[]>;
+  /** Writes the summaries of new snapshots, which say what is usual and routine. */
+  summarize: () => Promise<void>;
+  log: Logger;
+};
+
+/** Examines each new snapshot, oldest first, and the lists of the live check. */
+export function createSearch(deps: SearchDeps) {
+  const { store, clusters, clock, log } = deps;
+  const stopping = new AbortController();
+  const observer = createObserver(deps, stopping.signal);
+  const turns = new Map<string, Promise<unknown>>();
+
+  /** One observation at a time for each datacenter, because each builds on the one before. */
+  function inTurn<T>(dc: Datacenter, work: () => Promise<T>): Promise<T> {
+    const turn = (turns.get(keyOf(dc)) ?? Promise.resolve()).then(work, work);
+    turns.set(keyOf(dc), turn);
+    return turn;
+  }
+
+  async function restoredBetween(dc: Datacenter, last: Taken, next: OpenSnapshot) {
+    const sources: OpenSnapshot[] = [];
+    for (const id of await deps.restoredFrom(dc, last.takenAt, next.takenAt)) {
+      const [source, index] = [await store.good(id), await openIndex(deps, id)];
+      if (source !== null && index !== null) sources.push({ ...source, index });
+    }
+    const before = sources.length === 0 ? null : await openIndex(deps, last.id);
+    return before && learnFromRestores(dc, sources, { before, after: next.index }, store);
+  }
+
+  /** A damaged block of an earlier index must not stop the search for good. */
+  function unlessDamaged<T>(work: Promise<T>, snapshotId: string): Promise<T | null> {
+    return work.catch((error: unknown) => {
+      if (!(error instanceof ContentsIndexError)) throw error;
+      log.warn({ err: error, snapshotId }, "snapshot could not be searched for losses");
+      return null;
+    });
+  }
+
+  /** @returns false if its index can't be read */
+  async function searchSnapshot(dc: Datacenter, taken: Taken, last: Taken | null): Promise<boolean> {
+    const { id, takenAt } = taken;
+    const index = await openIndex(deps, id);
+    if (index === null) return false;
+    const snapshot = { ...taken, index };
+    const observation = await unlessDamaged(observer.ofSnapshot(dc, snapshot, last), id);
+    if (observation === null) return false;
+    const found =
+      (await unlessDamaged(examine(observation, deps), id)) ??
+      (await unlessDamaged(examine({ ...observation, base: null, open: async () => null }, deps), id));
+    if (found === null) return false;
+    const restored = last && (await unlessDamaged(restoredBetween(dc, last, snapshot), id));
+    await store.ages.put(
+      { clusterId: dc.clusterId, datacenter: dc.datacenter, id, takenAt },
+      found.ages,
+      restored,
+    );
+    return true;
+  }
+
+  /** An unreadable snapshot is tried again until a later one was searched, which is compared with the one before both. */
+  const snapshots = (dc: Datacenter): Promise<void> =>
+    inTurn(dc, async () => {
+      const waiting = await store.unsearched(dc, clock.seenMs());
+      // Snapshots outlive their cluster.
+      if (waiting[0] === undefined || !(await clusters.exists(dc.clusterId))) return;
+      let last = await store.takenUntil(dc, waiting[0].seenAt.getTime() - 1);
+      for (const snapshot of waiting) {
+        if (!(await searchSnapshot(dc, snapshot, last))) continue;
+        await store.noteSearched(dc, snapshot.seenAt);
+        last = snapshot;
+      }
+    });
+
+  return {
+    baseAfter: observer.baseAfter,
+    snapshots,
+    /** Resolves when all readable snapshots of a datacenter were searched. */
+    async catchUp(dc: Datacenter): Promise<void> {
+      if ((await store.unsearched(dc, clock.seenMs())).length === 0) return;
+      await deps.summarize();
+      await snapshots(dc);
+    },
+    /**
+     * @param latest the latest snapshot before the lists were read
+     * @returns `isSettled`: whether the same lists would show nothing new later
+     */
+    live: (dc: Datacenter, latest: Taken, lists: Lists): Promise<{ isSettled: boolean }> =>
+      inTurn(dc, async () => {
+        if ((await store.takenUntil(dc, clock.seenMs()))?.id !== latest.id) return { isSettled: false };
+        const observation = await observer.ofLists(dc, lists, latest);
+        const { open } = await examine(observation, deps);
+        return {
+          isSettled: open.every(
+            ({ isSeenTwice, startedAt }) => isSeenTwice || isLater(observation.at, startedAt),
+          ),
+        };
+      }),
+    stop: async (): Promise<void> => stopping.abort(),
+  };
+}

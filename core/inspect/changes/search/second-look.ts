@@ -1,0 +1,106 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { hasCome, type SeenClock } from "#core/kernel/clock.ts";
+import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { isLarge, keptMs, type StoredLoss, secondLookMs } from "../losses/loss.ts";
+import type { LossStore } from "../losses/store.ts";
+
+const checkEveryMs = 15_000;
+/** If the snapshot hasn't confirmed a loss in this time, it is sent anyway. */
+const patienceMs = 10 * minuteMs;
+/** A round waits this long for its snapshots. Slower ones are searched with their summary. */
+const quickSnapshotMs = 5_000;
+
+/**
+ * Takes the snapshots that a warning or a critical loss needs: as the second look, after Snapkeep wrote records back,
+ * and when they are back, so that the latest snapshot has them. It also forgets old losses.
+ */
+export function createSecondLooks(deps: {
+  store: LossStore;
+  clusters: Pick<ClusterService, "exists" | "get">;
+  snapshots: Pick<SnapshotService, "ended" | "newestAttempt" | "runningIn">;
+  take: (dc: Datacenter) => Promise<{ id: string }>;
+  searchLosses: (dc: Datacenter) => Promise<void>;
+  /** Datacenters that Snapkeep is writing to, by `keyOf`. */
+  restoringDatacenters: () => Promise<ReadonlySet<string>>;
+  /** When Snapkeep last wrote something back there, since then. */
+  writtenAt: (dc: Datacenter, since: Date) => Promise<Date | null>;
+  everyMs?: number | undefined;
+  clock: SeenClock;
+  log: Logger;
+}) {
+  const { store, clusters, snapshots, clock, log } = deps;
+  /** Since when this process has wanted a second look, by the ID of the loss. */
+  const wantedMs = new Map<string, number>();
+
+  async function runRound(): Promise<void> {
+    await store.forget(new Date(clock.seenMs() - keptMs));
+    const all = await store.urgent(new Date(clock.nowMs() - hourMs));
+    if (all.every(({ isSeenTwice }) => isSeenTwice)) wantedMs.clear();
+    if (all.length === 0) return;
+    const restoring = await deps.restoringDatacenters();
+    const idle = all.filter((loss) => !restoring.has(keyOf(loss)));
+    await Promise.all([...groupBy(idle, keyOf).values()].map(attendInTurn));
+  }
+
+  async function attendInTurn(losses: readonly StoredLoss[]): Promise<void> {
+    for (const loss of losses)
+      await attend(loss).catch((error: unknown) =>
+        log.info({ err: error, lossId: loss.id }, "second snapshot could not be taken yet"),
+      );
+  }
+
+  async function attend(loss: StoredLoss): Promise<void> {
+    if (!(await clusters.exists(loss.clusterId))) return;
+    const isOpen = loss.endedAt === null;
+    if (isOpen && isLarge(loss) && (await clusters.get(loss.clusterId)).removalPercent === 0) {
+      const by = { markedBy: "snapkeep", reason: "The alert was turned off." };
+      return store.transaction((tx) => store.mark(loss, by, clock, tx));
+    }
+    if (isOpen && !loss.isSeenTwice) await takeSecondLook(loss);
+    if (loss.missingInId !== null) await takeUnlessSince(loss, loss.endedAt ?? loss.largeUntil);
+    // If a user has restored the records before any snapshot, nobody knows yet whether tokens went with them.
+    const mayHideTokens = loss.missingInId === null && (loss.counts.acl ?? 0) > 0;
+    if (isOpen || mayHideTokens) await takeUnlessSince(loss, await deps.writtenAt(loss, loss.startedAt));
+  }
+
+  async function takeSecondLook(loss: StoredLoss): Promise<void> {
+    const due = new Date(loss.startedAt.getTime() + secondLookMs);
+    if (!hasCome(due, new Date(clock.nowMs()), 2 * secondLookMs)) return;
+    const sinceMs = wantedMs.get(loss.id) ?? clock.monotonicMs();
+    wantedMs.set(loss.id, sinceMs);
+    const sendAnyway = () => store.confirm(loss.id, new Date(clock.nowMs()));
+    if (clock.monotonicMs() - sinceMs >= patienceMs) return sendAnyway();
+    await takeUnlessSince(loss, due).catch(async (error: unknown) => {
+      await sendAnyway();
+      throw error;
+    });
+    const last = await snapshots.newestAttempt(loss);
+    if (last !== null && last.takenAt >= due && last.state !== "verified") await sendAnyway();
+  }
+
+  async function takeUnlessSince({ clusterId, datacenter }: Datacenter, since: Date | null): Promise<void> {
+    const dc = { clusterId, datacenter };
+    // After the clock was set back, no snapshot would ever be late enough.
+    if (since === null || since.getTime() > clock.nowMs()) return;
+    if ((await snapshots.runningIn(clusterId, datacenter)) > 0) return;
+    const last = await snapshots.newestAttempt(dc);
+    if (last !== null && last.takenAt >= since) return;
+    const { id } = await deps.take(dc);
+    const ended = await Promise.race([snapshots.ended(id), sleep(quickSnapshotMs, null, { ref: false })]);
+    if (ended !== null) await deps.searchLosses(dc);
+  }
+
+  const rounds = createRounds(runRound, {
+    name: "second looks",
+    everyMs: deps.everyMs ?? checkEveryMs,
+    log,
+    failure: "losses could not be checked",
+  });
+  return { runRound, start: rounds.start, stop: rounds.stop };
+}

@@ -1,0 +1,41 @@
+import { expect, it } from "vitest";
+import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import {
+  makeIndex,
+  otherRecord,
+  sourceOf,
+  testFacts,
+} from "#core/engine/archive/contents-index/index-for-tests.ts";
+import { snapshotInventory } from "../losses/inventory.ts";
+import { stillMissing, together } from "../losses/missing.ts";
+import { findShortfalls } from "./shortfalls.ts";
+
+function indexWith(own: number, imported: number) {
+  const instances = (count: number, qualifier: string) =>
+    [...Array(count).keys()].map((at) =>
+      otherRecord("service", `${qualifier}n/web-${at}`, { Node: "n", Service: { Service: "web" } }),
+    );
+  const facts = { ...testFacts, inspection: { loadFaults: [] } };
+  return openContentsIndex(
+    sourceOf(makeIndex([...instances(own, ""), ...instances(imported, "[peer=eu] ")], { facts })),
+  );
+}
+
+it.each([
+  [20, 0, []],
+  [5, 50, [{ count: 15, of: 20 }]],
+  [5, 0, [{ count: 15, of: 20 }]],
+  [5, 90, [{ count: 15, of: 20 }]],
+])("of 20 own instances and 50 of a peer, %d and %d are left", async (own, imported, expected) => {
+  const inventory = snapshotInventory(await indexWith(own, imported));
+  expect(await findShortfalls(await indexWith(20, 50), { inventory, primary: null })).toMatchObject(expected);
+});
+
+it.each([
+  ["includes peers, as in 1.1", {}, 0],
+  ["leaves them out", { isOwn: true } as const, 1],
+])("follows a shortfall that %s by the same count", async (_, marks, left) => {
+  const shortfalls = [{ kind: "service" as const, count: 60, of: 70, names: [], ...marks }];
+  const inventory = snapshotInventory(await indexWith(20, 50));
+  expect((await stillMissing({ ...together([]), shortfalls }, inventory)).left.shortfalls).toHaveLength(left);
+});

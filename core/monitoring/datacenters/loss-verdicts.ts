@@ -1,0 +1,71 @@
+import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import type { LargeLoss } from "#core/inspect/changes/index.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { ageWords } from "#core/kernel/time-words.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { agentAdvice, intendedAction, lossPhrase, restoreActions, restoreAll } from "./loss-words.ts";
+import { say, sentences, textOf } from "./phrase.ts";
+import { leadingLoss, type Situation } from "./situation.ts";
+import { type Rule, type RuleResult, time } from "./verdict-rule.ts";
+
+function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
+  const what = lossWords(loss.parts);
+  const seenMs = all.nowMs - Date.parse(loss.firstSeenAt);
+  const others = all.live.losses.filter((one) => one !== loss && one.leads).length;
+  const actions = restoreActions(loss);
+  return {
+    label: `Lost ${what}`,
+    headline: say(`${all.name} lost `, lossPhrase(loss)),
+    sentence: sentences(
+      `Snapkeep noticed it ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
+      loss.isRestorable
+        ? `The snapshot of ${time(loss.snapshot.takenAt, all)} has the ${what}.`
+        : "The last snapshot that had the records was deleted or is damaged.",
+      agentAdvice(loss),
+      others === 0 ? "" : `The timeline has ${countOf(others, "more loss", "more losses")}.`,
+    ),
+    actions: actions.length > 0 ? actions : [intendedAction(loss)],
+  };
+}
+
+function countsFound(large: LargeLoss, all: Situation): Omit<RuleResult, "tone"> {
+  const { snapshot } = large;
+  return {
+    label: `Lost ${large.words}`,
+    headline: say(`${all.name} lost ${large.words}`),
+    sentence:
+      snapshot === null
+        ? "No snapshot that has them is left."
+        : `The snapshot of ${time(snapshot.takenAt, all)} is the last one that has them.`,
+    actions: [...(snapshot === null ? [] : [restoreAll(snapshot.snapshotId)]), intendedAction(large)],
+  };
+}
+
+/** A large loss counts at once. Only its alert waits for a second look. */
+export const largeLoss: Rule = (all) => {
+  if (all.live.large === null) return null;
+  const loss = leadingLoss(all.live);
+  return {
+    tone: "bad",
+    ...(loss === undefined ? countsFound(all.live.large, all) : lossFound(loss, all)),
+  };
+};
+
+export const otherLoss: Rule = (all) => {
+  const found = leadingLoss(all.live);
+  return found === undefined
+    ? null
+    : { tone: found.isCritical ? "bad" : "warning", ...lossFound(found, all) };
+};
+
+/** A notice changes neither the tone nor the headline, and stays out of a verdict about a loss or worse. */
+export function withNotice(found: RuleResult, all: Situation): RuleResult {
+  const notice = all.live.losses.find(({ leads }) => leads);
+  if (notice?.severity !== "notice" || found.tone === "bad") return found;
+  const text = `At ${time(notice.firstSeenAt, all)}, Snapkeep noticed the removal of ${textOf(lossPhrase(notice))}.`;
+  return {
+    ...found,
+    sentence: sentences(found.sentence, text, agentAdvice(notice)),
+    actions: [...found.actions, ...restoreActions(notice).slice(0, 1)],
+  };
+}

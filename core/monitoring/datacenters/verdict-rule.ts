@@ -1,0 +1,15 @@
+import { utcShort } from "#core/kernel/time-words.ts";
+import type { DatacenterAction, Phrase, Tone } from "./contract.ts";
+import type { Situation } from "./situation.ts";
+
+export type RuleResult = {
+  tone: Tone;
+  label: string;
+  headline: Phrase;
+  sentence: string;
+  actions: DatacenterAction[];
+};
+/** Returns null if it doesn't apply. */
+export type Rule = (situation: Situation) => RuleResult | null;
+
+export const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
