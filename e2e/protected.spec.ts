@@ -58,7 +58,7 @@ test("a new user reaches a protected datacenter in 4 screens and 12 clicks", asy
     await click(page.getByRole("combobox", { name: "Type" }));
     await click(page.getByRole("option", { name: "Slack" }));
     await fill("URL", `http://127.0.0.1:${(receiver.address() as AddressInfo).port}/hook`);
-    await press("Save");
+    await press("Save and test");
 
     await expect(facts.locator("[data-state=ok]")).toHaveCount(5);
     await expect(headline).toHaveText("dc1 is protected");
