@@ -38,7 +38,7 @@ it.each(Object.entries(isOnPostgresql ? { hour, start } : scenes))(
     onTestFinished(trials.end);
     const { passed, problem } = await trials.play([]);
     expect(problem, "the scene without a fault").toBeNull();
-    for (const kind of [/: COMMIT/, /: open /]) expect(passed).toContainEqual(expect.stringMatching(kind));
+    for (const kind of [/: INSERT /, /: open /]) expect(passed).toContainEqual(expect.stringMatching(kind));
 
     const points = passed.filter((point) => wanted.test(point) && !tried.has(point));
     // Workers go on after a fault of another one. The steps of a restore don't.

@@ -33,7 +33,11 @@ export async function takeTemporary(deps: FetchDeps, options: TemporaryOptions):
     stale: false,
     address: undefined,
   });
-  await writer.commit();
+  await writer.commit().catch(async (error: unknown) => {
+    // The partial would make every further attempt with this ID fail.
+    await writer.abort();
+    throw error;
+  });
   return { ...fetched, takenAtMs, durationMs: Math.round(deps.clock.monotonicMs() - startedMs) };
 }
 

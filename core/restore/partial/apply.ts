@@ -17,7 +17,10 @@ export async function applyPlan(
 ): Promise<Ended> {
   const { files, id, reading, isStopping } = deps;
   const values = await files.openValues(id);
-  const journal = await openJournal(files, id, false);
+  const journal = await openJournal(files, id, false).catch(async (error: unknown) => {
+    await values.close();
+    throw error;
+  });
   const writing = createWriting(deps, journal, onResults, toResult);
   const chunks = createChunks();
   const records: PlanItem[] = [];
@@ -39,8 +42,7 @@ export async function applyPlan(
       stoppedBy: left ?? (await writing.records(records, (item) => putRecord(reading, item, values))),
     };
   } finally {
-    await journal.close();
-    await values.close();
+    await journal.close().finally(values.close);
   }
 }
 

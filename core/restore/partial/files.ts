@@ -40,8 +40,13 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
     async append(id: string, which: PartialRestoreFile) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const handle = await open(fileOf(id, which), "a", 0o600);
-      await syncFolder(folder);
-      const appender = createAppender(handle, (await handle.stat()).size);
+      const [{ size }] = await Promise.all([handle.stat(), syncFolder(folder)]).catch(
+        async (error: unknown) => {
+          await handle.close();
+          throw error;
+        },
+      );
+      const appender = createAppender(handle, size);
       const addRecord = (record: StoredRecord): ByteRange =>
         appender.add(Buffer.from(box.encrypt(JSON.stringify(record), contextOf(id))));
       return { ...appender, addRecord };
@@ -144,10 +149,10 @@ function createAppender(handle: FileHandle, startBytes: number) {
       await flush();
       await handle.datasync();
     },
-    close: async () => {
-      await flush();
-      await handle.sync().finally(() => handle.close());
-    },
+    close: () =>
+      flush()
+        .then(() => handle.sync())
+        .finally(() => handle.close()),
     /** Closes the file without writing the remaining data. */
     abandon: () => handle.close().catch(() => undefined),
   };

@@ -38,7 +38,10 @@ type PlanDeps = RecordSources & {
 export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned> {
   const { files, id, archive, reading } = deps;
   const plan = await files.append(id, "plan");
-  const items = await files.append(id, "items");
+  const items = await files.append(id, "items").catch(async (error: unknown) => {
+    await plan.abandon();
+    throw error;
+  });
   const counts = { create: 0, update: 0, delete: 0, unchanged: 0 };
   const add = async (item: NewItem): Promise<void> => {
     items.addLine({ n: countWrites(counts) + counts.unchanged, ...item });

@@ -20,7 +20,10 @@ export async function undoPlan(
 ): Promise<Ended> {
   const { files, id, reading, isStopping } = deps;
   const values = await files.openValues(id);
-  const journal = await openJournal(files, id, true);
+  const journal = await openJournal(files, id, true).catch(async (error: unknown) => {
+    await values.close();
+    throw error;
+  });
   const records: AppliedItem[] = [];
   const writing = createWriting(deps, journal, onResults, toResult);
   const chunks = createChunks();
@@ -45,8 +48,7 @@ export async function undoPlan(
     // Roles are deleted before their policies.
     return { stoppedBy: await writing.records(records.reverse(), undo) };
   } finally {
-    await journal.close();
-    await values.close();
+    await journal.close().finally(values.close);
   }
 }
 
