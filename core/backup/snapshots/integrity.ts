@@ -56,7 +56,13 @@ export function createIntegrity(deps: IntegrityDeps) {
   const judged = new Map<string, ArchiveFacts>();
   const stopping = new AbortController();
   const outside = new AsyncResource("integrity");
-  let round: Promise<unknown> = Promise.resolve();
+  /** The work of the next round. The first one compares the sizes, and later ones only if that has failed. */
+  let steps = new Set([compareSizes]);
+  let settling = Promise.resolve();
+
+  function settleLater(end: JobEnd): void {
+    settling = settling.then(() => settle(end)).catch((error: unknown) => log.warn({ err: error }, failure));
+  }
 
   /** Saves the result of a check, with an audit entry if the state changes. */
   async function note(row: SnapshotRecord, fault: Fault | null, readAt?: Date): Promise<SnapshotRecord> {
@@ -84,7 +90,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     };
     if (!deps.isInTransaction()) await settle(end);
     // Written separately after the caller's transaction, which may be rolled back because of this result.
-    else outside.runInAsyncScope(() => begin(() => settle(end)));
+    else outside.runInAsyncScope(() => settleLater(end));
     return { ...row, ...found };
   }
 
@@ -192,19 +198,17 @@ export function createIntegrity(deps: IntegrityDeps) {
     }
   }
 
-  function begin(work: () => Promise<void>): void {
-    round = round.then(work).catch((error: unknown) => {
-      noteFailure();
-      log.warn({ err: error }, failure);
-    });
+  async function runRound(): Promise<void> {
+    const due = steps;
+    steps = new Set([findReturned, readSome]);
+    for (const step of due)
+      await step().catch((error: unknown) => {
+        steps.add(step);
+        noteFailure();
+        log.warn({ err: error }, failure);
+      });
   }
-
-  function runRound(): Promise<unknown> {
-    begin(findReturned);
-    begin(readSome);
-    return round;
-  }
-  const rounds = createRounds(runRound, { name: "archive checks", everyMs, log, failure });
+  const rounds = createRounds(runRound, { name: "archive checks", firstAfterMs: 0, everyMs, log, failure });
 
   return {
     check,
@@ -215,14 +219,11 @@ export function createIntegrity(deps: IntegrityDeps) {
       await note(row, isDamaged ? damaged(text) : missing(text));
     },
     noteSize,
-    start(): void {
-      begin(compareSizes);
-      rounds.start();
-    },
+    start: rounds.start,
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();
-      await round;
+      await settling;
       await Promise.allSettled(checking.values());
     },
   };
