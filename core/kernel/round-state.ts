@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { WorkerName } from "./rounds.ts";
+import type { WorkerName } from "./worker-names.ts";
 
 /** Runs one round of a worker, and records how it goes. */
 export type RunRound = (work: () => Promise<void>) => Promise<void>;

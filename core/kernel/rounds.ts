@@ -1,34 +1,6 @@
 import type { Logger } from "./logger.ts";
 import { noteFailure, type RunRound, supervision } from "./round-state.ts";
-
-/** Everything that repeats in the background. A test fails until `core/runtime/background/workers.ts` starts each of them. */
-export const workerNames = [
-  "alerts",
-  "archive checks",
-  "audit anchors",
-  "audit chain",
-  "audit feed",
-  "comparison cleanup",
-  "copies",
-  "database backups",
-  "disk reserve",
-  "drills",
-  "health",
-  "live checks",
-  "open repairs",
-  "plan cleanup",
-  "refusal summaries",
-  "restore requests",
-  "retention",
-  "running time",
-  "schedules",
-  "second looks",
-  "snapshot cleanup",
-  "summaries",
-  "unused links",
-  "watchdog",
-] as const;
-export type WorkerName = (typeof workerNames)[number];
+import type { WorkerName } from "./worker-names.ts";
 
 type Options = {
   name: WorkerName;

@@ -2,7 +2,7 @@ import type { Clock } from "./clock.ts";
 import { minuteMs } from "./durations.ts";
 import type { Logger } from "./logger.ts";
 import { type RunRound, supervision } from "./round-state.ts";
-import type { WorkerName } from "./rounds.ts";
+import type { WorkerName } from "./worker-names.ts";
 
 export const stalledAfterMinutes = 30;
 const pulseEveryMs = 1_000;

@@ -1,4 +1,5 @@
-import type { createRounds, WorkerName } from "#core/kernel/rounds.ts";
+import type { createRounds } from "#core/kernel/rounds.ts";
+import type { WorkerName } from "#core/kernel/worker-names.ts";
 
 const neverMs = 2 ** 31 - 1;
 const running = new Set<Promise<unknown>>();

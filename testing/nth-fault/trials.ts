@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { actorOf, type Point, withFaults } from "./points.ts";
-import { expectRecovery } from "./recovery.ts";
 import type { Scene } from "./scenes.ts";
+import { expectWellAgain } from "./well-again.ts";
 import { protect, startWorld, type World } from "./world.ts";
 
 /** Losses and restores keep their snapshots, so an old world is slow. */
@@ -31,7 +31,7 @@ export function createTrials(scene: Scene) {
         points = await withFaults(aims, work);
       });
       // A backup takes longer than the rest of an hour.
-      await expectRecovery(world, { backsUp: points.hits.some((one) => /^(start|database)/.test(one)) });
+      await expectWellAgain(world, { backsUp: points.hits.some((one) => /^(start|database)/.test(one)) });
       expect((await world.snapkeep().execute("audit.verify", {})).broken, "the audit log").toBeNull();
       return { ...points, problem: null };
     } catch (error) {

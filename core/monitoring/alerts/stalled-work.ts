@@ -1,5 +1,5 @@
-import type { WorkerName } from "#core/kernel/rounds.ts";
 import { stalledAfterMinutes, type WorkerState } from "#core/kernel/supervisor.ts";
+import type { WorkerName } from "#core/kernel/worker-names.ts";
 import type { OutcomeRule, Said } from "./condition.ts";
 import { link } from "./condition-words.ts";
 

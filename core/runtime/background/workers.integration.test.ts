@@ -6,7 +6,7 @@ import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { rehearsalName } from "#core/kernel/rehearsal.ts";
-import { workerNames } from "#core/kernel/rounds.ts";
+import { workerNames } from "#core/kernel/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { createHold } from "#testing/faults/hold.ts";
 import {

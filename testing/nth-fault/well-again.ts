@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { workerNames } from "#core/kernel/rounds.ts";
+import { workerNames } from "#core/kernel/worker-names.ts";
 import { dc1, hourly, type World } from "./world.ts";
 
 const sha256Of = (file: string): string => createHash("sha256").update(readFileSync(file)).digest("hex");
@@ -11,7 +11,7 @@ const expectNone = (what: string, found: readonly unknown[]) =>
   expect(found, `${what} (${found})`).toEqual([]);
 
 /** Lets time pass without a restart. @throws if something is still wrong after a day. */
-export async function expectRecovery(world: World, { backsUp }: { backsUp: boolean }): Promise<void> {
+export async function expectWellAgain(world: World, { backsUp }: { backsUp: boolean }): Promise<void> {
   async function check(): Promise<void> {
     await world.nextHour(backsUp ? ["database backups", ...hourly] : hourly);
     await expectStored(world);

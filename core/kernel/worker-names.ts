@@ -1,0 +1,28 @@
+/** Everything that repeats in the background. A test fails until `core/runtime/background/workers.ts` starts each of them. */
+export const workerNames = [
+  "alerts",
+  "archive checks",
+  "audit anchors",
+  "audit chain",
+  "audit feed",
+  "comparison cleanup",
+  "copies",
+  "database backups",
+  "disk reserve",
+  "drills",
+  "health",
+  "live checks",
+  "open repairs",
+  "plan cleanup",
+  "refusal summaries",
+  "restore requests",
+  "retention",
+  "running time",
+  "schedules",
+  "second looks",
+  "snapshot cleanup",
+  "summaries",
+  "unused links",
+  "watchdog",
+] as const;
+export type WorkerName = (typeof workerNames)[number];
