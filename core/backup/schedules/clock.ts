@@ -90,7 +90,10 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     if (isNewTime || monotonicMs - plannedAtMs > planMaxMs) {
       // Set before planning, so that changes in the meantime cause another plan.
       plannedAtMs = monotonicMs;
-      plan = await makePlan(isNewTime ? new Map() : plan, now.getTime());
+      plan = await makePlan(isNewTime ? new Map() : plan, now.getTime()).catch((error: unknown) => {
+        plannedAtMs = Number.NEGATIVE_INFINITY;
+        throw error;
+      });
     }
     if (monotonicMs - sweptAtMs > dayMs) {
       sweptAtMs = monotonicMs;
@@ -98,7 +101,11 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     }
     const due = [...plan.values()].filter(({ atMs }) => atMs <= now.getTime());
     if (due.length > 0 && !stopping.signal.aborted) await keep(due, now);
-    if (now.getTime() >= tryAgainAtMs || isNewTime) await tryAgain(now);
+    if (now.getTime() >= tryAgainAtMs || isNewTime)
+      await tryAgain(now).catch((error: unknown) => {
+        tryAgainAtMs = Number.NEGATIVE_INFINITY;
+        throw error;
+      });
   }
 
   /** Finds the run of a datacenter that is due, if any. An error doesn't affect other datacenters. */
