@@ -18,17 +18,20 @@ test("a cluster is tested, added, edited without its token, and removed", async 
   // The other datacenter of the same cluster.
   await expect(dialog.getByText(/^Already connected as/)).toBeVisible();
   await dialog.getByRole("button", { name: "Save anyway" }).click();
-  await expect(page.getByRole("heading", { name: "Schedule, retention and drills" })).toBeVisible();
-  await expect(page.getByRole("radio", { name: "All datacenters in second-door" })).toBeChecked();
+  await expect(page.getByRole("heading", { name: "Confirm the plan for second-door" })).toBeVisible();
+  await expect(dialog.getByRole("switch", { name: /^Take a snapshot every hour/ })).toBeChecked();
   await dialog.getByRole("button", { name: "Cancel" }).click();
-  await page.getByRole("link", { name: "Clusters" }).first().click();
   await expect(page.getByRole("heading", { name: "Clusters", level: 1 })).toBeVisible();
   await expect(page.getByRole("row").filter({ hasText: "second-door" })).toBeVisible();
   const read = async () =>
     (await stored<{ clusters: ClusterView[] }>(page, "/api/v1/clusters")).clusters.find(
       (one) => one.source === "console",
     );
-  expect(await read()).toMatchObject({ hasToken: true, addresses: [world.dc2.httpAddress] });
+  expect(await read()).toMatchObject({
+    hasToken: true,
+    objectiveFollows: true,
+    addresses: [world.dc2.httpAddress],
+  });
 
   await page.getByRole("row").filter({ hasText: "second-door" }).getByRole("button").last().click();
   await page.getByRole("menuitem", { name: /^Edit/ }).click();

@@ -21,6 +21,33 @@ async function onFirstStart(
   }
 }
 
+/** With a fixed objective, the cluster's form and the page warn, and one click lets it follow again. */
+async function followsAWeeklySchedule(page: Page): Promise<void> {
+  const datacenterPage = page.url();
+  const dialog = page.getByRole("dialog");
+  const save = async () => {
+    await dialog.getByRole("button", { name: /^Save/ }).click();
+    await expect(dialog).toHaveCount(0);
+  };
+  await page.goto(`/schedules?edit=schedule&clusterId=${/c-\w+/.exec(datacenterPage)?.[0]}&datacenter=dc1`);
+  await dialog.getByRole("radiogroup", { name: "Repeat" }).first().getByText("Weekly").click();
+  await expect(dialog.getByText(/^The objective follows this schedule: (7 d|169 h)/)).toBeVisible();
+  await save();
+
+  await page.getByRole("link", { name: "Clusters" }).first().click();
+  await page.getByRole("row").filter({ hasText: "follows schedule" }).getByRole("button").last().click();
+  await page.getByRole("menuitem", { name: /^Edit/ }).click();
+  await dialog.getByRole("switch", { name: /^The objective follows/ }).uncheck();
+  const warning = page.getByText("can't meet the objective of 24 h");
+  await expect(warning).toBeVisible();
+  await save();
+
+  await page.goto(datacenterPage);
+  await expect(warning).toBeVisible();
+  await page.getByRole("button", { name: "Follow the schedule" }).click();
+  await expect(warning).toHaveCount(0);
+}
+
 test("the setup creates the administrator with the printed link, connects a cluster and takes a snapshot", async ({
   browser,
   world,
@@ -66,6 +93,7 @@ test("the setup creates the administrator with the printed link, connects a clus
     expect(clusters).not.toContain(world.dc1.token ?? "no token");
     const { schedules } = await (await page.request.get("/api/v1/schedules")).json();
     expect(schedules).toMatchObject([{ clusterName: "prod-us", datacenter: null, enabled: true }]);
+    await followsAWeeklySchedule(page);
   });
 });
 

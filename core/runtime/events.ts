@@ -53,7 +53,7 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
   Delivery: ["alerts"],
   Retention: ["retention"],
   RetentionRun: ["retention"],
-  Schedule: ["schedules"],
+  Schedule: ["schedules", "datacenters"],
   ScheduleRun: ["schedules"],
   Session: ["account"],
   Setting: [],

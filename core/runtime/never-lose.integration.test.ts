@@ -3,8 +3,9 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isSoaking } from "#testing/seed.ts";
-import { bucketStory, calmMonth, checkAllArchives } from "#testing/simulation/bucket-steps.ts";
+import { bucketStory, checkAllArchives } from "#testing/simulation/bucket-steps.ts";
 import { startBucketWorld } from "#testing/simulation/bucket-world.ts";
+import { liveCalmMonth } from "#testing/simulation/calm-month.ts";
 import { checkCalmDays } from "#testing/simulation/ordinary-calm.ts";
 import { stories } from "#testing/simulation/ordinary-steps.ts";
 import { newModel } from "#testing/simulation/ordinary-truths.ts";
@@ -84,13 +85,14 @@ describe("with a bucket that has versions", () => {
     await checkAllArchives(world);
   });
 
-  it("a calm month with the suggested settings sends no message", async () => {
-    const world = await startBucketWorld(consul, s3, "as suggested");
-    onTestFinished(world.end);
-    for (const { hours, restarts } of fc.sample(calmMonth, { numRuns: 1, unbiased: true }).flat()) {
-      if (restarts) await world.restart();
-      await world.live(hours);
-    }
-    expect(world.messages).toEqual([]);
-  });
+  it.each(["quarter", "hourly", "daily", "weekly"] as const)(
+    "a calm month with the setup's plan and the preset %s sends no message",
+    async (repeat) => {
+      const world = await startBucketWorld(consul, s3, "as suggested");
+      onTestFinished(world.end);
+      await liveCalmMonth(world, repeat);
+      expect(world.messages).toEqual([]);
+    },
+    isSoaking ? 7_200_000 : 600_000,
+  );
 });

@@ -26,6 +26,7 @@ export const cluster = rowOf<ClusterSettings>({
   objectiveMinutes: 60,
   removalPercent: 50,
   watchedFolders: ["vault/"],
+  objectiveFollows: false,
   liveCheck: true,
 });
 export const schedule = rowOf<ScheduleSettings>({

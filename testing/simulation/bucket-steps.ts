@@ -46,16 +46,3 @@ export async function checkAllArchives({ snapkeep, taken }: BucketWorld): Promis
     await expect.poll(() => existsSync(snapkeep.archivePath(id)), { message: `${id} is lost` }).toBe(true);
   }
 }
-
-/** The hours between daily snapshots, which take up to ten minutes. The clocks change on the last day. */
-export const calmMonth = fc
-  .array(fc.record({ lateMinutes: fc.integer({ min: -10, max: 10 }), die: fc.nat(9) }), {
-    minLength: 31,
-    maxLength: 31,
-  })
-  .map((days) =>
-    days.map(({ lateMinutes, die }, at) => ({
-      hours: (at === 30 ? 25 : 24) + lateMinutes / 60,
-      restarts: die === 0,
-    })),
-  );

@@ -2,12 +2,12 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
-import { usualRules } from "#core/backup/retention/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
+import { findConsul } from "../consul-binary.mjs";
 import type { SingleServer } from "../consul-cluster.ts";
 import { writeKey } from "../consul-http.ts";
 import { startFaultProxy } from "../faults/fault-proxy.ts";
-import { clusterId, newDataFolder, startRuntime } from "../runtime.ts";
+import { newDataFolder, startRuntime } from "../runtime.ts";
 import type { S3Server } from "../s3-server.ts";
 
 export type BucketWorld = Awaited<ReturnType<typeof startBucketWorld>>;
@@ -39,8 +39,16 @@ export async function startBucketWorld(
   const proxy = await startFaultProxy({ target: s3.endpoint });
   const { messages, server, url } = await startInbox();
   let passedMs = 0;
-  const clock = { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs };
-  const options = { consulAddress: consul.server.httpAddress, dataFolder: newDataFolder(), clock };
+  const startMs = Date.now();
+  const clock = { nowMs: () => startMs + passedMs, monotonicMs: () => performance.now() + passedMs };
+  const options = {
+    consulAddress: consul.server.httpAddress,
+    dataFolder: newDataFolder(),
+    clock,
+    env: { CONSUL_BIN: (await findConsul({ fetch: true })).path },
+    scheduleEveryMs: 20,
+    drillScheduleEveryMs: 100,
+  };
 
   const world = {
     s3,
@@ -49,13 +57,21 @@ export async function startBucketWorld(
     messages,
     snapkeep: await startRuntime(options),
     taken: [] as string[],
+    consulAddress: options.consulAddress,
+    nowMs: clock.nowMs,
+    async pass(ms: number): Promise<void> {
+      await writeKey(consul.target(), "k", String(passedMs));
+      passedMs += ms;
+      await world.snapkeep.runtime.watch();
+    },
     /** Time passes, a snapshot is taken, and all background work runs. */
     async live(hours: number): Promise<void> {
-      const { runtime } = world.snapkeep;
-      passedMs += hours * hourMs;
-      await runtime.watch();
-      await writeKey(consul.target(), "k", String(passedMs));
+      await world.pass(hours * hourMs);
       world.taken.push((await world.snapkeep.take()).id);
+      await world.work();
+    },
+    async work(): Promise<void> {
+      const { runtime } = world.snapkeep;
       for (const work of [runtime.checkLive, runtime.copy, runtime.backUp, runtime.sweep, runtime.watch])
         await work();
     },
@@ -79,7 +95,6 @@ export async function startBucketWorld(
     config,
     giveUpDays: keeps === "as suggested" ? null : 1,
   });
-  if (keeps === "as suggested") await snapkeep.execute("retention.save", { clusterId, ...usualRules });
   const secret = `whsec_${Buffer.alloc(24, "s").toString("base64")}`;
   await snapkeep.execute("alerts.saveChannel", { name: "ops", config: { kind: "webhook", url, secret } });
   await world.live(0);

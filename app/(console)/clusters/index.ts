@@ -1,7 +1,10 @@
 export { draftOf, testInputOf, toInput } from "./_components/cluster-draft.ts";
-export { ClusterFields } from "./_components/cluster-fields.tsx";
+export { ConnectionFields } from "./_components/connection-fields.tsx";
 export { ConnectionTest } from "./_components/connection-test.tsx";
+export { followSchedule } from "./_components/follow-schedule.ts";
+export { ObjectiveNote, ObjectiveNotes } from "./_components/objective-note.tsx";
 export { PemField } from "./_components/pem-field.tsx";
+export { unmetObjective } from "./_components/unmet-objective.ts";
 export { useClusterForm } from "./_components/use-cluster-form.ts";
 export { useConnectionTest } from "./_components/use-connection-test.ts";
 export { testConnection, updateCluster } from "./actions.ts";

@@ -1,14 +1,13 @@
 "use client";
 import { Button } from "@mantine/core";
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import {
-  ClusterFields,
+  ConnectionFields,
   ConnectionTest,
   testInputOf,
   useClusterForm,
@@ -82,13 +81,7 @@ function KnownCluster({
 }
 
 function NewCluster({ onDone }: Props) {
-  const queries = useQueryClient();
-  const saved = async () => {
-    const { clusters } = await queries.fetchQuery({ ...clustersQuery, staleTime: 0 });
-    const cluster = clusters.find((each) => each.name === form.draft.name.trim());
-    if (cluster !== undefined) onDone(cluster);
-  };
-  const form = useClusterForm(null, () => void saved());
+  const form = useClusterForm(null, onDone);
   return (
     <form
       noValidate
@@ -98,21 +91,7 @@ function NewCluster({ onDone }: Props) {
       }}
     >
       <StepBody>
-        <ClusterFields draft={form.draft} onChange={form.setDraft} saved={null} errors={form.fieldErrors} />
-        {(form.testing.report !== undefined || form.testing.pending || form.testing.error !== null) && (
-          <ConnectionTest
-            report={form.testing.report}
-            pending={form.testing.pending}
-            error={form.testing.error}
-            outdated={form.outdated}
-            onTest={() => void form.test()}
-          />
-        )}
-        {form.failed && (
-          <Note tone="warn" title="The connection test failed.">
-            You can save the cluster anyway and test it again under Clusters.
-          </Note>
-        )}
+        <ConnectionFields form={form} />
         {form.saveError !== null && <ErrorNote title="Could not save the cluster." error={form.saveError} />}
         <StepActions left={<SkipAll />}>
           <Button type="submit" variant="primary" loading={form.saving || form.testing.pending}>

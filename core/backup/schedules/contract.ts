@@ -121,6 +121,8 @@ export const previewInput = z.object({
 export const preview = z.object({
   words: z.string(),
   next: z.array(z.string()),
+  /** The longest time between two runs, if the schedule is valid. */
+  gapMinutes: z.number().optional(),
   /** Why it can't be saved, and the invalid field. */
   problem: z.object({ field: z.string(), text: z.string() }).nullable(),
 });

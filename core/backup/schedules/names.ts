@@ -11,3 +11,6 @@ export type RunState = (typeof runStates)[number];
 export const badStates: readonly RunState[] = ["retrying", "stale", "failed", "missed", "skipped"];
 
 export const spreadSecondsMax = 3_600;
+
+/** What an objective that follows a schedule adds to its longest gap: time for the snapshot and its retries. */
+export const runAllowanceMinutes = 60;

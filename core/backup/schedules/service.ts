@@ -31,6 +31,7 @@ import {
   scheduleRun,
 } from "./contract.ts";
 import { badStates } from "./names.ts";
+import { longestGapMinutes } from "./objective.ts";
 import { inKinds } from "./recent.ts";
 import { nextStart, spreadMs } from "./slots.ts";
 import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
@@ -192,7 +193,12 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       try {
         assertTimetable(table, now());
         const next = nextTimes(table, now(), previewTimes).map((time) => time.toISOString());
-        return { words: cronWords(table.cron), next, problem: null };
+        return {
+          words: cronWords(table.cron),
+          next,
+          gapMinutes: longestGapMinutes(table, now()),
+          problem: null,
+        };
       } catch (error) {
         if (!isAppError(error)) throw error;
         return { words: "", next: [], problem: { field: error.field ?? "cron", text: error.userMessage } };

@@ -63,6 +63,20 @@ export function createScheduleStore({ prisma, transaction }: Database) {
     /** Size and duration of the snapshot of a run; null: it was deleted. */
     sizeOf: (id: string) =>
       prisma.snapshot.findUnique({ where: { id }, select: { archiveBytes: true, durationMs: true } }),
+    /** Whether Snapkeep has taken a verified snapshot in this time. */
+    async hasSnapshot({ clusterId, datacenter }: Datacenter, from: Date, until: Date): Promise<boolean> {
+      const found = await prisma.snapshot.findFirst({
+        where: {
+          clusterId,
+          datacenter,
+          state: "verified",
+          source: { in: ["manual", "api", "schedule"] },
+          takenAt: { gte: from, lte: until },
+        },
+        select: { id: true },
+      });
+      return found !== null;
+    },
     countSince: (dueAt: Date, states: readonly RunState[] | null, reach: Reach) =>
       prisma.scheduleRun.count({ where: { AND: [since(dueAt, states), withinReach(reach)] } }),
     runsSince: (dueAt: Date, states: readonly RunState[], take: number, reach: Reach) =>

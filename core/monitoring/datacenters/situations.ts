@@ -76,9 +76,15 @@ export function createSituations(deps: SituationDeps) {
       only === undefined ? losses.all("notice") : losses.of(only).then((one) => [one]),
       deps.alerts.open(viewer).then(onePerCause),
     ]);
-    const statuses = wanted.map(({ clusterId, datacenter }) => {
+    const statuses = wanted.map(({ clusterId, datacenter, objectiveMinutes }) => {
       const key = keyOf({ clusterId, datacenter });
-      return { clusterId, datacenter, lastGood: good.get(key) ?? null, lastProven: proven.get(key) ?? null };
+      return {
+        clusterId,
+        datacenter,
+        objectiveMinutes,
+        lastGood: good.get(key) ?? null,
+        lastProven: proven.get(key) ?? null,
+      };
     });
     const facts = await deps.protection.factsOf(statuses);
     const liveOf = new Map(lives.map((one) => [keyOf(one), one]));

@@ -1,4 +1,5 @@
 import type { KeepRules } from "#core/backup/retention/contract.ts";
+import { objectiveOf } from "#core/backup/schedules/index.ts";
 import { cronWords } from "#core/kernel/cron.ts";
 import type { Datacenter as Known } from "#core/kernel/permission.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
@@ -31,7 +32,7 @@ export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope
   const removalsOf = (clusterId: string, datacenter: string | null) =>
     removals.filter((one) => one.clusterId === clusterId && one.datacenter === datacenter);
   const additions = await store.entries(["cluster.add"], always);
-  const settingsOf = await readSettings(store);
+  const settingsOf = await readSettings(store, end);
 
   const found = tallies.all().map((tally) => {
     const { clusterId, datacenter } = tally;
@@ -54,8 +55,7 @@ export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope
       clusterName: cluster?.name ?? tally.clusterName ?? clusterRemovals[0]?.target ?? clusterId,
       datacenter,
       ...covered,
-      objectiveMinutes: cluster?.objectiveMinutes ?? null,
-      ...settingsOf(tally),
+      ...settingsOf(tally, cluster),
       runs: runsOf(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
       deleted: tally.deleted,
@@ -86,15 +86,19 @@ const isExpected = ({ clusterId, datacenter }: Known, { span, scope, clusters }:
   clusterId === (scope.clusterId ?? clusterId) &&
   datacenter === (scope.datacenter ?? datacenter);
 
-async function readSettings(store: EvidenceStore) {
+async function readSettings(store: EvidenceStore, end: Date) {
   const [schedules, retentions] = [await store.schedules(), await store.retentions()];
   const destinations = await store.destinations();
-  return (tally: Tally): Pick<Datacenter, "schedule" | "retention" | "copies"> => {
+  return (
+    tally: Tally,
+    cluster: ClusterView | undefined,
+  ): Pick<Datacenter, "objectiveMinutes" | "schedule" | "retention" | "copies"> => {
     const own = <Rule extends { clusterId: string; datacenter: string | null }>(all: readonly Rule[]) =>
       all.find((rule) => isSame(rule, tally)) ??
       all.find((rule) => rule.clusterId === tally.clusterId && rule.datacenter === null);
     const [schedule, rules] = [own(schedules), own(retentions)];
     return {
+      objectiveMinutes: cluster === undefined ? null : objectiveOf(cluster, schedule ?? null, end),
       schedule:
         schedule === undefined
           ? null

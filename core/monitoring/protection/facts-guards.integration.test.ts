@@ -20,7 +20,12 @@ const drivers = createDrivers({
   isRehearsal: false,
 });
 const made = { enabled: true, byName: "ada", createdAt: at(0), updatedAt: at(0) };
-const status = { ...dc1, lastGood: { id: "s-1", takenAt: at(-hourMs).toISOString() }, lastProven: null };
+const status = {
+  ...dc1,
+  lastGood: { id: "s-1", takenAt: at(-hourMs).toISOString() },
+  lastProven: null,
+  objectiveMinutes: 60,
+};
 
 let fixture: ApprovalFixture;
 let protection: ProtectionService;

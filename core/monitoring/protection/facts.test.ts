@@ -24,6 +24,7 @@ const protection: Protection = {
 };
 const state: State = {
   nowMs,
+  objectiveMinutes: protection.cluster.objectiveMinutes,
   lastGood: { id: "s-1", takenAt: ago(0).toISOString() },
   ...copied(hourMs),
   lastProven: { at: ago(35 * dayMs).toISOString() },

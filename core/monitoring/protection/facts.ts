@@ -14,6 +14,7 @@ import type { LatestRun } from "./store.ts";
 /** What has really happened in a datacenter. */
 export type State = {
   nowMs: number;
+  objectiveMinutes: number;
   lastGood: { id: string; takenAt: string } | null;
   lastProven: { at: string } | null;
   latestRun: LatestRun | null;
@@ -80,13 +81,13 @@ function scheduleFact({ schedule }: Protection, { latestRun }: State): FactConte
   return { title: "Snapshots are scheduled", short: frequencyOf(schedule.cron), ...common };
 }
 
-function copyFact({ cluster, destinations }: Protection, state: State): FactContent {
+function copyFact({ destinations }: Protection, state: State): FactContent {
   const { latestOffHost, lastGood, offHostIds, nowMs } = state;
   if (latestOffHost !== null) {
     const { takenAt, destinationName } = latestOffHost;
     const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
     const common = { detail: destinationName, at: takenAt };
-    return isLatest || nowMs - takenAt.getTime() <= overdueAfterMs(cluster.objectiveMinutes)
+    return isLatest || nowMs - takenAt.getTime() <= overdueAfterMs(state.objectiveMinutes)
       ? { title: "Copied off this host", short: destinationName, ...common }
       : {
           title: "The latest copy off this host is too old",

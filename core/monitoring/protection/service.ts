@@ -9,7 +9,7 @@ import { type Protection, protectionOf, type Settings } from "./protection.ts";
 import type { ProtectionStore } from "./store.ts";
 
 export type ProtectionService = ReturnType<typeof createProtectionService>;
-type Status = Datacenter & Pick<State, "lastGood" | "lastProven">;
+type Status = Datacenter & Pick<State, "lastGood" | "lastProven" | "objectiveMinutes">;
 
 /** The five facts of datacenters, and the gaps that are not needed. */
 export function createProtectionService(deps: {

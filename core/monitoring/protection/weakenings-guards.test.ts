@@ -40,6 +40,15 @@ it.each<[Row<typeof cluster>, string | null]>([
   expect(words({}, { clusters: [cluster(change)] })).toBe(text);
 });
 
+it("an objective that follows the schedule is judged by what it comes to", () => {
+  const clusters = [cluster({ objectiveFollows: true })];
+  const schedules = [schedule()];
+  const raised = "raise the objective from 1 hour to 90 minutes";
+  expect(words({ schedules }, { schedules, clusters })).toBe(raised);
+  expect(words({ clusters, schedules: [] }, { clusters, schedules })).toBe(raised);
+  expect(words({ schedules, clusters }, { schedules })).toBeNull();
+});
+
 it("a removed cluster is weaker, and a new one isn't", () => {
   expect(words({}, { clusters: [] })).toBe("remove the cluster");
   expect(words({ clusters: [] }, { retentions: [retention()] })).toBeNull();

@@ -1,5 +1,6 @@
 import type { Rules } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
+import { objectiveOf } from "#core/backup/schedules/index.ts";
 import { yearOf } from "#core/kernel/cron.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -55,7 +56,7 @@ function compare(
 ): Partial<Record<keyof Protection, Texts>> {
   if (before === null || after === null) return { cluster: ["remove the cluster"] };
   return {
-    cluster: ofCluster(before.cluster, after.cluster),
+    cluster: [...ofCluster(before.cluster, after.cluster), ...ofObjective(before, after, now)],
     schedule: ofSchedule(snapshotWords, before.schedule, after.schedule, now),
     drillSchedule: ofSchedule(drillWords, before.drillSchedule, after.drillSchedule, now),
     retention: ofRetention(before.retention, after.retention),
@@ -82,7 +83,7 @@ function compare(
 
 function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
   const added = after.addresses.filter((address) => !before.addresses.includes(address));
-  const { removalPercent, objectiveMinutes, tlsServerName } = after;
+  const { removalPercent, tlsServerName } = after;
   return [
     before.requiresApproval && !after.requiresApproval && "turn off approvals for restores",
     // Snapkeep can't tell another server from another Consul, least of all while the old ones are gone.
@@ -90,8 +91,6 @@ function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
     tlsServerName !== before.tlsServerName &&
       `expect the TLS server name ${tlsServerName || "of the address"}`,
     before.tlsVerify && !after.tlsVerify && "stop verifying Consul's certificate",
-    objectiveMinutes > before.objectiveMinutes &&
-      `raise the objective from ${durationText(before.objectiveMinutes)} to ${durationText(objectiveMinutes)}`,
     removalPercent < before.removalPercent &&
       (removalPercent === 0
         ? "turn off the alert for removed records"
@@ -101,6 +100,12 @@ function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
     before.watchedFolders.some((folder) => !after.watchedFolders.includes(folder)) &&
       "stop watching a folder",
   ];
+}
+
+function ofObjective(before: Protection, after: Protection, now: Date): Texts {
+  const old = objectiveOf(before.cluster, before.schedule, now);
+  const next = objectiveOf(after.cluster, after.schedule, now);
+  return [next > old && `raise the objective from ${durationText(old)} to ${durationText(next)}`];
 }
 
 function durationText(minutes: number): string {

@@ -49,6 +49,11 @@ export const clusterInput = z.object({
     .min(5)
     .max(60 * 24 * 366)
     .default(clusterDefaults.objectiveMinutes),
+  /**
+   * Whether the objective of a datacenter with an enabled schedule is that schedule's longest gap plus an hour.
+   * undefined keeps the value, unless `objectiveMinutes` changes; initially false.
+   */
+  objectiveFollows: z.boolean().optional(),
   /** Whether restores into this cluster require approval. undefined keeps the value; initially `none`. */
   restoreApproval: z.enum(restoreApprovals).optional(),
   /**
@@ -87,6 +92,7 @@ export const clusterView = z.object({
   tlsServerName: z.string(),
   tlsVerify: z.boolean(),
   objectiveMinutes: z.number(),
+  objectiveFollows: z.boolean(),
   restoreApproval: z.enum(restoreApprovals),
   removalPercent: z.number(),
   watchedFolders: z.array(z.string()),
@@ -154,7 +160,10 @@ export const datacenterHealth = z.object({
   checkedAt: z.string().nullable(),
   /** When the current state began. */
   since: z.string().nullable(),
+  /** The objective that applies to this datacenter now. */
   objectiveMinutes: z.number(),
+  /** The longest time between two runs of its schedule, if it has an enabled one. */
+  scheduleGapMinutes: z.number().optional(),
   /** false: Consul doesn't list it, and it stays here until a user removes it. */
   isListed: z.boolean(),
   removal: removalFacts.nullable(),

@@ -14,6 +14,7 @@ it("a read that fails in the first health round is tried again in the next one",
     seen: { ...seen, read },
     reliance: { taken: fixture.snapshots.takenDatacenters, scheduled: async () => [] },
     largeLosses: async () => [],
+    withObjectives: async (all) => all,
     isWatched: () => false,
     onNews: () => undefined,
   });

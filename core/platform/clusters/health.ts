@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
+import type { ClusterView, DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
 import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
 import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";
 import { readNeeded } from "./needed.ts";
@@ -18,6 +18,8 @@ export type HealthMonitor = ReturnType<typeof createHealthMonitor>;
 export type HealthDeps = HealthRoundDeps & {
   /** The datacenters that lost a large part of their records. */
   largeLosses: () => Promise<readonly (Datacenter & { removal: RemovalFacts })[]>;
+  /** Adds what the schedules mean for the objectives of these datacenters. */
+  withObjectives: (all: DatacenterHealth[], clusters: readonly ClusterView[]) => Promise<DatacenterHealth[]>;
 };
 
 /** Has the last known state of every datacenter, also during restarts and outages. */
@@ -44,7 +46,8 @@ export function createHealthMonitor(deps: HealthDeps) {
       else if (known.all().length === 0) await refresh();
       else if (ageMs > freshMs) rounds.refreshInBackground();
       // A round that started before a cluster was removed or renamed still has its old data.
-      const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
+      const current = await clusters.list();
+      const names = new Map(current.map(({ id, name }) => [id, name]));
       const datacenters = (await withLargeLosses(known.all()))
         .flatMap((one) => {
           const clusterName = names.get(one.clusterId);
@@ -55,7 +58,7 @@ export function createHealthMonitor(deps: HealthDeps) {
         );
       const checkedAt = lastRoundMs() === 0 ? null : new Date(lastRoundMs()).toISOString();
       return {
-        datacenters,
+        datacenters: await deps.withObjectives(datacenters, current),
         unreached: known.unreached().filter((one) => names.has(one.clusterId)),
         checkedAt,
       };
@@ -71,9 +74,8 @@ export function createHealthMonitor(deps: HealthDeps) {
         ...(asksAgain && (await readHealth(client, datacenter, token))),
         ...found,
       });
-      const [checked] = await withLargeLosses([
-        known.get(keyOf({ clusterId, datacenter })) as KnownDatacenter,
-      ]);
+      const noted = await withLargeLosses([known.get(keyOf({ clusterId, datacenter })) as KnownDatacenter]);
+      const [checked] = await deps.withObjectives(noted, [cluster]);
       return checked as DatacenterHealth;
     },
 

@@ -130,8 +130,11 @@ export function createClusterService(deps: {
       return toView(created);
     },
 
-    async update(id: string, input: Input, tx: Tx): Promise<ClusterView> {
+    async update(id: string, given: Input, tx: Tx): Promise<ClusterView> {
       const before = await row(id);
+      // A program that only knows the number expects a new one to apply.
+      const stillFollows = before.objectiveFollows && given.objectiveMinutes === before.objectiveMinutes;
+      const input = { ...given, objectiveFollows: given.objectiveFollows ?? stillFollows };
       managed.assertFree(id);
       if (before.source === "environment") return updateBesideConnection(before, input, tx);
       checkInput(input, targets);

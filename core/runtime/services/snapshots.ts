@@ -1,3 +1,4 @@
+import { createObjectives } from "#core/backup/schedules/index.ts";
 import { createSnapshotService } from "#core/backup/snapshots/index.ts";
 import {
   createCountStore,
@@ -31,6 +32,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
       scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
     },
     largeLosses: () => lossReports.removalFacts(),
+    withObjectives: createObjectives({ ...deps, store: stores.schedules }),
     isWatched: events.isFollowed,
     onNews: () => events.tell(["datacenters", "preflights"]),
   });

@@ -162,7 +162,7 @@ export async function applySettings(settings: Settings, { clusters, execute }: A
   for (const wanted of settings.clusters) {
     const before = known.get(wanted.name);
     if (before === undefined) await execute("clusters.create", wanted);
-    else await execute("clusters.update", { ...wanted, id: before.id });
+    else await execute("clusters.update", { objectiveFollows: false, ...wanted, id: before.id });
   }
   const idOf = await namesToIds(clusters);
   for (const { cluster, ...rest } of settings.schedules)

@@ -18,6 +18,7 @@ const saved = {
   restoreApproval: "second-person" as const,
   removalPercent: 50,
   watchedFolders: [],
+  objectiveFollows: false,
   liveCheck: true,
   createdAt: "2026-07-23T00:00:00Z",
   updatedAt: "2026-07-23T00:00:00Z",

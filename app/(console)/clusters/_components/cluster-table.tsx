@@ -35,8 +35,8 @@ const columns: readonly Column<Row>[] = [
   {
     head: "Objective",
     numeric: true,
-    cell: ({ objectiveMinutes }) => formatObjective(objectiveMinutes),
-    sortBy: ({ objectiveMinutes }) => objectiveMinutes,
+    cell: (row) => (row.objectiveFollows ? "follows schedule" : formatObjective(row.objectiveMinutes)),
+    sortBy: (row) => (row.objectiveFollows ? null : row.objectiveMinutes),
   },
 ];
 

@@ -20,6 +20,9 @@ import { ClusterTable } from "./cluster-table.tsx";
 import { useEditLink } from "./use-edit-link.ts";
 
 // Each has its own boundary, because next/dynamic would otherwise hide the whole page while loading.
+const AddClusterDialog = lazy(() =>
+  import("./add-cluster-dialog.tsx").then((module) => ({ default: module.AddClusterDialog })),
+);
 const ClusterDialog = lazy(() =>
   import("./cluster-dialog.tsx").then((module) => ({ default: module.ClusterDialog })),
 );
@@ -102,7 +105,7 @@ function OpenDialog({ shown: { open, opened }, onClose }: { shown: Shown; onClos
   const common = { opened, onClose };
   switch (open.act) {
     case "add":
-      return <ClusterDialog saved={null} {...common} />;
+      return <AddClusterDialog {...common} />;
     case "edit":
       return <ClusterDialog saved={open.cluster} {...common} />;
     case "remove":

@@ -27,9 +27,10 @@ export function EnvironmentClusterForm({ saved, onClose }: { saved: ClusterView;
         onChange={(event) => setDraft({ ...draft, name: event.currentTarget.value })}
       />
       <ObjectiveField
-        value={draft.objectiveMinutes}
+        clusterId={saved.id}
+        draft={draft}
+        onChange={setDraft}
         error={fieldErrors.objectiveMinutes}
-        onChange={(objectiveMinutes) => setDraft({ ...draft, objectiveMinutes })}
       />
       <RemovalFields clusterId={saved.id} draft={draft} onChange={setDraft} errors={fieldErrors} />
     </ActionForm>

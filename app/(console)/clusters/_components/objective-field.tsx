@@ -1,31 +1,68 @@
 "use client";
-import { Input, NumberInput, SegmentedControl } from "@mantine/core";
+import { Input, NumberInput, SegmentedControl, Switch } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
 import { useId } from "react";
+import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { Note } from "#app/_ui/status/note.tsx";
 import { formatObjective } from "#app/_ui/text/format.ts";
+import type { ClusterDraft } from "./cluster-draft.ts";
+import { unmetObjective } from "./unmet-objective.ts";
 
 const presets = [60, 6 * 60, 24 * 60, 7 * 24 * 60] as const;
 const minutesMin = 5;
 const minutesMax = 60 * 24 * 366;
 
-type Props = { value: number; onChange: (minutes: number) => void; error?: string | undefined };
+type Props = {
+  clusterId: string;
+  draft: ClusterDraft;
+  onChange: (draft: ClusterDraft) => void;
+  error: string | undefined;
+};
 
-/** The maximum age of the latest good snapshot: four common values or any number of minutes. */
-export function ObjectiveField({ value, onChange, error }: Props) {
+/** The maximum age of the latest good snapshot. */
+export function ObjectiveField(props: Props) {
+  const { clusterId, draft, onChange } = props;
+  const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
+  const its = datacenters.filter((dc) => dc.clusterId === clusterId);
+  const unmet = draft.objectiveFollows ? null : unmetObjective(its, draft.objectiveMinutes);
+  return (
+    <>
+      <Switch
+        label={<b className="med">The objective follows the schedule</b>}
+        description="For each datacenter, it is the longest time between two scheduled snapshots, plus an hour."
+        checked={draft.objectiveFollows}
+        onChange={(event) => onChange({ ...draft, objectiveFollows: event.currentTarget.checked })}
+      />
+      <Minutes {...props} />
+      {unmet !== null && (
+        <Note tone="warn" role="status" title={unmet.title}>
+          {unmet.text} Let the objective follow the schedule, or raise it.
+        </Note>
+      )}
+    </>
+  );
+}
+
+/** Four common values, or any number of minutes. */
+function Minutes({ draft, onChange, error }: Props) {
+  const { objectiveMinutes: value, objectiveFollows } = draft;
+  const set = (objectiveMinutes: number) => onChange({ ...draft, objectiveMinutes });
+  const which = objectiveFollows ? " without a schedule" : "";
   const id = useId();
   const preset = presets.find((minutes) => minutes === value);
   return (
     <Input.Wrapper
-      label="Recovery point objective"
+      label={`Recovery point objective${which}`}
       labelElement="div"
       labelProps={{ id }}
       error={error}
-      description={`A datacenter is overdue when its latest good snapshot is older than ${formatObjective(value)}, plus a short margin.`}
+      description={`A datacenter${which} is overdue when its latest good snapshot is older than ${formatObjective(value)}, plus a short margin.`}
     >
       <fieldset className="row" style={{ flexWrap: "wrap" }} aria-labelledby={id}>
         <SegmentedControl
           aria-label="Recovery point objective"
           value={preset === undefined ? "" : String(preset)}
-          onChange={(minutes) => onChange(Number(minutes))}
+          onChange={(minutes) => set(Number(minutes))}
           data={presets.map((minutes) => ({ value: String(minutes), label: formatObjective(minutes) }))}
         />
         <NumberInput
@@ -40,7 +77,7 @@ export function ObjectiveField({ value, onChange, error }: Props) {
           suffix=" min"
           hideControls
           onChange={(minutes) => {
-            if (typeof minutes === "number") onChange(minutes);
+            if (typeof minutes === "number") set(minutes);
           }}
         />
       </fieldset>

@@ -11,17 +11,17 @@ import type { FieldErrors } from "./cluster-fields.tsx";
 import { keyOfInput, useConnectionTest } from "./use-connection-test.ts";
 
 /** The state of the form, its test and its save, for the dialog and for the first run. */
-export function useClusterForm(saved: ClusterView | null, onSaved: () => void) {
+export function useClusterForm(saved: ClusterView | null, onSaved: (cluster: ClusterView) => void) {
   const [draft, setDraft] = useState<ClusterDraft>(() => (saved === null ? newDraft() : draftOf(saved)));
   const testing = useConnectionTest();
   const save = useAction(
-    (): Promise<ActionResult<unknown>> => {
+    (): Promise<ActionResult<ClusterView>> => {
       const input = toInput(draft);
       return saved === null ? createCluster(input) : updateCluster({ ...input, id: saved.id });
     },
     (output) => {
       sayIfWaiting(output);
-      onSaved();
+      onSaved(output);
     },
   );
   const input = toTestInput(draft, saved?.id ?? null);
@@ -33,6 +33,7 @@ export function useClusterForm(saved: ClusterView | null, onSaved: () => void) {
     if (tested || (await test())?.ok === true) save.mutate();
   };
   return {
+    saved,
     draft,
     setDraft,
     testing,

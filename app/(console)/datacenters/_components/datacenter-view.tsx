@@ -5,6 +5,7 @@ import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { SilenceButton, SilenceNotes } from "#app/(console)/alerts/index.ts";
+import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { useChecks } from "../_lib/use-checks.ts";
@@ -49,6 +50,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
       {demo !== null && dc.datacenter === demoDatacenter && <TryIt demo={demo} dc={dc} />}
       <Approvals />
       <SilenceNotes scope={dc} />
+      <ObjectiveNotes dc={dc} />
       <FiveFacts row={page} />
       <TimelineAndPick page={page} dc={dc} />
       <TakeHost />

@@ -8,6 +8,7 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
+import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { Answer } from "./answer.tsx";
 import { BadRunsPanel } from "./bad-runs-panel.tsx";
@@ -55,6 +56,7 @@ export function SchedulesView() {
             <>
               <LinkedSettings list={list} />
               <Answer />
+              <ObjectiveNotes />
               <DatacentersPanel list={list} />
             </>
           )

@@ -5,12 +5,14 @@ import { Fold } from "#app/_ui/layout/fold.tsx";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
 import { spreadSecondsMax } from "#core/backup/schedules/names.ts";
-import type { ScheduleDraft } from "../../_lib/settings-draft.ts";
+import type { ScheduleDraft, Target } from "../../_lib/settings-draft.ts";
+import { DraftObjective } from "./draft-objective.tsx";
 
-type Props = { value: ScheduleDraft; isWhole: boolean; onChange: (value: ScheduleDraft) => void };
+type Props = { value: ScheduleDraft; target: Target; onChange: (value: ScheduleDraft) => void };
 
 /** When snapshots are taken. It shows the next runs before the user saves. */
-export function ScheduleFields({ value, isWhole, onChange }: Props) {
+export function ScheduleFields({ value, target, onChange }: Props) {
+  const isWhole = target.datacenter === null;
   const set = (change: Partial<ScheduleDraft>) => onChange({ ...value, ...change });
   const { mode, staleWithoutLeader = true, spreadSeconds = 0 } = value;
   return (
@@ -24,6 +26,7 @@ export function ScheduleFields({ value, isWhole, onChange }: Props) {
         <>
           <TimetableFields value={value} onChange={set} choices={["quarter", "hourly", "daily", "weekly"]} />
           <NextTimes table={value} />
+          <DraftObjective target={target} table={value} />
           <Fold
             title="Advanced"
             look="section"

@@ -86,7 +86,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       <PartPanel title="Schedule" {...common} entries={schedules} isWanted={false}>
         <ScheduleFields
           value={draft.schedule}
-          isWhole={target.datacenter === null}
+          target={target}
           onChange={(schedule) => setTyped({ ...typed, schedule })}
         />
       </PartPanel>

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { objectiveOf, type PlanFacts, planOffers } from "./plan-offers.ts";
+import { keptObjective, type PlanFacts, planOffers } from "./plan-offers.ts";
 
 const isSaved = { schedule: false, retention: false, drill: false };
 const effect = { kept: 0, deleted: 0, freedBytes: 0 };
@@ -25,7 +25,11 @@ it("the plan says what retention would delete", () => {
   );
 });
 
-it("the objective follows from the schedule, unless the settings file has set it", () => {
-  expect(objectiveOf({ objectiveMinutes: 1_440, fixed: null })).toBe(120);
-  expect(objectiveOf({ objectiveMinutes: 1_440, fixed: "It is set in the settings file." })).toBe(1_440);
+it.each([
+  ["nobody has chosen one", null, {}],
+  ["the settings file has set one", 1_440, { fixed: "It is set in the settings file." }],
+  ["a user has chosen one", 360, { objectiveMinutes: 360 }],
+  ["it already follows the schedule", null, { objectiveMinutes: 360, objectiveFollows: true }],
+])("if %s, the objective that the plan keeps is %s", (_, kept, cluster) => {
+  expect(keptObjective({ objectiveMinutes: 1_440, objectiveFollows: false, ...cluster })).toBe(kept);
 });

@@ -1,10 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { drillAbilityQuery, drillSchedulesQuery } from "#app/(console)/drills/index.ts";
-import { keepsQuery, retentionsQuery } from "#app/(console)/schedules/index.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { objectiveOf, planOffers } from "./plan-offers.ts";
+import { keepsQuery, retentionsQuery } from "../queries.ts";
+import { keptObjective, planOffers } from "./plan-offers.ts";
 
 /** The minimum age would hide what the rules delete tomorrow, such as most snapshots that were imported today. */
 const previewedRules = { ...usualRules, leastDays: 0, timeZone: "UTC" };
@@ -28,7 +28,7 @@ export function usePlanOffers(cluster: ClusterView, datacenters: readonly string
     },
     effect: preview.data.now,
     drillProblem: datacenters.length === 0 ? "Drills need a datacenter." : ability.data.problem,
-    objectiveMinutes: objectiveOf(cluster),
+    objectiveMinutes: keptObjective(cluster),
   });
   return { offers, error };
 }

@@ -4,6 +4,8 @@ import type { Effect } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import { objectiveWords } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import { clusterDefaults } from "#core/platform/clusters/names.ts";
 
 export type PlanFacts = {
   /** The parts that the cluster, or one of its datacenters, has settings for. */
@@ -12,18 +14,19 @@ export type PlanFacts = {
   effect: Effect;
   /** Why drills can't be scheduled, or an empty text. */
   drillProblem: string;
-  objectiveMinutes: number;
+  /** null: the objective follows the schedule. */
+  objectiveMinutes: number | null;
 };
 export type PlanOffer = { state: "preselected" | "optional" | "unavailable"; text: string };
 
-/** Twice the time between hourly snapshots, so that one failed run doesn't make a datacenter overdue. */
-const hourlyObjectiveMinutes = 120;
-
-/** The objective that follows from the schedule, unless the settings file has set one. */
-export const objectiveOf = (cluster: {
-  objectiveMinutes: number;
-  fixed?: string | null | undefined;
-}): number => (cluster.fixed ? cluster.objectiveMinutes : hourlyObjectiveMinutes);
+/** The number that a user or the settings file has chosen. null: the plan lets the objective follow the schedule. */
+export function keptObjective(
+  cluster: Pick<ClusterView, "objectiveMinutes" | "objectiveFollows" | "fixed">,
+): number | null {
+  const { objectiveMinutes, objectiveFollows, fixed } = cluster;
+  const isChosen = Boolean(fixed) || objectiveMinutes !== clusterDefaults.objectiveMinutes;
+  return isChosen && !objectiveFollows ? objectiveMinutes : null;
+}
 
 const saved: PlanOffer = {
   state: "unavailable",
@@ -33,7 +36,10 @@ const saved: PlanOffer = {
 /** The plan replaces no settings, and preselects nothing that would delete an existing snapshot. */
 export function planOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
   const { isSaved, effect, drillProblem, objectiveMinutes } = facts;
-  const text = `The recovery point objective is ${objectiveWords(objectiveMinutes)}: Snapkeep raises an alert if the latest good snapshot gets older.`;
+  const text =
+    objectiveMinutes === null
+      ? "The recovery point objective follows the schedule: Snapkeep raises an alert if a snapshot is more than an hour late."
+      : `The recovery point objective is ${objectiveWords(objectiveMinutes)}: Snapkeep raises an alert if the latest good snapshot gets older.`;
   return {
     schedule: isSaved.schedule ? saved : { state: "preselected", text },
     retention: isSaved.retention ? saved : retentionOffer(effect),

@@ -1,0 +1,63 @@
+"use client";
+import { useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import { PlanFields, usePlan } from "../../schedules/index.ts";
+import { ConnectionFields } from "./connection-fields.tsx";
+import { useClusterForm } from "./use-cluster-form.ts";
+
+type Closable = { onClose: () => void };
+
+/** The second and third step of the setup: connect a cluster, and confirm its plan. */
+export function AddClusterDialog({ opened, onClose }: Closable & { opened: boolean }) {
+  const [cluster, setCluster] = useState<ClusterView | null>(null);
+  const title = cluster === null ? "Add cluster" : `Confirm the plan for ${cluster.name}`;
+  return (
+    <FormDialog opened={opened} onClose={onClose} title={title} size={680}>
+      {cluster === null ? (
+        <Connect onSaved={setCluster} onClose={onClose} />
+      ) : (
+        <Plan cluster={cluster} onClose={onClose} />
+      )}
+    </FormDialog>
+  );
+}
+
+function Connect({ onSaved, onClose }: Closable & { onSaved: (cluster: ClusterView) => void }) {
+  const form = useClusterForm(null, onSaved);
+  return (
+    <ActionForm
+      act={{ isPending: form.saving || form.testing.pending, error: form.saveError }}
+      verb={form.failed ? "Save anyway and continue" : "Save and continue"}
+      failed="Could not save the cluster."
+      hint="The connection is tested before saving."
+      onAct={() => void form.submit()}
+      onClose={onClose}
+    >
+      <ConnectionFields form={form} />
+    </ActionForm>
+  );
+}
+
+function Plan({ cluster, onClose }: Closable & { cluster: ClusterView }) {
+  const client = useQueryClient();
+  const plan = usePlan(cluster, () => {
+    onClose();
+    void client.invalidateQueries();
+  });
+  return (
+    <ActionForm
+      act={plan.finish}
+      verb="Finish"
+      failed="Could not apply the whole plan."
+      blocked={plan.isReady ? null : "Waiting for the plan"}
+      hint="The cluster is saved, and stays if you cancel."
+      onAct={plan.finish.mutate}
+      onClose={onClose}
+    >
+      <PlanFields plan={plan} />
+    </ActionForm>
+  );
+}

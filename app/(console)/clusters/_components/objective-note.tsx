@@ -1,0 +1,61 @@
+"use client";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { followSchedule } from "./follow-schedule.ts";
+import { type UnmetObjective, unmetObjective } from "./unmet-objective.ts";
+
+/** The next cluster appears when one is fixed. */
+const notesMax = 3;
+
+/** The clusters whose schedules can't meet their objective. @param dc limits it to this datacenter. */
+export function ObjectiveNotes({ dc }: { dc?: Datacenter }) {
+  const all = useQuery(datacentersQuery).data?.datacenters ?? [];
+  const wanted = all.filter((one) => dc === undefined || keyOf(one) === keyOf(dc));
+  const groups = groupBy(wanted, (one) => `${one.clusterId} ${one.objectiveMinutes}`);
+  const notes = [...groups].flatMap(([key, its]) => {
+    const [first] = its;
+    const unmet = first && unmetObjective(its, first.objectiveMinutes);
+    return unmet
+      ? [<ObjectiveNote key={key} id={first.clusterId} name={first.clusterName} unmet={unmet} />]
+      : [];
+  });
+  return notes.slice(0, notesMax);
+}
+
+/** Offers to let the objective of a cluster follow its schedules. */
+export function ObjectiveNote({ id, name, unmet }: { id: string; name: string; unmet: UnmetObjective }) {
+  const client = useQueryClient();
+  const follow = useAction(async () => {
+    // An update sends all settings, so older ones would undo another user's change.
+    const { clusters } = await client.query({ ...clustersQuery, staleTime: 0 });
+    const cluster = clusters.find((one) => one.id === id);
+    if (cluster === undefined) throw new Error(`${name} was removed.`);
+    return followSchedule(cluster);
+  }, sayIfWaiting);
+  const action = (
+    <GuardedButton
+      permission="cluster.manage"
+      scopes={[{ clusterId: id, datacenter: null }]}
+      size="xs"
+      loading={follow.isPending}
+      onClick={() => follow.mutate()}
+    >
+      Follow the schedule
+    </GuardedButton>
+  );
+  return (
+    <>
+      <Note tone="warn" title={unmet.title} action={action}>
+        {unmet.text} Take snapshots more often, or let the objective follow the schedule in all of {name}.
+      </Note>
+      {follow.error !== null && <ErrorNote title="Could not change the objective." error={follow.error} />}
+    </>
+  );
+}

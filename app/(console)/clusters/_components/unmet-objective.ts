@@ -1,0 +1,18 @@
+import { formatObjective } from "#app/_ui/text/format.ts";
+import { someOf } from "#core/kernel/words.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+
+type Scheduled = Pick<DatacenterHealth, "datacenter" | "scheduleGapMinutes">;
+export type UnmetObjective = { title: string; text: string };
+
+/** Says which of these datacenters get snapshots too rarely for an objective, or returns null. */
+export function unmetObjective(all: readonly Scheduled[], objectiveMinutes: number): UnmetObjective | null {
+  const gapOf = ({ scheduleGapMinutes = 0 }: Scheduled) => scheduleGapMinutes;
+  const late = all.filter((dc) => gapOf(dc) > objectiveMinutes);
+  if (late.length === 0) return null;
+  const names = someOf(late.map(({ datacenter }) => datacenter));
+  return {
+    title: `The schedule of ${names} can't meet the objective of ${formatObjective(objectiveMinutes)}.`,
+    text: `Up to ${formatObjective(Math.max(...late.map(gapOf)))} pass between two runs.`,
+  };
+}

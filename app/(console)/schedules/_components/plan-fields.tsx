@@ -1,0 +1,41 @@
+"use client";
+import { Switch } from "@mantine/core";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { someOf } from "#core/kernel/words.ts";
+import type { Plan } from "../_lib/use-plan.ts";
+
+const parts = [
+  ["schedule", "Take a snapshot every hour"],
+  ["retention", "Delete old snapshots automatically"],
+  ["drill", "Run a restore drill every week"],
+] as const;
+
+/** The parts of the plan for a new cluster, in the setup and after "Add cluster". */
+export function PlanFields({ plan }: { plan: Plan }) {
+  const { cluster, names, offers, error, isReady, isChosen, choose } = plan;
+  return (
+    <>
+      {offers === null && error === null && <SkeletonList rows={3} />}
+      {offers !== null &&
+        parts.map(([part, label]) => (
+          <Switch
+            key={part}
+            label={<b className="med">{label}</b>}
+            description={offers[part].text}
+            checked={isChosen(part)}
+            disabled={offers[part].state === "unavailable"}
+            onChange={(event) => choose(part, event.currentTarget.checked)}
+          />
+        ))}
+      {names.length > 0 && <Note>When you finish, Snapkeep takes a first snapshot of {someOf(names)}.</Note>}
+      {names.length === 0 && isReady && (
+        <Note tone="warn" title={`Snapkeep has found no datacenter in ${cluster.name} yet.`}>
+          It keeps checking. You can also finish without a first snapshot.
+        </Note>
+      )}
+      {error !== null && <ErrorNote title="Could not load the plan." error={error} />}
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+import { expect, it } from "vitest";
+import { objectiveOf } from "./objective.ts";
+
+const now = new Date("2026-03-01T00:00:00Z");
+const following = { objectiveMinutes: 360, objectiveFollows: true };
+const daily = { cron: "0 4 * * *", timeZone: "Europe/Berlin", enabled: true };
+
+it.each([
+  ["*/15 * * * *", 1.25],
+  ["@hourly", 2],
+  ["0 4 * * *", 25],
+  ["0 9-17 * * MON-FRI", 65],
+  ["0 4 * * 1", 169],
+  ["@monthly", 745],
+])("an objective that follows %s has %d hours", (cron, hours) => {
+  expect(objectiveOf(following, { ...daily, cron }, now)).toBe(hours * 60);
+});
+
+it.each([
+  ["the objective is fixed", { ...following, objectiveFollows: false }, daily],
+  ["there is no schedule", following, null],
+  ["the schedule is disabled", following, { ...daily, enabled: false }],
+])("the stored number applies if %s", (_, cluster, schedule) => {
+  expect(objectiveOf(cluster, schedule, now)).toBe(360);
+});

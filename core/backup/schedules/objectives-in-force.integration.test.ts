@@ -1,0 +1,80 @@
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { clusterId, newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+
+const [hourly, daily] = ["30 * * * *", "0 0 * * *"];
+let consul: SingleServer;
+let snapkeep: TestRuntime;
+let hours = 0;
+const midnightMs = Math.ceil(Date.now() / dayMs) * dayMs;
+const clock = {
+  nowMs: () => midnightMs + hours * hourMs,
+  monotonicMs: () => performance.now() + hours * hourMs,
+};
+
+/** No schedule runs, so that each test decides which snapshots there are. */
+const start = (dataFolder: string) =>
+  startRuntime({ consulAddress: consul.server.httpAddress, dataFolder, clock, scheduleEveryMs: dayMs });
+const schedule = (cron: string, datacenter: string | null = null) =>
+  snapkeep.execute("schedules.save", { clusterId, datacenter, cron });
+const update = (settings: object) =>
+  snapkeep.execute("clusters.update", {
+    id: clusterId,
+    name: "prod",
+    addresses: [consul.server.httpAddress],
+    ...settings,
+  });
+
+async function standing(): Promise<string> {
+  await snapkeep.runtime.watch();
+  const [dc] = (await snapkeep.execute("clusters.datacenters", {})).datacenters;
+  const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+  const isOverdue = alerts.some(({ condition, endedAt }) => condition === "overdue" && endedAt === null);
+  return `${(dc?.objectiveMinutes ?? 0) / 60} h, ${isOverdue ? "overdue" : "met"}`;
+}
+
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true });
+});
+beforeEach(async () => {
+  hours = 0;
+  snapkeep = await start(newDataFolder());
+  await update({ objectiveFollows: true });
+  await schedule(daily);
+  await snapkeep.take();
+  await expect.poll(standing).toBe("25 h, met");
+  hours = 20;
+});
+afterEach(() => snapkeep.remove());
+afterAll(() => consul?.stop());
+
+it("a shorter objective applies with the next snapshot, and a longer one at once", async () => {
+  const { id } = await schedule(hourly, "dc1");
+  expect(await standing()).toBe("25 h, met");
+  hours = 20.5;
+  await snapkeep.take();
+  expect(await standing()).toBe("2 h, met");
+  await snapkeep.execute("schedules.remove", { id });
+  expect(await standing()).toBe("25 h, met");
+});
+
+it("if the next run leaves no snapshot, it applies an hour later, also after a restart", async () => {
+  await schedule(hourly);
+  expect(await standing()).toBe("25 h, met");
+  await snapkeep.stop();
+  hours = 21.25;
+  snapkeep = await start(snapkeep.dataFolder);
+  expect(await standing()).toBe("25 h, met");
+  hours = 21.5;
+  expect(await standing()).toBe("2 h, overdue");
+  await schedule("*/15 * * * *");
+  expect(await standing()).toBe("2 h, overdue");
+});
+
+it("a program that only knows the number keeps the setting, until it sends another number", async () => {
+  await update({ name: "renamed" });
+  expect(await standing()).toBe("25 h, met");
+  await update({ objectiveMinutes: 360 });
+  expect(await standing()).toBe("6 h, overdue");
+});

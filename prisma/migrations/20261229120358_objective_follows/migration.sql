@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Cluster" ADD COLUMN "objectiveFollows" BOOLEAN NOT NULL DEFAULT false;
