@@ -1,7 +1,7 @@
 import { AppError } from "#core/kernel/errors.ts";
+import type { Proxies } from "#core/kernel/proxies.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
-import type { Proxies } from "./proxies.ts";
 
 /**
  * All that is needed to connect to a cluster. PEM texts, not paths. Secrets are not encrypted, so keep this in memory

@@ -1,11 +1,11 @@
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { readProxies } from "#core/kernel/proxies.ts";
 import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { tidyAddress } from "#core/kernel/typed-text.ts";
 import { parseConsulAddress } from "./address.ts";
 import type { ConsulConnection } from "./connection.ts";
 import { certificatesOf, readCa, readPem } from "./credential-files.ts";
-import { readProxies } from "./proxies.ts";
 
 /**
  * Adds the scheme, so that the saved address means the same without the variable. As in Consul's command line,

@@ -35,7 +35,6 @@ export { readJsonTexts } from "./json-texts.ts";
 export { type CheckCounts, countChecks, readAgentNodes, readChecksIndex, readList } from "./lists.ts";
 export { isBeforeWork } from "./no-work.ts";
 export { type Primary, readPrimary, readWriteTarget, type WriteTarget } from "./primary.ts";
-export { type Proxies, readProxies } from "./proxies.ts";
 export { isRateLimited, RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
 export { type ListedResource, readFullyReadable } from "./readable.ts";
 export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "./renewal.ts";

@@ -1,10 +1,10 @@
 import { unescape as decoded } from "node:querystring";
 import { Agent, type Dispatcher, ProxyAgent } from "undici";
 import { AppError } from "#core/kernel/errors.ts";
+import { createProxyChoice, noProxies } from "#core/kernel/proxies.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
 import { bareServerName, type ConsulConnection } from "./connection.ts";
-import { createProxyChoice, noProxies } from "./proxies.ts";
 
 const connectTimeoutMs = 10_000;
 /** If a proxy resolves names, the Snapkeep host may not know them and may take long to report that. */

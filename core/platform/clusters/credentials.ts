@@ -1,5 +1,6 @@
-import type { ConsulConnection, Proxies } from "#core/engine/consul/index.ts";
+import type { ConsulConnection } from "#core/engine/consul/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import type { Proxies } from "#core/kernel/proxies.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseTexts } from "./view.ts";

@@ -3,10 +3,10 @@ import {
   type ConsulClient,
   type ConsulConnection,
   createConsulClient,
-  type Proxies,
   parseConsulAddress,
 } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import type { Proxies } from "#core/kernel/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ClusterOf, testConnection } from "./connection-test.ts";
 import type { ConnectionReport, testConnectionInput } from "./contract.ts";

@@ -1,11 +1,11 @@
 import type { z } from "zod";
-import type { Proxies } from "#core/engine/consul/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newClusterId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { Proxies } from "#core/kernel/proxies.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { createClients } from "./clients.ts";

@@ -1,6 +1,5 @@
 import { isIPv6 } from "node:net";
 import path from "node:path";
-import { readProxies } from "#core/engine/consul/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -8,6 +7,7 @@ import type { Env } from "#core/kernel/env.ts";
 import { followSecret } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
+import { readProxies } from "#core/kernel/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { postJson } from "#core/monitoring/channels/index.ts";
 import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";

@@ -1,8 +1,8 @@
 import { isIP } from "node:net";
 import { domainToASCII } from "node:url";
 import ipaddr from "ipaddr.js";
-import type { Env } from "#core/kernel/env.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import type { Env } from "./env.ts";
+import { AppError } from "./errors.ts";
 
 /** HTTP_PROXY, HTTPS_PROXY and NO_PROXY of this process. */
 export type Proxies = { http: string | null; https: string | null; noProxy: string };

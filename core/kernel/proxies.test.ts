@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readEnv } from "#core/kernel/env.ts";
+import { readEnv } from "./env.ts";
 import { createProxyChoice, readProxies } from "./proxies.ts";
 
 const proxy = "http://proxy.example.com:3128";
