@@ -229,6 +229,8 @@ const schema = z.object({
   SNAPKEEP_REQUESTS_PER_MINUTE: whole(10).default(1_200),
   /** Whether clusters and webhooks can be on private and loopback addresses, where Consul usually is. */
   SNAPKEEP_PRIVATE_TARGETS: goBool.transform((value) => value ?? true),
+  /** Whether HTTPS_PROXY, HTTP_PROXY and NO_PROXY apply to other servers than Consul. */
+  SNAPKEEP_USE_PROXY: goBool.transform((value) => value ?? false),
   /** true: every audit entry also goes to standard output, as a line of JSON. */
   SNAPKEEP_AUDIT_STDOUT: goBool,
   /** A webhook that gets every audit entry, and the Authorization header for it. */

@@ -42,8 +42,17 @@ const words: Record<string, string> = {
 };
 
 const textOf = (value: unknown): string => (typeof value === "string" ? value : "");
-const knownWords = ({ code, name }: NetworkFault): string | undefined =>
-  words[textOf(code)] ?? words[textOf(name)];
+const knownWords = ({ code, name, message }: NetworkFault): string | undefined =>
+  code === "EPROXY" ? textOf(message) : (words[textOf(code)] ?? words[textOf(name)]);
+
+/** No tunnel was opened. It has a code like other network errors, because the clouds' libraries keep only that and the text. */
+export const proxyFault = (why: string): Error => Object.assign(new Error(why), { code: "EPROXY" });
+
+/** Whether a network that only allows connections through its proxy can cause this error. */
+export function mayBeFirewall(error: unknown): boolean {
+  const fault = innermostFault(error);
+  return knownWords(fault) !== undefined && fault.code !== "ETARGETREFUSED";
+}
 
 /** A short description of a connection error: "connection refused". */
 export function faultWords(error: unknown): string {
@@ -84,6 +93,7 @@ const neverConnected: ReadonlySet<string> = new Set([
   "EHOSTUNREACH",
   "ENETUNREACH",
   "ETARGETREFUSED",
+  "EPROXY",
   "ENOENT",
   "EACCES",
   "UND_ERR_CONNECT_TIMEOUT",

@@ -1,8 +1,11 @@
 import { isIP } from "node:net";
+import { unescape as decoded } from "node:querystring";
 import { domainToASCII } from "node:url";
 import ipaddr from "ipaddr.js";
+import { basicAuth } from "./basic-auth.ts";
 import type { Env } from "./env.ts";
 import { AppError } from "./errors.ts";
+import { mayBeFirewall } from "./network-faults.ts";
 
 /** HTTP_PROXY, HTTPS_PROXY and NO_PROXY of this process. */
 export type Proxies = { http: string | null; https: string | null; noProxy: string };
@@ -32,6 +35,23 @@ export function createProxyChoice(proxies: Proxies): (target: URL) => URL | null
     if (proxy === null || isExempt(target)) return null;
     return toProxyUrl(isTls ? "HTTPS_PROXY" : "HTTP_PROXY", proxy);
   };
+}
+
+/** The proxies for all servers but Consul, which always uses them. */
+export const otherProxies = (env: Env): Proxies =>
+  env.SNAPKEEP_USE_PROXY ? readProxies(env) : { ...readProxies(env), http: null, https: null };
+
+/** What to add to the message of a failed connection, with a space before it. Empty if a proxy wouldn't change it. */
+export function proxyHelp(proxies: Proxies, url: string, error: unknown): string {
+  const target = new URL(url);
+  const isTls = target.protocol === "https:";
+  const isOff = (isTls ? proxies.https : proxies.http) === null;
+  if (!isOff || !mayBeFirewall(error) || createExemptions(proxies.noProxy)(target)) return "";
+  return ` If this host needs a proxy, set ${isTls ? "HTTPS_PROXY" : "HTTP_PROXY"} and SNAPKEEP_USE_PROXY=true.`;
+}
+
+export function proxyAuthorization({ username, password }: URL): string | null {
+  return username === "" && password === "" ? null : basicAuth(`${decoded(username)}:${decoded(password)}`);
 }
 
 function toProxyUrl(variable: string, text: string): URL {

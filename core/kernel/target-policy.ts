@@ -1,6 +1,7 @@
 import { lookup as resolveName } from "node:dns";
 import { isIP, type LookupFunction } from "node:net";
 import ipaddr from "ipaddr.js";
+import { noProxies, type Proxies } from "./proxies.ts";
 
 /**
  * Which addresses Snapkeep can connect to for its users. Without it, a user could make the server call
@@ -14,6 +15,8 @@ export type TargetPolicy = {
    * the same resolution, so the name can't resolve to another address after the check.
    */
   lookup: LookupFunction;
+  /** For channels, destinations and the audit log. The connection of a cluster has its own. */
+  proxies: Proxies;
 };
 
 type Range = ReturnType<ipaddr.IPv4["range"]> | ReturnType<ipaddr.IPv6["range"]>;
@@ -32,7 +35,7 @@ const metadataAddresses = new Set([
 ]);
 
 /** @param allowPrivate whether private and loopback addresses are allowed. */
-export function createTargetPolicy(allowPrivate: boolean): TargetPolicy {
+export function createTargetPolicy(allowPrivate: boolean, proxies = noProxies): TargetPolicy {
   function refusal(text: string): string | null {
     if (!ipaddr.isValid(text)) return `${text} is not an IP address`;
     const reasons = readings(ipaddr.parse(text)).map((address) => refusalOf(text, address));
@@ -59,7 +62,22 @@ export function createTargetPolicy(allowPrivate: boolean): TargetPolicy {
       callback(null, addresses[0]?.address ?? "", addresses[0]?.family ?? 0);
     });
   };
-  return { refusal, lookup };
+  return { refusal, lookup, proxies };
+}
+
+/** If a proxy resolves names, the Snapkeep host may not know them and may take long to report that. */
+const lookupTimeoutMs = 2_000;
+
+/** Why a host is refused, for a connection that a proxy makes. A name that only the proxy knows can't be checked. */
+export function refusalOfHost(host: string, targets: TargetPolicy): Promise<string | null> {
+  const literal = literalAddress(host);
+  if (literal !== null) return Promise.resolve(targets.refusal(literal));
+  return new Promise((resolve) => {
+    setTimeout(resolve, lookupTimeoutMs, null).unref();
+    targets.lookup(host, { all: true }, (error) =>
+      resolve(error?.code === "ETARGETREFUSED" ? error.message : null),
+    );
+  });
 }
 
 const words: Partial<Record<Range, string>> = {

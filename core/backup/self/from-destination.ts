@@ -3,6 +3,7 @@ import { noteInCopy } from "#core/engine/db/index.ts";
 import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
 import { type Listed, openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { otherProxies } from "#core/kernel/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
@@ -27,7 +28,7 @@ type Options = SeriesChoice & { env: Env; config: DriverConfig };
 export async function restoreFromDestination(options: Options): Promise<DestinationRestore> {
   const { env, config } = options;
   const where = locationWords(config);
-  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
+  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, otherProxies(env));
   const opened = await openDriver(await withOwnRegion(config, targets), {
     targets,
     signal: new AbortController().signal,

@@ -3,6 +3,7 @@ import { readCommandAccess, tokenOfUser } from "#core/kernel/command-access.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { connectionFault, faultWords } from "#core/kernel/network-faults.ts";
 import { userName } from "#core/kernel/owner.ts";
+import { otherProxies, proxyHelp } from "#core/kernel/proxies.ts";
 import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
 import { unquoted } from "#core/kernel/typed-text.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
@@ -91,7 +92,11 @@ async function request<Answer>(server: Server, path: string, body?: object): Pro
   throw refusalOf(server, response, json);
 }
 
-function send({ address, token, isLocal }: Server, path: string, init: RequestInit): Promise<Response> {
+async function send({ address, token, isLocal }: Server, path: string, init: RequestInit): Promise<Response> {
+  const env = readEnv();
+  const proxies = otherProxies(env);
+  // Loaded only here, because undici would slow down the start of every command.
+  if (env.SNAPKEEP_USE_PROXY && !isLocal) (await import("#core/kernel/dispatcher.ts")).fetchThrough(proxies);
   return fetch(`${address}/api/v1${path}`, {
     ...init,
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
@@ -99,7 +104,7 @@ function send({ address, token, isLocal }: Server, path: string, init: RequestIn
   }).catch((error: unknown) => {
     const why = visible(connectionFault(error) ?? faultWords(error));
     throw new RequestFailed(
-      `Can't reach Snapkeep at ${address}: ${why}.${isLocal ? ` ${otherwise}` : ""}`,
+      `Can't reach Snapkeep at ${address}: ${why}.${isLocal ? ` ${otherwise}` : proxyHelp(proxies, address, error)}`,
       true,
     );
   });

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { type Dispatcher, request } from "undici";
+import { basicAuth } from "#core/kernel/basic-auth.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { addressSecrets, withoutSecrets } from "#core/kernel/foreign-text.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
@@ -8,7 +9,7 @@ import { assertLiteral, type ConsulConnection } from "./connection.ts";
 import { fromFault } from "./errors.ts";
 import { headerOf, pairsOf } from "./headers.ts";
 import { nextUrl, redirectStatuses, redirectsMax } from "./redirects.ts";
-import { basicAuth, createTransport } from "./transport.ts";
+import { createTransport } from "./transport.ts";
 
 export type SendOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
   /** Replaces the connection's token for this request. */

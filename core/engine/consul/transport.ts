@@ -1,14 +1,11 @@
-import { unescape as decoded } from "node:querystring";
 import { Agent, type Dispatcher, ProxyAgent } from "undici";
 import { AppError } from "#core/kernel/errors.ts";
-import { createProxyChoice, noProxies } from "#core/kernel/proxies.ts";
-import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { createProxyChoice, noProxies, proxyAuthorization } from "#core/kernel/proxies.ts";
+import { refusalOfHost, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
 import { bareServerName, type ConsulConnection } from "./connection.ts";
 
 const connectTimeoutMs = 10_000;
-/** If a proxy resolves names, the Snapkeep host may not know them and may take long to report that. */
-const lookupTimeoutMs = 2_000;
 
 /**
  * The connections to one cluster. CA, client certificate and server name are the same for all its addresses and their
@@ -61,7 +58,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       const proxy = proxyFor(url, address);
       if (proxy === null) return;
       for (const host of [proxy.hostname, url.hostname]) {
-        const refusal = judged.get(host) ?? judge(host, targets);
+        const refusal = judged.get(host) ?? refusalOfHost(host, targets);
         judged.set(host, refusal);
         const reason = await refusal;
         if (reason !== null)
@@ -105,23 +102,7 @@ function connectOptions(connection: ConsulConnection, targets: TargetPolicy) {
   return { trust, connect };
 }
 
-function judge(host: string, targets: TargetPolicy): Promise<string | null> {
-  const literal = literalAddress(host);
-  if (literal !== null) return Promise.resolve(targets.refusal(literal));
-  return new Promise((resolve) => {
-    setTimeout(resolve, lookupTimeoutMs, null).unref();
-    targets.lookup(host, { all: true }, (error) =>
-      resolve(error?.code === "ETARGETREFUSED" ? error.message : null),
-    );
-  });
-}
-
 function proxyCredentials(proxy: URL): { token?: string } {
-  if (proxy.username === "" && proxy.password === "") return {};
-  return { token: basicAuth(`${decoded(proxy.username)}:${decoded(proxy.password)}`) };
-}
-
-/** @param pair `user:password`; without a colon, a user without a password, as in CONSUL_HTTP_AUTH. */
-export function basicAuth(pair: string): string {
-  return `Basic ${Buffer.from(pair.includes(":") ? pair : `${pair}:`).toString("base64")}`;
+  const token = proxyAuthorization(proxy);
+  return token === null ? {} : { token };
 }

@@ -1,5 +1,6 @@
-import { Agent, request } from "undici";
+import { request } from "undici";
 import { readCaFile } from "#core/kernel/ca-file.ts";
+import { createDispatcher } from "#core/kernel/dispatcher.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { addressSecrets, foreignFailure } from "#core/kernel/foreign-text.ts";
 import {
@@ -8,6 +9,7 @@ import {
   innermostFault,
   isNeverConnected,
 } from "#core/kernel/network-faults.ts";
+import { proxyHelp } from "#core/kernel/proxies.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
 
@@ -46,9 +48,7 @@ export async function sendHttp(
     throw failed(host, reason ?? "only HTTP and HTTPS are supported");
   const ca = readCaFile(caFile);
   const hidden = [...addressSecrets(url), ...secrets];
-  const dispatcher = new Agent({
-    connect: { timeout: waitMs, lookup: targets.lookup, ...(ca === undefined ? {} : { ca }) },
-  });
+  const dispatcher = createDispatcher(targets, { timeout: waitMs, ca });
   try {
     const answer = await request(url, {
       dispatcher,
@@ -67,7 +67,7 @@ export async function sendHttp(
     if (isAppError(error)) throw error;
     const why = connectionFault(error);
     const code = isNeverConnected(error) || isTls(error) ? "internal" : "outcome_unknown";
-    const userMessage = `Can't send to ${host}${why === null ? "" : `: ${why}`}.`;
+    const userMessage = `Can't send to ${host}${why === null ? "" : `: ${why}`}.${proxyHelp(targets.proxies, url, error)}`;
     const said = why === null ? faultWords(error) : "";
     throw foreignFailure({ code, userMessage }, { said, secrets: hidden, cause: error });
   } finally {

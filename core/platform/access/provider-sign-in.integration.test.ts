@@ -1,4 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { noProxies } from "#core/kernel/proxies.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import {
   address,
@@ -382,7 +383,10 @@ it.each<[string, idToken: object, userInfo: object, judged: object[]]>([
   const proxy = await startFaultProxy({ target: okta.issuer });
   onTestFinished(() => proxy.stop());
   await proxy.use({ kind: "answer-at-once", status: 200, text: JSON.stringify(userInfo) });
-  const discovered = { ...(await discover(okta.issuer)), userinfo_endpoint: `${proxy.address}/me` };
+  const discovered = {
+    ...(await discover(okta.issuer, noProxies)),
+    userinfo_endpoint: `${proxy.address}/me`,
+  };
   const judged: object[] = [];
   const config = toProviderConfig(settings(), discovered, async (all) => {
     judged.push(all);

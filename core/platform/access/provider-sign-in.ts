@@ -5,6 +5,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
+import type { Proxies } from "#core/kernel/proxies.ts";
 import { isLocal } from "./administrators.ts";
 import { type Attempt, currentAttempt, withAttempt } from "./attempt.ts";
 import { type Auth, callbackPath, providerId } from "./auth.ts";
@@ -57,6 +58,7 @@ export function createProviderSignIn(deps: {
   store: AccessStore;
   clock: Clock;
   settings: OidcSettings;
+  proxies: Proxies;
   readClientSecret: () => string | null;
   createAuth: (provider: GenericOAuthConfig) => Auth;
   policy: Policy;
@@ -76,7 +78,11 @@ export function createProviderSignIn(deps: {
   async function getAuth(): Promise<Auth> {
     const clientSecret = deps.readClientSecret();
     if (created?.clientSecret === clientSecret) return created.auth;
-    const provider = toProviderConfig({ ...settings, clientSecret }, await discover(settings.issuer), judge);
+    const provider = toProviderConfig(
+      { ...settings, clientSecret },
+      await discover(settings.issuer, deps.proxies),
+      judge,
+    );
     created = { auth: deps.createAuth(provider), clientSecret };
     return created.auth;
   }
@@ -165,7 +171,7 @@ export function createProviderSignIn(deps: {
     ): Promise<{ url: string; setCookies: string[] }> {
       const additionalParams = demandsOf(await deps.policy.read(), settings, again);
       try {
-        await discover(settings.issuer);
+        await discover(settings.issuer, deps.proxies);
         const { response, headers: answer } = await (await getAuth()).api.signInSocial({
           body: {
             provider: providerId,

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import { z } from "zod";
 import { faultWords } from "#core/kernel/network-faults.ts";
+import { type Proxies, proxyHelp } from "#core/kernel/proxies.ts";
 import { providerId } from "./auth.ts";
 import type { ProviderProblem } from "./contract.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
@@ -39,14 +40,15 @@ export const discoveryUrl = (issuer: string) =>
  * Reads the provider's endpoints. Only called at the start of a sign-in, never to render a page.
  * @throws ProviderError `unreachable`; also if the response is from another issuer than the configured one.
  */
-export async function discover(issuer: string): Promise<Discovered> {
+export async function discover(issuer: string, proxies: Proxies): Promise<Discovered> {
   const answer = await fetch(discoveryUrl(issuer), {
     signal: AbortSignal.timeout(answerMs),
     redirect: "error",
   })
     .then((response) => (response.ok ? response.json() : null))
     .catch((cause: unknown) => {
-      throw new ProviderError("unreachable", `Can't reach the issuer: ${faultWords(cause)}`, cause);
+      const help = proxyHelp(proxies, issuer, cause);
+      throw new ProviderError("unreachable", `Can't reach the issuer: ${faultWords(cause)}.${help}`, cause);
     });
   const parsed = discovery.safeParse(answer);
   if (!parsed.success) throw new ProviderError("unreachable", "Can't read the issuer's discovery document.");

@@ -3,6 +3,7 @@ import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/permission.ts";
+import { noProxies, type Proxies } from "#core/kernel/proxies.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { createAccount } from "./account.ts";
 import type { LocalSignIn } from "./administrators.ts";
@@ -28,6 +29,8 @@ import { createUsers } from "./users.ts";
 const setupKey = "setup.tokenHash";
 
 export type AccessDeps = {
+  /** Those of `fetch`, to explain a failed connection to the provider. */
+  proxies?: Proxies;
   db: Database;
   clock: Clock;
   box: SecretBox;
@@ -108,6 +111,7 @@ export function createAccessService(deps: AccessDeps) {
             db,
             store,
             settings: oidc,
+            proxies: deps.proxies ?? noProxies,
             readClientSecret: () => deps.readClientSecret?.() ?? oidc.clientSecret,
             createAuth: (config) => createAuth({ ...library, provider: config }),
             policy,

@@ -7,7 +7,7 @@ import type { Env } from "#core/kernel/env.ts";
 import { followSecret } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
-import { readProxies } from "#core/kernel/proxies.ts";
+import { otherProxies, readProxies } from "#core/kernel/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { postJson } from "#core/monitoring/channels/index.ts";
 import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
@@ -36,7 +36,7 @@ export type RecordsDeps = {
 
 /** The services that only need the database, for the server and the command line. */
 export function createRecords({ env, db, box, clock, log, dataFolder, version, whenActive }: RecordsDeps) {
-  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
+  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, otherProxies(env));
   const baseUrl = env.SNAPKEEP_BASE_URL ?? ownAddress(env);
   const chainKeys = chainKeysOf(box);
   const anchorUrl = followSecret(env, "SNAPKEEP_AUDIT_ANCHOR_URL");
@@ -71,6 +71,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     clock,
     box,
     baseUrl,
+    proxies: targets.proxies,
     oidc: readOidcSettings(env),
     readClientSecret: followSecret(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
     localSignIn: env.SNAPKEEP_LOCAL_SIGN_IN,

@@ -1,5 +1,3 @@
-import { Agent as HttpAgent } from "node:http";
-import { Agent as HttpsAgent } from "node:https";
 import {
   AnonymousCredential,
   ContainerClient,
@@ -9,6 +7,7 @@ import {
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { createHttpAgent } from "../http-agent.ts";
 import type { AzureAccess } from "./access.ts";
 import { createHostIdentity } from "./identity.ts";
 
@@ -32,7 +31,9 @@ export function connect(
     redirectOptions: { maxRetries: 0 },
   };
   const pipeline = newPipeline(usesIdentity ? createHostIdentity(endpoint, signal) : credential, options);
-  const agent = createAgent(endpoint.startsWith("https:"), targets, readCaFile(caFile));
+  const protocol = endpoint.startsWith("https:") ? "https:" : "http:";
+  // The library itself would wait forever for a stalled transfer.
+  const agent = createHttpAgent(protocol, { targets, ca: readCaFile(caFile), idleMs: patienceMs });
   pipeline.factories.push({
     create: (next) => ({
       sendRequest(request) {
@@ -44,20 +45,4 @@ export function connect(
   });
   const client = new ContainerClient(`${endpoint}/${container}${sas === "" ? "" : `?${sas}`}`, pipeline);
   return { client, close: () => agent.destroy() };
-}
-
-/** Connections to allowed hosts only, with a timeout for stalled transfers. The library itself would wait forever. */
-function createAgent(isSecure: boolean, { lookup }: TargetPolicy, ca: string | undefined): HttpAgent {
-  const options = { keepAlive: true, maxSockets: 8, lookup, timeout: patienceMs };
-  const agent = isSecure
-    ? new HttpsAgent(ca === undefined ? options : { ...options, ca })
-    : new HttpAgent(options);
-  const connectTo = agent.createConnection.bind(agent);
-  agent.createConnection = (to, done) => {
-    const socket = connectTo(to, done);
-    const late = Object.assign(new Error("Nothing came for a minute"), { code: "ETIMEDOUT" });
-    socket?.on("timeout", () => socket.destroy(late));
-    return socket;
-  };
-  return agent;
 }

@@ -1,5 +1,6 @@
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { foreignFailure } from "#core/kernel/foreign-text.ts";
+import { type Proxies, proxyHelp } from "#core/kernel/proxies.ts";
 import { connectionWords } from "../connection-words.ts";
 import { azureRole } from "../names.ts";
 import type { AzureAccess } from "./access.ts";
@@ -68,7 +69,12 @@ function whyNotLetIn(error: unknown, sas: string): string | null {
 }
 
 /** @param access everything that the service was given. */
-export function explained(error: unknown, verb: string, { accountKey, sas }: AzureAccess): AppError {
+export function explained(
+  error: unknown,
+  verb: string,
+  { endpoint, accountKey, sas }: AzureAccess,
+  proxies: Proxies,
+): AppError {
   const usesIdentity = accountKey === "" && sas === "";
   if (usesIdentity && isAppError(error)) return error;
   const code = codeOf(error);
@@ -80,10 +86,11 @@ export function explained(error: unknown, verb: string, { accountKey, sas }: Azu
     (usesIdentity ? identityAdvice[code] : undefined) ??
     advice[code] ??
     connectionWords(error);
+  const help = proxyHelp(proxies, endpoint, error);
   return foreignFailure(
     {
       code: code.startsWith("BlobImmutable") ? "conflict" : "storage_failed",
-      userMessage: known === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${known}`,
+      userMessage: known === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${known}${help}`,
     },
     {
       said: known === undefined ? [...new Set(words.filter((text) => text !== ""))].join(": ") : "",

@@ -11,6 +11,7 @@ import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { type EntraServer, startEntraServer } from "#testing/servers/entra-server.ts";
+import { startGateway } from "#testing/servers/gateway.ts";
 import { driverConfig } from "../contract.ts";
 import { openDriver } from "../open-driver.ts";
 
@@ -84,9 +85,16 @@ it.each([
   ["a managed identity", {}, "x-identity-header"],
   ["a workload identity", { ...application, AZURE_FEDERATED_TOKEN_FILE: tokenFile }, "client_assertion"],
   ["a service principal", { ...application, AZURE_CLIENT_SECRET: secret }, "client_secret"],
-])("%s writes, reads and deletes a copy with one token", async (_, variables, proof) => {
-  const driver = await open(variables);
+])("%s writes, reads and deletes a copy with one token, and uses no proxy", async (_, variables, proof) => {
+  const proxy = await startGateway({ target: entra.origin });
+  onTestFinished(async () => {
+    await proxy.stop();
+    expect(proxy.requests).toEqual([]);
+  });
+  const driver = await open({ ...variables, HTTPS_PROXY: proxy.address });
   await driver.put("a.snap", Readable.from([Buffer.from("archive")]), { bytes: 7 });
+  // The test's own client would use it.
+  vi.stubEnv("HTTPS_PROXY", undefined);
   expect(await azure.blobs("copies")).toEqual(["snapkeep/a.snap"]);
   expect(await text((await driver.open("a.snap")) ?? Readable.from([]))).toBe("archive");
   await driver.remove("a.snap");

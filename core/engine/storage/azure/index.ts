@@ -24,6 +24,7 @@ export function createAzureDriver(
   if ("problem" in access) throw new AppError({ code: "invalid_input", userMessage: `${access.problem}.` });
   const { container, sas } = access;
   const { prefix, caFile } = config;
+  const explain = (error: unknown, verb: string) => explained(error, verb, access, targets.proxies);
   const { client, close } = connect(access, {
     targets,
     signal,
@@ -43,7 +44,7 @@ export function createAzureDriver(
         await blobOf(name).uploadStream(flow, blockBytes, blocksAtOnce);
         return { version: null, lockedUntil: null };
       } catch (error) {
-        throw explained(error, `write to ${container}`, access);
+        throw explain(error, `write to ${container}`);
       }
     },
     async open(name) {
@@ -51,11 +52,11 @@ export function createAzureDriver(
         const { readableStreamBody } = await blobOf(name).download();
         const body = readableStreamBody as Readable;
         const flow = new PassThrough({ highWaterMark: 1024 * 1024 }).once("close", () => body.destroy());
-        body.once("error", (error) => flow.destroy(explained(error, `read from ${container}`, access)));
+        body.once("error", (error) => flow.destroy(explain(error, `read from ${container}`)));
         return body.pipe(flow);
       } catch (error) {
         if (codeOf(error) === "BlobNotFound") return null;
-        throw explained(error, `read from ${container}`, access);
+        throw explain(error, `read from ${container}`);
       }
     },
     async remove(name) {
@@ -63,7 +64,7 @@ export function createAzureDriver(
         await blobOf(name).delete({ deleteSnapshots: "include" });
       } catch (error) {
         if (codeOf(error) === "BlobNotFound") return;
-        throw explained(error, `delete from ${container}`, access);
+        throw explain(error, `delete from ${container}`);
       }
     },
     async *list(start = "") {
@@ -73,7 +74,7 @@ export function createAzureDriver(
           yield { name: name.slice(prefix.length), bytes, changedAt, isArchived: accessTier === "Archive" };
         }
       } catch (error) {
-        throw explained(error, `list ${container}`, access);
+        throw explain(error, `list ${container}`);
       }
     },
     async tidyUp({ trialPrefix, before }) {
@@ -83,7 +84,7 @@ export function createAzureDriver(
           if (properties.lastModified < before)
             await client.deleteBlob(name, { deleteSnapshots: "include" }).catch(() => undefined);
       } catch (error) {
-        throw explained(error, `list ${container}`, access);
+        throw explain(error, `list ${container}`);
       }
       // The service removes unfinished uploads after a week.
       return 0;

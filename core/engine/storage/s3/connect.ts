@@ -1,11 +1,11 @@
-import { Agent as HttpAgent } from "node:http";
-import { Agent as HttpsAgent } from "node:https";
 import { homedir } from "node:os";
 import { S3Client } from "@aws-sdk/client-s3";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { noProxies } from "#core/kernel/proxies.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
+import { createHttpAgent } from "../http-agent.ts";
 import { addressOf } from "./address.ts";
 import { sendContentMd5 } from "./content-md5.ts";
 
@@ -20,26 +20,36 @@ export function connect(config: Extract<DriverConfig, { kind: "s3" }>, targets: 
   const { region, accessKeyId, secretAccessKey, sessionToken } = config;
   const { endpoint, isVirtual } = addressOf(config);
   assertTarget(endpoint, targets);
-  const agent = { keepAlive: true, maxSockets: 8, lookup: targets.lookup };
   const ca = readCaFile(config.caFile);
   const credentials = { accessKeyId, secretAccessKey, ...(sessionToken === "" ? {} : { sessionToken }) };
   const client = new S3Client({
     region,
     ...(endpoint === "" ? {} : { endpoint, forcePathStyle: !isVirtual }),
-    ...(accessKeyId === "" ? {} : { credentials }),
+    credentials: accessKeyId === "" ? hostIdentity(region, targets, ca) : credentials,
     // Other services respond with 501 to unknown checksums. Snapkeep reads copies back and verifies them anyway.
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
     maxAttempts: 4,
-    requestHandler: {
-      httpAgent: new HttpAgent(agent),
-      httpsAgent: new HttpsAgent(ca === undefined ? agent : { ...agent, ca }),
-      connectionTimeout: 10_000,
-      socketTimeout: patienceMs,
-    },
+    requestHandler: connectionsOf(targets, ca),
   });
   sendContentMd5(client);
   return client;
+}
+
+const connectionsOf = (targets: TargetPolicy, ca: string | undefined) => ({
+  httpAgent: createHttpAgent("http:", { targets, ca }),
+  httpsAgent: createHttpAgent("https:", { targets, ca }),
+  connectionTimeout: 10_000,
+  socketTimeout: patienceMs,
+});
+
+/** The SDK asks STS over the connections of its client, so the host's identity comes from a client without a proxy. */
+function hostIdentity(region: string, targets: TargetPolicy, ca: string | undefined) {
+  const direct = new S3Client({
+    region,
+    requestHandler: connectionsOf({ ...targets, proxies: noProxies }, ca),
+  });
+  return () => direct.config.credentials().finally(() => direct.destroy());
 }
 
 /** Names are checked when they are resolved. IP addresses aren't resolved and are checked here. */

@@ -1,5 +1,6 @@
 import type { AppError } from "#core/kernel/errors.ts";
 import { foreignFailure } from "#core/kernel/foreign-text.ts";
+import { type Proxies, proxyHelp } from "#core/kernel/proxies.ts";
 import { connectionWords } from "../connection-words.ts";
 
 const needsHost =
@@ -35,22 +36,26 @@ const lockedName = /^FileImmutable$/;
 const lockedText = /protected by object lock|retention policy/i;
 const lockedWords = "The object is locked. Nobody can change or delete it until its retention period ends.";
 
-type Secrets = { accessKeyId: string; secretAccessKey: string; sessionToken: string };
+/** Stands for the endpoint that the SDK derives from the region. */
+const awsEndpoint = "https://s3.amazonaws.com";
 
-/** @param secrets everything that the service was given. */
-export function explained(error: unknown, verb: string, secrets: Secrets): AppError {
+type Access = { endpoint: string; accessKeyId: string; secretAccessKey: string; sessionToken: string };
+
+/** @param config everything that the service was given. */
+export function explained(error: unknown, verb: string, config: Access, proxies: Proxies): AppError {
   const { name = "", message = String(error) } = error instanceof Error ? error : {};
   const isLocked =
     lockedName.test(name) || lockedText.test(`${message} ${Reflect.get(Object(error), "Details")}`);
   const known = isLocked ? lockedWords : (advice[name] ?? connectionWords(error));
+  const help = proxyHelp(proxies, config.endpoint || awsEndpoint, error);
   return foreignFailure(
     {
       code: isLocked ? "conflict" : "storage_failed",
-      userMessage: known === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${known}`,
+      userMessage: known === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${known}${help}`,
     },
     {
       said: known === undefined ? [...new Set([name, message])].join(": ") : "",
-      secrets: [secrets.secretAccessKey, secrets.sessionToken, secrets.accessKeyId],
+      secrets: [config.secretAccessKey, config.sessionToken, config.accessKeyId],
       cause: error,
     },
   );

@@ -32,6 +32,7 @@ export function createS3Driver(
 ): RemovableDriver {
   const { bucket: Bucket, endpoint, prefix, kmsKeyId, lockBy, lockDays, lockMode } = config;
   const hasLocks = lockBy === "rules" || lockDays > 0;
+  const explain = (error: unknown, verb: string) => explained(error, verb, config, targets.proxies);
   const client = connect(config, targets);
   const untilStopped = { abortSignal: signal };
   const keyOf = (name: string): string => `${prefix}${name}`;
@@ -106,7 +107,7 @@ export function createS3Driver(
         const found = lock === "none" ? null : await lockOf(name, version);
         return { version, lockedUntil: found?.until ?? null };
       } catch (error) {
-        throw explained(error, `write to ${Bucket}`, config);
+        throw explain(error, `write to ${Bucket}`);
       }
     },
     async open(name, version = null) {
@@ -115,14 +116,14 @@ export function createS3Driver(
         return (Body as Readable | undefined) ?? null;
       } catch (error) {
         if (error instanceof Error && ["NoSuchKey", "NoSuchVersion"].includes(error.name)) return null;
-        throw explained(error, `read from ${Bucket}`, config);
+        throw explain(error, `read from ${Bucket}`);
       }
     },
     async check() {
       if (!hasLocks) return;
       const found = await client
         .send(new GetObjectLockConfigurationCommand({ Bucket }), untilStopped)
-        .catch((error: unknown) => explained(error, `read the Object Lock settings of ${Bucket}`, config));
+        .catch((error: unknown) => explain(error, `read the Object Lock settings of ${Bucket}`));
       if (!(found instanceof AppError) && found.ObjectLockConfiguration?.ObjectLockEnabled === "Enabled")
         return;
       const isRefused = found instanceof AppError;
@@ -135,7 +136,7 @@ export function createS3Driver(
         if (found === null) await assertBucket();
         else await removeAt(name, found.version);
       } catch (error) {
-        throw explained(error, `delete from ${Bucket}`, config);
+        throw explain(error, `delete from ${Bucket}`);
       }
     },
     async endTrial(name, { version, lockedUntil }) {
@@ -152,7 +153,7 @@ export function createS3Driver(
         await removeAt(name, hiding);
         await removeAt(name, null);
       } catch (error) {
-        throw explained(error, `delete from ${Bucket}`, config);
+        throw explain(error, `delete from ${Bucket}`);
       }
     },
     async tidyUp(leftovers) {
@@ -162,7 +163,7 @@ export function createS3Driver(
         await removeOldTrials(client, where, leftovers);
         return count;
       } catch (error) {
-        throw explained(error, `list unfinished uploads in ${Bucket}`, config);
+        throw explain(error, `list unfinished uploads in ${Bucket}`);
       }
     },
     async *list(start = "") {
@@ -179,7 +180,7 @@ export function createS3Driver(
             yield { name: Key.slice(prefix.length), bytes, changedAt, isArchived };
           }
       } catch (error) {
-        throw explained(error, `list ${Bucket}`, config);
+        throw explain(error, `list ${Bucket}`);
       }
     },
     versions: {
@@ -189,14 +190,14 @@ export function createS3Driver(
           // A service that names no version here gives no reason to doubt the one of `put`.
           return current === null || (current.version ?? version) !== version;
         } catch (error) {
-          throw explained(error, `read from ${Bucket}`, config);
+          throw explain(error, `read from ${Bucket}`);
         }
       },
       async *listHidden(start) {
         try {
           yield* listHidden(client, { Bucket, prefix, signal }, start);
         } catch (error) {
-          throw explained(error, `list the versions in ${Bucket}`, config);
+          throw explain(error, `list the versions in ${Bucket}`);
         }
       },
     },
@@ -213,14 +214,14 @@ export function createS3Driver(
         );
         return (await readLock(name, version))?.until ?? null;
       } catch (error) {
-        throw explained(error, `lock a copy in ${Bucket}`, config);
+        throw explain(error, `lock a copy in ${Bucket}`);
       }
     },
     async readLock(name, version) {
       try {
         return await readLock(name, version);
       } catch (error) {
-        throw explained(error, `read an object lock in ${Bucket}`, config);
+        throw explain(error, `read an object lock in ${Bucket}`);
       }
     },
     close: () => client.destroy(),

@@ -26,7 +26,7 @@ export async function findRegion(
     return config.region;
   } catch (error) {
     const named = namedRegion.safeParse(error).data ?? config.region;
-    if (named === config.region) throw explained(error, `list ${config.bucket}`, config);
+    if (named === config.region) throw explained(error, `list ${config.bucket}`, config, targets.proxies);
     return named;
   } finally {
     client.destroy();

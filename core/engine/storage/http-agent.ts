@@ -1,0 +1,42 @@
+import { Agent as HttpAgent } from "node:http";
+import { Agent as HttpsAgent } from "node:https";
+import { isIPv6, Socket } from "node:net";
+import type { Duplex } from "node:stream";
+import { openTunnel } from "#core/kernel/proxy-tunnel.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+
+/** `idleMs` ends a connection on which nothing moves. */
+type AgentOptions = { targets: TargetPolicy; ca: string | undefined; idleMs?: number };
+
+/** The connections of a cloud's library: to allowed hosts only, and through a proxy where one applies. */
+export function createHttpAgent(
+  protocol: "http:" | "https:",
+  { targets, ca, idleMs }: AgentOptions,
+): HttpAgent {
+  const options = { keepAlive: true, maxSockets: 8, lookup: targets.lookup, timeout: idleMs };
+  const agent = protocol === "https:" ? new HttpsAgent({ ...options, ca }) : new HttpAgent(options);
+  const connect = agent.createConnection.bind(agent);
+
+  function watched(socket: Duplex): Duplex {
+    const late = Object.assign(new Error("The connection has stalled"), { code: "ETIMEDOUT" });
+    if (idleMs !== undefined && socket instanceof Socket)
+      socket.setTimeout(idleMs, () => socket.destroy(late));
+    return socket;
+  }
+
+  function createConnection(...[to, done]: Parameters<typeof connect>): Duplex | undefined {
+    const host = isIPv6(to.host ?? "") ? `[${to.host}]` : to.host;
+    const tunnel = openTunnel(new URL(`${protocol}//${host}:${to.port}`), targets);
+    if (tunnel === null) return watched(connect(to, done));
+    tunnel
+      .then((socket) => {
+        const inside = { ...to, socket };
+        const connection = protocol === "https:" ? connect(inside) : socket;
+        done?.(null, watched(connection));
+      })
+      // Node ignores the socket of a failed attempt, but its types require one.
+      .catch((error: Error) => done?.(error, new Socket()));
+    return undefined;
+  }
+  return Object.assign(agent, { createConnection });
+}
