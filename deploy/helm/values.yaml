@@ -59,7 +59,8 @@ resources:
     cpu: 100m
     memory: 256Mi
   limits:
-    memory: 512Mi
+    # A restore drill runs a Consul server in this container: see docs/production.md.
+    memory: 2Gi
 
 serviceAccount:
   # An account of your own. With create, the default is the name of the release.

@@ -131,9 +131,10 @@ job "snapkeep" {
         EOT
       }
 
+      # A restore drill runs a Consul server in this task: see docs/production.md.
       resources {
         cpu    = 500
-        memory = 512
+        memory = 2048
       }
     }
   }

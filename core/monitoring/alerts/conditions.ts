@@ -7,6 +7,7 @@ import { textForAll } from "#core/platform/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
 import { nodeTrouble } from "#core/restore/new-servers/names.ts";
+import { lackedMemory } from "#core/restore/temp-consul/index.ts";
 import { auditFeedProblems } from "./audit-feed-problems.ts";
 import { backupProblems } from "./backup-problems.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
@@ -162,9 +163,10 @@ export const conditions = {
         const last = await ask.drills.newestEnded({ clusterId, datacenter });
         if (last === null || last.state === "passed") return [];
         const name = nameOf({ clusterName, datacenter });
+        const failed = lackedMemory(last.outcomeText) ? "could not start for lack of memory" : "failed";
         const said = {
           severity: "warning",
-          title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : "failed"}.`,
+          title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : failed}.`,
           // Only the drill's page shows Consul's own words.
           detail: "Its page says why.",
           action: link("Open", `/drills/${last.id}`),

@@ -1,4 +1,5 @@
 import { dayMs } from "#core/kernel/durations.ts";
+import { lackedMemory } from "#core/restore/temp-consul/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
@@ -10,6 +11,8 @@ export async function overdueDrills({ datacenters, nowMs, ask }: ConditionContex
     if (lastProven === null || nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs) continue;
     const dc = { clusterId, clusterName, datacenter };
     if (!(await ask.drills.isScheduled(dc))) continue;
+    // The refused drill has its own warning, and another drill would be refused, too.
+    if (lackedMemory((await ask.drills.newestEnded(dc))?.outcomeText ?? null)) continue;
     const said = {
       severity: "warning",
       title: `No restore or drill of ${nameOf(dc)} has succeeded since ${utc(lastProven.at)}.`,

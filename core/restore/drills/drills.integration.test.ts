@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -318,6 +318,27 @@ describe("a schedule", () => {
     snapkeep = await startRuntime(withClock());
   });
   afterEach(() => snapkeep.remove());
+
+  it("refuses drills that don't fit into memory, with one warning, and leaves the snapshot's result", async () => {
+    const { id: snapshotId } = await snapkeep.take();
+    await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "0 4 * * *" });
+    nowMs += hourMs;
+    const [passed] = await waitForDrills(1);
+    const limit = vi.spyOn(process, "constrainedMemory").mockReturnValue(50e6);
+    onTestFinished(() => limit.mockRestore());
+    for (const count of [2, 3]) {
+      nowMs += 20 * dayMs;
+      expect((await waitForDrills(count)).at(-1)?.outcomeText).toMatch(/^Not enough memory/);
+      await snapkeep.runtime.watch();
+    }
+    const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+    const ofDrills = alerts.filter(({ condition }) => condition === "drill" || condition === "proof");
+    expect(ofDrills).toMatchObject([{ condition: "drill", severity: "warning", endedAt: null }]);
+    expect(ofDrills[0]?.title).toContain("could not start for lack of memory");
+    expect(await snapkeep.snapshotRow(snapshotId)).toMatchObject({
+      drill: { id: passed?.id, state: "passed" },
+    });
+  });
 
   it("drills the latest verified snapshot on time, as Snapkeep itself, with the same audit entries as any drill", async () => {
     await snapkeep.take();

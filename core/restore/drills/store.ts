@@ -29,7 +29,7 @@ export function createDrillStore(db: Database) {
       prisma.drill.findFirst({
         where: { clusterId, datacenter, state: { notIn: ["running", "cancelled"] } },
         orderBy: newestFirst,
-        select: { id: true, state: true },
+        select: { id: true, state: true, outcomeText: true },
       }),
     page: (snapshotId: string | undefined, before: TimeCursor | null, limit: number, reach: Reach) =>
       prisma.drill.findMany({

@@ -8,4 +8,5 @@ export {
 export type * from "./contract.ts";
 export { assertDiskSpace } from "./disk-space.ts";
 export { removeLeftovers } from "./leftovers.ts";
+export { lackedMemory } from "./memory.ts";
 export { runTempConsul } from "./run.ts";

@@ -14,6 +14,7 @@ import type { ConsulBinary } from "./binary.ts";
 import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
 import { assertDiskSpace } from "./disk-space.ts";
 import { DrillFailed, deathWords, isEndedByMachine, isFullDisk, oneLine } from "./failure.ts";
+import { assertMemory } from "./memory.ts";
 import { readSample } from "./sample.ts";
 import { startTempConsul, type TempConsul } from "./start.ts";
 
@@ -82,6 +83,7 @@ async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<TempC
   const facts = await readRestoreFacts({ open, inThread, signal, sampleKeys: sampledKeys, endsBeforeMs });
   seen.archiveVersions = facts.versions;
   assertGood(facts);
+  assertMemory(facts.report);
   await assertDiskSpace(options.parent, facts.report.stateBytes);
   const datacenter = options.datacenter ?? facts.datacenter ?? "dc1";
   const tempConsul = await startTempConsul({

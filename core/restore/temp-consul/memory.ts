@@ -1,0 +1,38 @@
+import { bytesText } from "#core/kernel/words.ts";
+import { DrillFailed } from "./failure.ts";
+
+type State = { stateBytes: number; records: { total: number } };
+/** `limitBytes`: that of the container or service. Without one, Node returns 0, undefined or 2 ** 64. */
+type Host = { limitBytes: number | undefined; ownBytes: number };
+
+/** Consul holds the whole state, and indexes for each record. These figures are for keys, which need the least. */
+const emptyConsulBytes = 30e6;
+const bytesPerRecord = 1_000;
+/** What Snapkeep uses beyond this is mostly garbage, which must not decide about a drill. */
+const ownBytesMax = 250e6;
+/** The estimate is rough, and a refused drill proves nothing. */
+const tolerance = 1.1;
+
+const refusal = "Not enough memory for the drill";
+
+/** Whether this is the result of a drill that `assertMemory` has refused. */
+export const lackedMemory = (outcomeText: string | null): boolean =>
+  outcomeText?.startsWith(refusal) ?? false;
+
+const thisHost = (): Host => ({
+  limitBytes: process.constrainedMemory(),
+  ownBytes: process.memoryUsage.rss(),
+});
+
+/**
+ * The temporary Consul shares Snapkeep's limit, and a container that exceeds it is killed as a whole.
+ * @throws DrillFailed if the state clearly doesn't fit.
+ */
+export function assertMemory({ stateBytes, records }: State, { limitBytes, ownBytes } = thisHost()): void {
+  const consulBytes = emptyConsulBytes + stateBytes + records.total * bytesPerRecord;
+  const neededBytes = Math.min(ownBytes, ownBytesMax) + consulBytes;
+  if (!limitBytes || neededBytes <= limitBytes * tolerance) return;
+  throw new DrillFailed(
+    `${refusal}: it needs ${bytesText(neededBytes)} or more, but Snapkeep's limit is ${bytesText(limitBytes)}. This says nothing about the snapshot. Raise the limit, or run snapkeep drill on another host.`,
+  );
+}
