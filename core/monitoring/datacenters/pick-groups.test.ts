@@ -12,7 +12,7 @@ const part = (text: string, count: number, lossId: string | null = null) => ({
   of: count,
   names: [],
   lossId,
-  selections: [{ prefix: text, onlyMissing: true as const }],
+  selections: [{ prefix: text, onlyMissing: true as const, lossId: lossId ?? undefined }],
 });
 const history = [1, 2, 3, 4].map((hours) => ({
   takenAt: ago(hours),
@@ -42,4 +42,15 @@ it("routine removals are one group at the end, without losses and unusual remova
     [21, false],
   ]);
   expect(groups.at(-1)).toMatchObject({ id: "missing:routine", names: ["nomad/jobs/", "ci/runs/"] });
+});
+
+it.each([
+  [undefined, [true, false]],
+  ["second", [false, true]],
+  ["changed:s-1", [false, false]],
+])("of two losses, the picked row %s preselects %j", (rowId, expected) => {
+  const parts = [part("shop/", 12, "first"), part("old/", 2, "second")];
+  expect(missingGroups({ parts }, () => false, rowId).map(({ isPreselected }) => isPreselected)).toEqual(
+    expected,
+  );
 });

@@ -16,7 +16,10 @@ function noteOf({ kind, selections }: MissingPart): string {
   return kind === "acl-policy" || kind === "acl-role" ? "The plan also restores the links to it." : "";
 }
 
-function missingGroup(part: ComingBack["parts"][number]): PickGroup {
+/** Only the parts of a loss's own snapshot select exactly its records. */
+const exactLossOf = ({ selections }: MissingPart): string | undefined => selections[0]?.lossId;
+
+function missingGroup(part: ComingBack["parts"][number], pickedId: string | undefined): PickGroup {
   const { kind, place: keyPath, count, names, selections, lossId } = part;
   const [name] = names;
   const isSingle = keyPath === null ? count === 1 && name !== undefined : !keyPath.isFolder;
@@ -30,7 +33,7 @@ function missingGroup(part: ComingBack["parts"][number]): PickGroup {
     selections,
     note: noteOf(part),
     names: isSingle ? [] : inside(keyPath?.text ?? "", names),
-    isPreselected: lossId !== null && selections.length > 0,
+    isPreselected: pickedId !== undefined && exactLossOf(part) === pickedId,
   };
 }
 
@@ -52,17 +55,23 @@ export function routineAmong(history: Parameters<typeof createRoutine>[0], picke
   };
 }
 
-/** Losses come first and are preselected. The largest other parts can be selected separately, and routine comes last. */
+/**
+ * Losses come first. The largest other parts can be selected separately, and routine comes last.
+ * @param pickedId the only loss that is preselected, because others may be intended. By default, the most urgent one.
+ */
 export function missingGroups(
   { parts }: Pick<ComingBack, "parts">,
   isRoutine: (part: MissingPart) => boolean,
+  pickedId = parts.map(exactLossOf).find((id) => id !== undefined),
 ): PickGroup[] {
   const others = parts.filter(({ lossId }) => lossId === null).sort((a, b) => b.count - a.count);
   const routine = others.filter((part) => part.selections.length > 0 && isRoutine(part));
   const rest = others.filter((part) => !routine.includes(part));
   const apart = rest.filter((part, at) => at < separateMax || part.selections.length === 0);
   return [
-    ...[...parts.filter(({ lossId }) => lossId !== null), ...apart].map(missingGroup),
+    ...[...parts.filter(({ lossId }) => lossId !== null), ...apart].map((part) =>
+      missingGroup(part, pickedId),
+    ),
     ...joined(
       "others",
       "Other removals",

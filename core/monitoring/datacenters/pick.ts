@@ -74,8 +74,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       unlisted > 0 ? `Keys have changed in more than ${revertedMax} folders.` : "",
       "Compare with now to see everything that was overwritten.",
     );
-    const groups = missingGroups(back, routineAmong(history, takenAt, nowMs));
-    return { comesBack: withOneLoss(groups, rowId), reverted, note };
+    return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs), rowId), reverted, note };
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
@@ -137,16 +136,6 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const everythingText = `Reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes${removesWords(back, changed)}`;
     return { snapshot, ...lists, everythingText };
   };
-}
-
-/** Other losses may be other teams' intended deletions. */
-function withOneLoss(groups: readonly PickGroup[], rowId: string | undefined): PickGroup[] {
-  const lossOf = ({ selections }: PickGroup) => selections[0]?.lossId;
-  const lossId = rowId ?? groups.map(lossOf).find((id) => id !== undefined);
-  return groups.map((group) => ({
-    ...group,
-    isPreselected: lossId !== undefined && lossOf(group) === lossId,
-  }));
 }
 
 /** Only the live check knows how many newer keys there are now. */

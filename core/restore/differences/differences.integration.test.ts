@@ -101,7 +101,7 @@ it("restores exactly the listed differences in one plan, and undoes them", async
 it("doesn't compare with a change of another datacenter, which the caller may not see", async () => {
   const snapkeep = fixture.snapkeep();
   const archive = readFileSync(new URL("../../../testing/consul-snapshots/1.8.7/full.snap", import.meta.url));
-  const changedIn = await uploadArchive(snapkeep, archive);
+  const changedIn = await uploadArchive(snapkeep, archive, { clusterId: null, datacenter: null });
   await snapkeep.waitForSnapshot(changedIn);
   const { id } = await compare();
   await expect(snapkeep.execute("comparisons.restorable", { id, changedIn })).rejects.toMatchObject({
