@@ -10,7 +10,7 @@ vi.mock(import("#core/kernel/rounds.ts"), async (load) => {
   const [real, { withoutTimers }] = await Promise.all([load(), import("./manual-rounds.ts")]);
   return { ...real, createRounds: withoutTimers(real.createRounds) };
 });
-// Alerts have a second timer, which would add their statements to the points of whoever acts at that moment.
+// Alerts have a second timer, which would add their statements to the points of the current actor.
 vi.mock(import("#core/monitoring/alerts/watch.ts"), async (load) => {
   const real = await load();
   const createWatch: typeof real.createWatch = (deps) => ({

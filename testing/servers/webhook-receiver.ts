@@ -6,7 +6,6 @@ import type { AlertText } from "#core/monitoring/channels/index.ts";
 
 /** `drops` and `is silent` receive a message, and then close the connection or keep it open without a response. */
 type Behavior = "works" | "refuses" | "drops" | "is silent";
-export type WebhookReceiver = Awaited<ReturnType<typeof startWebhookReceiver>>;
 
 /** The other end of a webhook or a heartbeat. `received` has one entry for each alert of each message. */
 export async function startWebhookReceiver() {
