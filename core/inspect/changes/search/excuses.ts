@@ -8,25 +8,15 @@ import {
   listKeys,
 } from "#core/engine/archive/changes/index.ts";
 import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
-import { type Ages, type Deleted, judgeByAge, learnedMs } from "../age-rule.ts";
-import { type Missing, type MissingRecord, recordKey, toNameSet } from "../losses/missing.ts";
+import { type Deleted, judgeByAge, learnedMs } from "../age-rule.ts";
+import { type MissingRecord, recordKey, toNameSet } from "../losses/missing.ts";
 import { toFolder } from "../losses/missing-parts.ts";
 import type { LossStore } from "../losses/store.ts";
-import { type Absent, groupsIn, rawName } from "./find-absent.ts";
+import { type Absent, type Excuses, groupsIn, rawName } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 import { createItemIndexes, readWeekAgo } from "./past-names.ts";
 import { readRestored } from "./restored.ts";
 import { routineWithoutAges } from "./unusual.ts";
-
-/** Which of the absent records are young or routine. */
-export type Excuses = {
-  hasKey: (key: ListedKey) => boolean;
-  hasRecord: (record: MissingRecord) => boolean;
-  isYoung: (record: MissingRecord) => boolean;
-  /** Notes them in the records of a loss. */
-  applyTo: (missing: Missing) => Promise<Missing>;
-  ages: Ages;
-};
 
 /** @param absent all that is gone since `base`, also what losses have already */
 export async function findExcuses(

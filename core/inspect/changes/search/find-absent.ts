@@ -5,11 +5,18 @@ import {
   type MissingKeyFinder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { groupsOf } from "../age-rule.ts";
+import { type Ages, groupsOf } from "../age-rule.ts";
 import type { PathChange } from "../contract.ts";
 import type { StoredLoss } from "../losses/loss.ts";
 import { countOfParts, foldersOf, isCountedIn } from "../losses/lost-counts.ts";
-import { type Missing, recordKey, type Shortfall, together, toNameSet } from "../losses/missing.ts";
+import {
+  type Missing,
+  type MissingRecord,
+  recordKey,
+  type Shortfall,
+  together,
+  toNameSet,
+} from "../losses/missing.ts";
 import { overlap, toFolder } from "../losses/missing-parts.ts";
 import type { LossKind } from "../names.ts";
 import { type AbsentRecord, findAbsentRecords } from "./absent-records.ts";
@@ -23,6 +30,16 @@ export type Absent = {
   keyPaths: PathChange[];
   records: AbsentRecord[];
   shortfalls: Shortfall[];
+};
+
+/** Which of the absent records are young or routine. */
+export type Excuses = {
+  hasKey: (key: ListedKey) => boolean;
+  hasRecord: (record: MissingRecord) => boolean;
+  isYoung: (record: MissingRecord) => boolean;
+  /** Notes them in the records of a loss. */
+  applyTo: (missing: Missing) => Promise<Missing>;
+  ages: Ages;
 };
 
 /** One character for each byte, so that names which aren't UTF-8 stay apart. */

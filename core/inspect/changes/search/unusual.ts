@@ -9,8 +9,7 @@ import type { LossStore } from "../losses/store.ts";
 import type { LossKind } from "../names.ts";
 import { createRoutine, routineMs, type Unusual } from "../routine.ts";
 import { isLargeFall, type Lost } from "../rule.ts";
-import type { Excuses } from "./excuses.ts";
-import type { Absent } from "./find-absent.ts";
+import type { Absent, Excuses } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 
 /** The folders and types that lose more than they did in the past week, up to a time. */
