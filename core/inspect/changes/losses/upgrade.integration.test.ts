@@ -71,7 +71,8 @@ async function keptAfter(days: number): Promise<string[]> {
 it("keeps open incidents and all snapshots before a removal, and tells their records from later losses", async () => {
   await take();
   await remove("app/");
-  await checkTwice();
+  await take();
+  await take();
   await fill("young/", 20);
   await take();
   await remove("young/");
