@@ -34,7 +34,8 @@ export async function follow(stored: Followed, observation: Observation): Promis
     };
   next.lostCounts = countsNow(loss, observation);
   // Parts that were unreadable are empty, and are described again.
-  const described = left === loss.missing && loss.parts.length > 0 ? next : await describe(next, observation);
+  const described =
+    left === loss.missing && loss.parts.length > 0 ? next : await withParts(next, observation);
   const hasRecovered = lowCounts(next, observation).length < lowCounts(loss, observation).length;
   const mayChangeLevel = !loss.isSeenTwice || hasRecovered || weightOf(left) !== weightOf(before);
   return mayChangeLevel ? withLevels(resize(described, observation), observation.at) : described;
@@ -73,7 +74,7 @@ const countsNow = ({ lostCounts }: Followed, { counts }: Observation): Lost[] =>
 const lowCounts = ({ lostCounts }: Followed, { percent }: Observation): Lost[] =>
   lostCounts.filter(({ usual, left }) => isLargeFall(usual, left, percent));
 
-async function describe(loss: Followed, observation: Observation): Promise<Followed> {
+async function withParts(loss: Followed, observation: Observation): Promise<Followed> {
   const { missing } = loss;
   if (missing === null) return loss;
   const index = await observation.open(loss.snapshotId);
@@ -113,7 +114,7 @@ async function reopen(loss: Followed, observation: Observation): Promise<Followe
   const lostCounts = loss.lostCounts.map((lost) => ({ ...lost, left: counts[lost.name] ?? lost.left }));
   const missing = loss.missing?.beforeRestore ?? null;
   const open = { ...loss, lostCounts, missing, endedAt: null, restoredBy: null, grewAt: at, seenAt };
-  const next = withLevels(resize(await describe(open, observation), observation), at);
+  const next = withLevels(resize(await withParts(open, observation), observation), at);
   return { ...next, isSeenTwice: true, alertedAt: isNotice(next.currentLevel) ? loss.alertedAt : at };
 }
 

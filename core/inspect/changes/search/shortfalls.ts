@@ -20,13 +20,13 @@ export async function findShortfalls(
     const of = had - (await before.foreign(kind));
     const count = of - (has - (await inventory.foreign(kind)));
     if (count > 0)
-      shortfalls.push({ kind, count, of, isOwn: true, ...(await describe(kind, index, inventory)) });
+      shortfalls.push({ kind, count, of, isOwn: true, ...(await describeShortfall(kind, index, inventory)) });
   }
   return shortfalls;
 }
 
 /** Instances are only known by the name of their service. If no name is gone, all of them say who registers them. */
-async function describe(kind: TurnoverKind, index: ContentsIndex, inventory: Inventory) {
+async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inventory: Inventory) {
   const present = await inventory.names(kind);
   const { agentNodes } = await outlineOf(index);
   const names = new Set<string>();
