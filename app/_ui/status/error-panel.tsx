@@ -13,6 +13,8 @@ import css from "./error-panel.module.css";
 import { Note } from "./note.tsx";
 import { hideToast } from "./toast.ts";
 
+const lostTitle = "Snapkeep's response didn't arrive.";
+
 type Props = {
   /** What failed: "The history could not be read". */
   title: ReactNode;
@@ -29,13 +31,15 @@ export function ErrorPanel({ title, error, onRetry, children, actions }: Props) 
   const text = errorText(error);
   const id = requestIdOf(error);
   if (isUpgradeError(error)) return <UpgradeNote error={error} />;
+  // The title and the children would say that nothing has happened.
+  const isLost = error instanceof AnswerLost;
   return (
     <Panel className={css.panel} role="alert">
       <div className={css.title}>
         <IconCircleX aria-hidden />
-        {title}
+        {isLost ? lostTitle : title}
       </div>
-      {children !== undefined && <div className="t2">{children}</div>}
+      {children !== undefined && !isLost && <div className="t2">{children}</div>}
       <div className={css.raw}>
         <code>{text}</code>
         <CopyButton text={id === null ? text : `${text} (${id})`} label="Copy error" />
@@ -74,7 +78,7 @@ export function ErrorNote({
   // The title would say that the action has failed.
   if (error instanceof AnswerLost)
     return (
-      <Note tone="warn" role="alert" title="Snapkeep's response didn't arrive.">
+      <Note tone="warn" role="alert" title={lostTitle}>
         {error.message}
       </Note>
     );
