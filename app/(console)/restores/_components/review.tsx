@@ -83,7 +83,8 @@ function Body({ review, facts, name }: BodyProps) {
         {clusterId && datacenter && (
           <WhichSnapshot
             dc={{ clusterId, datacenter }}
-            snapshotId={facts.id}
+            snapshot={facts}
+            isTargetEmpty={isTargetEmpty(preflight)}
             hasNewServers={review.hasNewServers}
           />
         )}

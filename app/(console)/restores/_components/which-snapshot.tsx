@@ -10,26 +10,38 @@ import { useNow } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 
-type Props = { dc: Datacenter; snapshotId: string; hasNewServers: boolean };
+type Props = {
+  dc: Datacenter;
+  snapshot: { id: string; takenAt: string };
+  hasNewServers: boolean;
+  isTargetEmpty: boolean;
+};
 
-/** Says why the form doesn't have the latest snapshot, or that its snapshot may be from after an accident. */
-export function WhichSnapshot({ dc, snapshotId, hasNewServers }: Props) {
+/** Says why the form doesn't have the latest snapshot, or that another one may be better. */
+export function WhichSnapshot({ dc, snapshot, hasNewServers, isTargetEmpty }: Props) {
   const now = useNow(60_000);
   const choice = useQuery(datacenterPageQuery(dc)).data?.toRestore;
-  if (!choice?.complete) return null;
-  const isComplete = snapshotId === choice.complete.id;
-  const [name, other] = isComplete ? ["latest", choice.latest] : ["complete", choice.complete];
+  if (!choice) return null;
+  const { latest, complete } = choice;
+  // With data in the target, the preflight shows what an older snapshot would lose.
+  if (complete === null && !(isTargetEmpty && snapshot.takenAt < latest.takenAt)) return null;
+  const isComplete = snapshot.id === complete?.id;
+  const [name, other] = isComplete || complete === null ? ["latest", latest] : ["complete", complete];
   return (
     <Note
       tone={isComplete && choice.pick === "complete" ? "idle" : "warn"}
-      title={`This ${isComplete ? "is" : "isn't"} the last complete snapshot.`}
+      title={
+        complete === null
+          ? "There is a newer snapshot."
+          : `This ${isComplete ? "is" : "isn't"} the last complete snapshot.`
+      }
       action={
         <Button size="xs" component={Link} href={newRestoreHref(other.id, hasNewServers)}>
           Use the {name} one
         </Button>
       }
     >
-      {choice.reason} The {name} one is of {pointInTime(other.takenAt, now)}, and has {other.countsText}.
+      {choice.reason} The {name} one is from {pointInTime(other.takenAt, now)}, and has {other.countsText}.
     </Note>
   );
 }
