@@ -4,6 +4,7 @@ import { shellQuote } from "#core/kernel/words.ts";
 import {
   type CheckResult,
   outsideSteps,
+  type RemovedCounts,
   type WorkloadImpact,
   workloadSteps,
 } from "#core/restore/full/preflight/index.ts";
@@ -35,6 +36,8 @@ export type RestoreFound = {
   readonly consulStatus: number | null;
   readonly verdict: RestoreVerdict | null;
   readonly safetyFile: string | null;
+  /** null: unknown, or nothing was restored. */
+  readonly removed: RemovedCounts | null;
   readonly report: IdentityReport | null;
   /** null: the datacenter doesn't provably have the data of the file. */
   readonly nodes: NodesFound | null;

@@ -97,6 +97,7 @@ describe("snapkeep restore", () => {
     expect(out).toMatch(
       /^dc1: restored\n {2}Consul responded with 200, and a new snapshot confirms that dc1 has the restored data: /,
     );
+    expect(out).toContain("The restore removed 1 key");
     const steps = ["Verifying a.snap…", "Verified: ", "dc1 at http", "Saved to ", "Sending ", "Comparing "];
     const positions = steps.map((step) => errors.indexOf(step));
     expect(positions).toEqual([...positions].sort((a, b) => a - b));
@@ -133,7 +134,7 @@ describe("snapkeep restore", () => {
     const without = await restore(["--without-safety", "the disk is full", "--json"]);
     expect({ code: without.code, told: found(without.out) }).toMatchObject({
       code: 0,
-      told: { outcome: "restored", safetyFile: null, verdict: "snapshot" },
+      told: { outcome: "restored", safetyFile: null, removed: null, verdict: "snapshot" },
     });
     expect(without.errors).toContain("No safety snapshot: the disk is full");
     expect(without.errors).not.toContain("in the safety snapshot");

@@ -15,14 +15,16 @@ import { formatBytes } from "../numbers.ts";
 import { findArchive } from "../sources/find-archive.ts";
 import { visible } from "../visible-text.ts";
 import { checkRestore } from "./check.ts";
-import { checkNodes, type KnownNodes, readKnownNodes, repairText } from "./nodes.ts";
+import { checkNodes, type KnownNodes, readKnownNodes } from "./nodes.ts";
 import { type RestoreOptions, readRestoreOptions } from "./options.ts";
-import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound, writeNextSteps } from "./outcome.ts";
+import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound } from "./outcome.ts";
 import { findReplacedWorkloads, type Preflight, runPreflight } from "./preflight.ts";
+import { countRemoved } from "./removed.ts";
 import { repairOnly } from "./repair-only.ts";
 import { type Safety, safetyFileOf, takeSafety } from "./safety.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
 import { assertAccepted, toText, warningsIn } from "./warnings.ts";
+import { writeFound } from "./write-found.ts";
 
 const terminated = 143;
 
@@ -156,6 +158,7 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
     datacenter: target.datacenter,
     consulStatus: sent.consulStatus,
     safetyFile,
+    removed: outcome.outcome === "restored" ? await countRemoved(safetyFile, run.archive) : null,
     warnings: warningsIn(before.lines),
     nodes: after?.nodes ?? null,
     nextSteps: nextSteps(
@@ -230,19 +233,6 @@ async function look(run: Run, sent: Outcome) {
   });
   const token = "problem" in found ? undefined : tokens[found.tokenAt];
   return { ...fromCheck(target.datacenter, sent, found, safety !== null), token };
-}
-
-async function writeFound(
-  { out }: CommandIo,
-  found: RestoreFound,
-  { repair }: RestoreOptions,
-): Promise<void> {
-  await out.write(`${found.datacenter}: ${found.outcome === "not_sent" ? "not sent" : found.outcome}\n`);
-  await out.write(`  ${visible(found.text)}\n`);
-  for (const example of found.verdict === "neither" ? (found.report?.examples ?? []) : [])
-    await out.write(`  ${visible(example)}\n`);
-  if (repair !== "no" && found.nodes !== null) await out.write(`  ${visible(repairText(found.nodes))}\n`);
-  await writeNextSteps(out, found.nextSteps);
 }
 
 function sourceOf(archive: ArchiveFile, { report }: RestoreFacts) {

@@ -4,6 +4,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { RestoreNews } from "#core/restore/full/index.ts";
+import { removedUnknownText } from "#core/restore/full/names.ts";
 import type { Deliveries } from "./deliveries.ts";
 import { chosenAlerts } from "./pending-messages.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
@@ -50,6 +51,6 @@ function wordsOf(restore: RestoreNews, now: Date): { title: string; detail: stri
   const to = snapshotTakenAt === null ? "" : ` to ${utcShort(snapshotTakenAt, now.getTime())} UTC`;
   return {
     title: `${byName} ${returnOf === null ? "restored" : "rolled back"} ${datacenter} in ${clusterName}${to}.`,
-    detail: `${removed?.text ?? "It is unknown which records the restore removed."} Reason: ${sentence(reason)}`,
+    detail: `${removed?.text ?? removedUnknownText} Reason: ${sentence(reason)}`,
   };
 }

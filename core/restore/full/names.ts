@@ -118,3 +118,5 @@ export function newRestoreHref(
   if (hasNewServers) query.set("servers", "new");
   return `/restores/new?${query}`;
 }
+
+export const removedUnknownText = "It is unknown which records the restore removed.";

@@ -4,12 +4,13 @@ import { differencesHref } from "#app/_client/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { removedUnknownText } from "#core/restore/full/names.ts";
 
 /** What a restore has really removed, which can be more than its preflight showed. */
 export function RemovedNote({ row }: { row: RestoreDetail }) {
   const { state, removed, safetySnapshot } = row;
   if (state !== "succeeded") return null;
-  const title = removed?.text ?? "It is unknown which records the restore removed.";
+  const title = removed?.text ?? removedUnknownText;
   const isHarmless = removed !== null && removed.count + removed.reverted === 0;
   if (removed?.wasEmpty && !isHarmless)
     return (

@@ -5,6 +5,7 @@ export { type CheckResult, warningText } from "./line.ts";
 export { liveLines } from "./live-lines.ts";
 export { outsideSteps } from "./outside-lines.ts";
 export { primaryLine } from "./primary-line.ts";
+export { describeReplaced, type RemovedCounts, replacedIn } from "./replaced-counts.ts";
 export { readSnapshotFacts } from "./snapshot-facts.ts";
 export { otherTrustDomain, serversLine } from "./target-lines.ts";
 export { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";

@@ -1,0 +1,17 @@
+import { compareArchives } from "#core/engine/archive/compare/index.ts";
+import { describeReplaced, type RemovedCounts, replacedIn } from "#core/restore/full/preflight/index.ts";
+import type { ArchiveFile } from "../archive-file.ts";
+import { readFile } from "./scratch-file.ts";
+
+/** Counts what the safety snapshot has and the restored file lacks. null: unknown, which doesn't change the outcome. */
+export async function countRemoved(
+  safetyFile: string | null,
+  archive: ArchiveFile,
+): Promise<RemovedCounts | null> {
+  if (safetyFile === null) return null;
+  const compared = await compareArchives(
+    () => readFile(safetyFile),
+    () => archive.open(),
+  ).catch(() => null);
+  return compared?.summary ? describeReplaced(replacedIn(compared.summary.kinds)) : null;
+}

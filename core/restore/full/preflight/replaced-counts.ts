@@ -1,0 +1,26 @@
+import { type LossKind, lossKinds, lossWords } from "#core/inspect/changes/names.ts";
+import type { RemovedRecords } from "../contract.ts";
+
+type Replaced<Kind = LossKind> = { kind: Kind; removed: number; changed: number };
+export type RemovedCounts = Omit<RemovedRecords, "wasEmpty">;
+
+/** Agents register their nodes and services again, and the next steps name the workloads that don't. */
+const countedKinds = lossKinds.filter((kind) => kind !== "node" && kind !== "service");
+
+/** @param kinds from a comparison of the safety snapshot with the restored one */
+export const replacedIn = (kinds: readonly Replaced<string>[]): Replaced[] =>
+  countedKinds.flatMap((kind) =>
+    kinds.filter((one) => one.kind === kind).map(({ removed, changed }) => ({ kind, removed, changed })),
+  );
+
+/** The text has no names, so notification channels can get it. */
+export function describeReplaced(replaced: readonly Replaced[]): RemovedCounts {
+  const total = (how: "removed" | "changed") => ({
+    count: replaced.reduce((sum, one) => sum + one[how], 0),
+    words: lossWords(replaced.map((one) => ({ kind: one.kind, count: one[how] }))),
+  });
+  const [removed, changed] = [total("removed"), total("changed")];
+  const reverted = changed.count === 0 ? "" : `, and reverted ${changed.words}`;
+  const text = `The restore removed ${removed.words || "no keys, ACL records or config entries"}${reverted}.`;
+  return { count: removed.count, reverted: changed.count, text };
+}
