@@ -52,7 +52,7 @@ test("a bad deploy is undone with five clicks and a reason, and later writes sta
   await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
 
   await page.goto("/");
-  await parts.timeline.getByRole("button", { name: /keys (added or )?changed in web.config/ }).click();
+  await parts.timeline.getByRole("button", { name: /keys .*changed.*web.config/ }).click();
   await expect(parts.picked.getByRole("link", { name: "Details" })).toHaveAttribute(
     "href",
     `/snapshots/${before}`,
