@@ -93,6 +93,8 @@ const planWarning = z.object({
     "links",
     "changed_acls",
     "dropped_fields",
+    "deleted_items",
+    "lifted_denies",
   ]),
   title: z.string(),
   detail: z.string(),

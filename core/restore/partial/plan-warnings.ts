@@ -3,7 +3,14 @@ import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
-import { isAclKind, type PlanWarning } from "./contract.ts";
+import type { PlanWarning } from "./contract.ts";
+import {
+  changedAcls,
+  deletedEntryItems,
+  droppedFields,
+  liftedDenies,
+  type Words,
+} from "./overwrite-warnings.ts";
 import type { Wanted } from "./plan-archive.ts";
 import { listed } from "./plan-notes.ts";
 import type { PlannedRecords } from "./plan-records.ts";
@@ -24,7 +31,6 @@ type PlanFacts = {
   keys: { written: readonly string[]; writtenLocks: readonly string[] };
   records: PlannedRecords;
 };
-type Words = Omit<PlanWarning, "name"> | null;
 
 /** The checks of a full restore that concern what the plan writes, and those of ACL records. */
 const checks: readonly (readonly [PlanWarning["name"], (found: PlanFacts) => Words | Promise<Words>])[] = [
@@ -38,6 +44,8 @@ const checks: readonly (readonly [PlanWarning["name"], (found: PlanFacts) => Wor
   ["links", links],
   ["changed_acls", changedAcls],
   ["dropped_fields", droppedFields],
+  ["deleted_items", deletedEntryItems],
+  ["lifted_denies", liftedDenies],
 ];
 
 export async function findWarnings(found: PlanFacts): Promise<PlanWarning[]> {
@@ -153,31 +161,5 @@ function links({ records: { acls, items, losingLinks } }: PlanFacts): Words {
     detail: `${someOf(losingLinks, 10)}. Consul erases these links when the token or role is written.`,
     todo: "If those policies or roles are needed, too, select them in the same plan.",
     accept: "The links to other deleted policies and roles may be erased",
-  };
-}
-
-/** A warning is stored in the plan's row. The plan's list has all records. */
-const namedMax = 200;
-
-function changedAcls({ records }: PlanFacts): Words {
-  const changed = records.restored.filter(({ kind, live }) => isAclKind(kind) && live !== null);
-  if (changed.length === 0) return null;
-  const names = changed.map(({ label, parts }) => `${label} (${parts.join(", ")})`);
-  return {
-    title: `${countOf(changed.length, "ACL record is", "ACL records are")} reset to the snapshot`,
-    detail: `${someOf(names, namedMax)}. Permissions that were revoked since then come back, and newer ones are removed.`,
-    todo: "Ask who has changed them, or create a plan without them.",
-    accept: "None of these records was changed on purpose",
-  };
-}
-
-function droppedFields({ records: { dropped } }: PlanFacts): Words {
-  if (dropped.length === 0) return null;
-  const more = dropped.length - namedMax;
-  return {
-    title: "The plan drops stored fields",
-    detail: [...dropped.slice(0, namedMax), ...(more > 0 ? [`The plan drops ${more} more.`] : [])].join(" "),
-    todo: "If programs need them, write these records manually, or restore the whole snapshot. An undo doesn't bring them back.",
-    accept: "These fields may be lost",
   };
 }

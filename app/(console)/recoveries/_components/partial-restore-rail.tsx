@@ -92,7 +92,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
           Back to the snapshot
         </Button>
         <p className="fs12 t3">
-          {row.counts.delete === 0
+          {row.counts.delete === 0 && !row.warnings.some(({ name }) => name === "deleted_items")
             ? "This plan deletes nothing."
             : "This plan saves what it deletes, for an undo."}{" "}
           It leaves out locks unless you select them by name.
