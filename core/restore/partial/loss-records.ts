@@ -1,8 +1,8 @@
 import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { Selection } from "./contract.ts";
+import type { PlannedSelection, Selection } from "./contract.ts";
 
 type ExactRecords = {
   /** The hashes of the keys' names. */
@@ -13,7 +13,11 @@ type ExactRecords = {
   shortfalls: readonly { kind: string }[];
 };
 /** `missing` is null if the exact records aren't known. */
-export type StoredLossRecords = Datacenter & { hasEnded: boolean; missing: ExactRecords | null };
+export type StoredLossRecords = Datacenter & {
+  hasEnded: boolean;
+  markedBy: string | null;
+  missing: ExactRecords | null;
+};
 export type FindLoss = (id: string) => Promise<StoredLossRecords | null>;
 
 /** Which of the selected records a plan may add for a loss. */
@@ -63,6 +67,23 @@ function toLossRecords({ hasEnded, missing }: StoredLossRecords): LossRecords {
   };
 }
 
+const lossIdsOf = (selections: readonly PlannedSelection[]): Set<string> =>
+  new Set(selections.flatMap((one) => ("lossId" in one && one.lossId) || []));
+
+/** A plan can wait for a day. @throws AppError `conflict` if a user has marked one of its losses as intended. */
+export async function assertNotIntended(
+  selections: readonly PlannedSelection[],
+  findLoss: FindLoss,
+): Promise<void> {
+  for (const id of lossIdsOf(selections)) {
+    const markedBy = (await findLoss(id))?.markedBy;
+    if (markedBy)
+      throw conflict(
+        `${markedBy} has marked this loss as intended. To restore its records anyway, select them in the snapshot.`,
+      );
+  }
+}
+
 /**
  * Reads the losses that selections name.
  * @param datacenters those of the snapshot and the target. The caller may have no access to others.
@@ -74,7 +95,7 @@ export async function readLosses(
   findLoss: FindLoss,
 ): Promise<Map<string, LossRecords>> {
   const losses = new Map<string, LossRecords>();
-  for (const id of new Set(selections.flatMap(({ lossId }) => lossId ?? []))) {
+  for (const id of lossIdsOf(selections)) {
     const loss = await findLoss(id);
     if (loss === null || !datacenters.map(keyOf).includes(keyOf(loss))) {
       const userMessage = "The selected loss doesn't exist in this datacenter. Load its losses again.";

@@ -20,7 +20,7 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
-import { type FindLoss, readLosses } from "./loss-records.ts";
+import { assertNotIntended, type FindLoss, readLosses } from "./loss-records.ts";
 import { selectsAcls, toChoice } from "./selection.ts";
 import { labelOf } from "./selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
@@ -120,6 +120,7 @@ export function createPartialRestoreOperations(deps: {
       target: (_, input) => bothTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) => {
+        await assertNotIntended((await partialRestores.get(input.id)).selections, deps.findLoss);
         const { cause } = context.request;
         const isApproved = cause?.kind === "approval" && cause.state === input.id;
         const by = { ...startedBy(context), isApproved };

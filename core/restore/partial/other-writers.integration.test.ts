@@ -118,3 +118,13 @@ it("doesn't overwrite a policy that was renamed to the name of a deleted one", a
   const plan = await restores.plan([{ kind: "acl-policy", identity }]);
   expect(plan).toMatchObject({ counts: { create: 0, update: 0 }, missing: { names: ["ACL policy bank"] } });
 });
+
+it("doesn't apply the plan of a loss that was marked as intended since", async () => {
+  const restores = await takeGood();
+  await remove("app/99");
+  const [loss] = (await check()).losses;
+  const { id } = await restores.planLoss();
+  await snapkeep.execute("losses.markIntended", { id: loss?.id ?? "", reason: "no longer used" });
+  await expect(restores.apply(id)).rejects.toThrow("marked this loss as intended");
+  expect(await readKey(consul.target(), "app/99")).toBeNull();
+});

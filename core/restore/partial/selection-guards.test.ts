@@ -24,7 +24,7 @@ const selected: Selection[] = [
 
 async function choose(loss: Partial<StoredLossRecords> | null, selections = selected): Promise<Choice> {
   const ofLoss = selections.map((one) => ({ ...one, lossId: "l-1" }));
-  const findLoss = async () => loss && { ...dc, hasEnded: false, missing, ...loss };
+  const findLoss = async () => loss && { ...dc, hasEnded: false, markedBy: null, missing, ...loss };
   return toChoice(ofLoss, await readLosses(ofLoss, [dc], findLoss));
 }
 

@@ -110,11 +110,12 @@ export function createLossStore(db: Database) {
     async recordsOf(id: string) {
       const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] } });
       if (row === null) return null;
-      const { clusterId, datacenter, endedAt, missingJson } = row;
+      const { clusterId, datacenter, endedAt, markedBy, missingJson } = row;
       return {
         clusterId,
         datacenter,
         hasEnded: endedAt !== null,
+        markedBy,
         missing: storedMissing.readOr(missingJson, null),
       };
     },
