@@ -128,3 +128,19 @@ it("doesn't apply the plan of a loss that was marked as intended since", async (
   await expect(restores.apply(id)).rejects.toThrow("marked this loss as intended");
   expect(await readKey(consul.target(), "app/99")).toBeNull();
 });
+
+it("links a restored token to its renamed policy, and not to a new one with the old name", async () => {
+  const acl = aclWords(consul.target());
+  const identity = await acl.policy("orders");
+  const token = await acl.token(["orders"]);
+  const restores = await takeGood();
+  await acl.remove(`token/${token.AccessorID}`);
+  await acl.put(`policy/${identity}`, { Name: "orders-old" });
+  await acl.policy("orders");
+  const plan = await restores.plan([
+    { kind: "acl-policy", identity },
+    { kind: "acl-token", identity: token.AccessorID },
+  ]);
+  expect(plan.notes.join()).toContain("it is now called orders-old");
+  expect(await restores.items(plan.id)).toMatchObject([{ detail: "Policies: orders-old." }]);
+});

@@ -47,6 +47,8 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     const namesake = snapshot.get(kind, live?.same(record)?.identity ?? identity);
     if (namesake !== undefined && namesake.identity !== identity)
       return `${nameOf(namesake)} was renamed and now has its name. Restore that one first`;
+    if (isLinkable(record) && names.get(identity) !== nameOf(record))
+      return `it is now called ${names.get(identity)}, and another one has its old name. Rename or delete that one first`;
     if (kind === "acl-binding-rule" && effects.size === effects.add(recordName(kind, body)).size)
       return sameRule;
     if (kind !== "acl-token") return null;

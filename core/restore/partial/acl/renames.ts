@@ -16,7 +16,8 @@ export function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choic
     const { kind, identity } = record;
     const liveName = liveNames.get(identity);
     if (liveName === undefined) continue;
-    if (choice.mayChangeRecord(kind, identity)) liveNames.set(identity, nameOf(record));
+    const isNameFree = live?.named(kind, nameOf(record)) === undefined;
+    if (isNameFree && choice.mayChangeRecord(kind, identity)) liveNames.set(identity, nameOf(record));
     else names.set(identity, liveName);
   }
   return {
