@@ -29,7 +29,7 @@ test.afterAll(async () => {
   await consul?.stop();
 });
 
-test("a bad deploy is undone with five clicks and a reason, and later writes stay", async () => {
+test("a bad deploy is undone with five clicks and a reason, and other writes stay", async () => {
   const deploy = async (value: string, Protocol: string) => {
     for (let n = 0; n < 260; n++) await writeKey(consul.target(), `web/config/${n}`, value);
     for (let n = 0; n < 20; n++)
@@ -43,9 +43,9 @@ test("a bad deploy is undone with five clicks and a reason, and later writes sta
   await writeKey(consul.target(), "billing/password", "old");
   const before = await takeCompared(page, "before the deploy");
   await deploy("bad", "tcp");
+  await writeKey(consul.target(), "billing/password", "rotated");
   await writeKey(consul.target(), "orders/1", "new");
   await takeCompared(page, "after the deploy");
-  await writeKey(consul.target(), "billing/password", "rotated");
   await writeKey(consul.target(), "web/config/99", "hotfix");
   let clicks = 0;
   await page.exposeFunction("countClick", () => clicks++);

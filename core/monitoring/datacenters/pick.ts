@@ -95,7 +95,8 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       count,
       countText: countOf(count, "key"),
       names: [],
-      isPreselected: true,
+      // Unless the picked change has removed all keys, only a comparison tells its own from later ones.
+      isPreselected: rowId === undefined || rowId.startsWith("removed:"),
       note: "",
       selections: [selection],
     };
@@ -109,8 +110,6 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       title: say("Missing keys in ", named(name)),
       count: missing,
       countText: `${present + missing < count ? "at least " : ""}${countOf(missing, "key")}`,
-      // Only a comparison tells the keys of a picked change from those that were deleted later.
-      isPreselected: rowId === undefined,
       selections,
     };
     return { comesBack: [onlyMissing], reverted: [{ ...whole, isPreselected: false }], note };

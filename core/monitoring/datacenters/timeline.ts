@@ -60,6 +60,13 @@ function writtenWords({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
   } as const;
 }
 
+/** A single key beside whole folders is more likely another team's write of the same hour. */
+function focusOn(changedIn: string, { keyPaths, kinds }: Unusual) {
+  const folders = keyPaths.filter(({ isFolder }) => isFolder);
+  const types = kinds.map(({ kind }) => kind);
+  return { changedIn, within: toWithin(folders.length > 0 ? folders : keyPaths, types) };
+}
+
 /** A removal that is still missing has the row of its loss instead, so that one event has one count. */
 function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly Loss[]): TimelineRow[] {
   const { snapshotId: id, takenAt, before, isComparable } = change;
@@ -69,16 +76,11 @@ function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly
   const [lost, written] = [routine.lostIn(change), routine.writtenIn(change)];
   const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
   const { kind, verb } = writtenWords(written, change);
-  const focusOn = ({ keyPaths, kinds }: Unusual) => ({
-    changedIn: id,
-    within: toWithin(
-      keyPaths,
-      kinds.map((one) => one.kind),
-    ),
-  });
   return [
-    ...(lost.count > 0 && !isOpen ? [{ ...changeRow("removed", lost, between), focus: focusOn(lost) }] : []),
-    ...(written.leads ? [{ ...changeRow(kind, written, between, verb), focus: focusOn(written) }] : []),
+    ...(lost.count > 0 && !isOpen
+      ? [{ ...changeRow("removed", lost, between), focus: focusOn(id, lost) }]
+      : []),
+    ...(written.leads ? [{ ...changeRow(kind, written, between, verb), focus: focusOn(id, written) }] : []),
   ];
 }
 

@@ -32,7 +32,7 @@ export const changeWords = (group: DifferenceGroup): string =>
 
 const focusWords = {
   change: {
-    title: "Undo this change",
+    title: "Undo this change, except what has changed again",
     emptyText:
       "Nothing is selected. Only you can select deletions, ACL records and what has changed again since.",
   },
