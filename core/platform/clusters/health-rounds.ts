@@ -42,6 +42,9 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   let told = "";
   let filesProblem: string | null = null;
   let running: Promise<void> | null = null;
+  let lastTurn: Promise<unknown> = Promise.resolve();
+  /** The IDs of the clusters that have changed since their last check. */
+  const changed = new Set<string>();
 
   async function recall(): Promise<void> {
     known.recall(...(await Promise.all([clusters.list(), seen.read(), readNeeded(deps.reliance, seen)])));
@@ -105,30 +108,47 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     filesProblem = problem;
   }
 
-  async function round(): Promise<void> {
+  /** @param only the IDs of the clusters to check, if not all. */
+  async function round(only?: readonly string[]): Promise<void> {
+    changed.clear();
     if (!hasRecalled) await recall();
     hasRecalled = true;
     const [all, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
     tellOfFiles(all.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
-    await checkAll(all, needed);
+    await checkAll(
+      all.filter(({ id }) => only?.includes(id) ?? true),
+      needed,
+    );
     if (signal.aborted) return;
     // A removed datacenter that Consul lists again is monitored again.
     for (const key of needed.removed) if (known.get(key)?.isListed) await seen.setRemoved(key, false);
     known.keepOnly(all);
-    lastRoundMs = clock.nowMs();
+    if (only === undefined) lastRoundMs = clock.nowMs();
     tellNews();
     await seen.write(known.toSeen());
   }
 
+  /** One round at a time, so that a result for old settings can't replace a newer one. */
+  function inTurn(work: () => Promise<void>): Promise<void> {
+    const turn = lastTurn.then(work);
+    lastTurn = turn.catch(() => undefined);
+    return turn;
+  }
+
+  async function checkChanged(): Promise<void> {
+    // The command line changes clusters, too, and sends no requests.
+    if (changed.size > 0 && rounds.isStarted()) await round([...changed]);
+  }
+
   function refresh(): Promise<void> {
-    running ??= round().finally(() => {
+    running ??= inTurn(() => round()).finally(() => {
       running = null;
     });
     return running;
   }
 
-  const refreshInBackground = (): void =>
-    void refresh().catch((error: unknown) => log.warn({ err: error }, failure));
+  const warn = (error: unknown): void => log.warn({ err: error }, failure);
+  const refreshInBackground = (): void => void refresh().catch(warn);
 
   async function refreshIfDue(): Promise<void> {
     const ageMs = Math.abs(clock.nowMs() - lastRoundMs);
@@ -148,19 +168,17 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     lastRoundMs: () => lastRoundMs,
     refresh,
     refreshInBackground,
-    /** A changed cluster shows at once. A running round has read the old settings, so another one follows it. */
-    refreshAfterChange(): void {
-      void Promise.allSettled([running]).then(() => {
-        // The command line changes clusters, too, and sends no requests.
-        if (rounds.isStarted()) refreshInBackground();
-      });
+    /** A changed cluster shows at once. The others aren't asked, because a script can add hundreds in a row. */
+    refreshAfterChange(clusterId: string): void {
+      changed.add(clusterId);
+      inTurn(checkChanged).catch(warn);
     },
     start: rounds.start,
     /** Aborts the running round, which then stores nothing. */
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();
-      await Promise.allSettled([running]);
+      await lastTurn;
     },
   };
 }

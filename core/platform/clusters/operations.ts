@@ -106,7 +106,7 @@ export function createClusterOperations(deps: {
         const created = await clusters.create(input, context.tx);
         context.subject.target = { ...context.subject.target, id: created.id };
         context.changed(null, toAudited(created));
-        context.afterCommit(health.refreshAfterChange);
+        context.afterCommit(() => health.refreshAfterChange(created.id));
         return created;
       },
     }),
@@ -126,7 +126,7 @@ export function createClusterOperations(deps: {
         const before = toAudited(await clusters.get(input.id), await clusters.secretsOf(input.id));
         const updated = await clusters.update(input.id, input, context.tx);
         context.changed(before, toAudited(updated, await clusters.secretsOf(input.id)));
-        context.afterCommit(health.refreshAfterChange);
+        context.afterCommit(() => health.refreshAfterChange(input.id));
         return updated;
       },
     }),
@@ -146,7 +146,7 @@ export function createClusterOperations(deps: {
         const before = await clusters.get(input.id);
         await clusters.remove(input.id, context.tx);
         context.changed(toAudited(before), null);
-        context.afterCommit(health.refreshAfterChange);
+        context.afterCommit(() => health.refreshAfterChange(input.id));
         return { id: input.id };
       },
     }),
@@ -169,7 +169,7 @@ export function createClusterOperations(deps: {
       }),
       run: async (context, input) => {
         await health.remove(input, context.tx);
-        context.afterCommit(health.refreshAfterChange);
+        context.afterCommit(() => health.refreshAfterChange(input.clusterId));
         return input;
       },
     }),
