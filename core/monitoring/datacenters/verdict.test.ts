@@ -130,6 +130,14 @@ it("is green only with a complete live check, or with one that is turned off", (
   expect(verdictOf({ ...fine, health: { ...fine.health, state: "unknown" } }).tone).toBe("neutral");
 });
 
+it("warns with the reason if a rate limit hides the state", () => {
+  const health = { ...fine.health, state: "unknown", problem: "Consul is limiting requests" } as const;
+  expect(verdictOf({ ...fine, health })).toMatchObject({
+    tone: "warning",
+    sentence: expect.stringContaining("Consul is limiting requests. The latest"),
+  });
+});
+
 it("ignores small losses, notices, and a saved alert whose cause has ended", () => {
   const alerts = [
     alert("servers", "notice", "A server is down."),

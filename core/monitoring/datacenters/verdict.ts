@@ -171,8 +171,9 @@ const unknown: Rule = (all) => {
   if (health.state === "unknown")
     return {
       ...common,
-      tone: "neutral",
+      tone: health.problem === null ? "neutral" : "warning",
       label: "Waiting for Consul",
+      sentence: sentences(sentence(health.problem ?? ""), common.sentence),
       headline: say(`The state of ${name} is unknown`),
     };
   const { state, problem } = live.check;
