@@ -2,6 +2,7 @@ import { longAgo } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { endInterrupted, type RunDeps, runOnce } from "./run.ts";
 import type { Planned, ScheduleService } from "./service.ts";
@@ -121,6 +122,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
       if (due === null) settle(one, next);
       return due === null ? null : { one, ...due, next };
     } catch (error) {
+      noteFailure();
       log.warn({ err: error, datacenter }, "schedule could not be checked");
       return null;
     }

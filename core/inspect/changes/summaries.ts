@@ -12,6 +12,7 @@ import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { learnedMs } from "./age-rule.ts";
@@ -26,6 +27,7 @@ const keptMs = 400 * dayMs;
 const atOnce = 20;
 /** When to retry an unreadable index, because its archive folder may be available again. */
 const againMs = 3_600_000;
+const searchAgainMs = 60_000;
 const unknown: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
 
 export type SummariesDeps = {
@@ -51,6 +53,8 @@ export function createSummaries(deps: SummariesDeps) {
   const stopping = new AbortController();
   /** Snapshots whose index could not be had, and when to try again. */
   const unreadable = new Map<string, number>();
+  /** Datacenters whose search for losses has failed, by `keyOf`, and when to try again. */
+  const unsearched = new Map<string, { dc: Datacenter; againAtMs: number }>();
   /** The earliest time to create the next missing index. */
   let nextMakingMs = 0;
   let working: Promise<void> = Promise.resolve();
@@ -148,9 +152,17 @@ export function createSummaries(deps: SummariesDeps) {
         if (!isDone) unreadable.set(snapshot.id, nextMakingMs > nowMs ? nextMakingMs : againAtMs);
       }
       for (const dc of new Map(due.slice(0, atOnce).map((one) => [keyOf(one), one])).values())
-        await deps.searchLosses(dc).catch((error: unknown) => {
-          log.warn({ err: error, datacenter: dc.datacenter }, "snapshots could not be searched for losses");
-        });
+        await search(dc);
+    }
+  }
+
+  async function search(dc: Datacenter): Promise<void> {
+    try {
+      await deps.searchLosses(dc);
+      unsearched.delete(keyOf(dc));
+    } catch (error) {
+      unsearched.set(keyOf(dc), { dc, againAtMs: clock.monotonicMs() + searchAgainMs });
+      log.warn({ err: error, datacenter: dc.datacenter }, "snapshots could not be searched for losses");
     }
   }
 
@@ -163,6 +175,9 @@ export function createSummaries(deps: SummariesDeps) {
   }
 
   async function runRound(): Promise<void> {
+    for (const { dc, againAtMs } of unsearched.values())
+      if (againAtMs <= clock.monotonicMs()) await search(dc);
+    if (unsearched.size > 0) noteFailure();
     if (!isNews && unreadable.size === 0) return;
     if (await isAllRestoring()) return;
     isNews = false;

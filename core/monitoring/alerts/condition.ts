@@ -122,5 +122,7 @@ export type ConditionKind = {
   isShared?: true;
   /** For how long after its start channels get reminders. Default: until it ends. */
   remindsForMs?: number;
+  /** Whether it has become worse than a message has said, although its severity is the same. */
+  hasSpread?: (now: Pick<Said, "title" | "detail">, sent: Pick<Said, "title" | "detail">) => boolean;
   find: (known: ConditionContext) => readonly AlertFinding[] | Promise<readonly AlertFinding[]>;
 };

@@ -30,7 +30,7 @@ import { lossAlerts } from "./loss-alerts.ts";
 import { changeHref } from "./names.ts";
 import { overdueDrills } from "./overdue-drills.ts";
 import { sizeProblems } from "./size-problems.ts";
-import { stalledWork } from "./stalled-work.ts";
+import { namesMoreTasks, stalledWork } from "./stalled-work.ts";
 import { tokenProblems } from "./token-problems.ts";
 
 /** After this, neither a comparison nor a user can clarify the outcome of a restore or the reason for a request. */
@@ -391,6 +391,7 @@ export const conditions = {
   workers: {
     label: "Background work stopped",
     isShared: true,
+    hasSpread: namesMoreTasks,
     find: ({ ask }) => stalledWork(ask.supervisor.states()),
   },
 } as const satisfies Record<string, ConditionKind>;

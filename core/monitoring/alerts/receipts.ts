@@ -4,6 +4,7 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { type Severity, severities, worstOf } from "#core/monitoring/channels/names.ts";
 import { nameOf, readMessage } from "./ended.ts";
+import { kindOf } from "./find-conditions.ts";
 import type { AlertRecord, AlertStore, ChannelRecord, DeliveryRecord } from "./store.ts";
 
 /** The latest message about an alert for one channel. Its delivery has the same time, and says what became of it. */
@@ -56,11 +57,13 @@ export async function readReceipts(
     // An alert can outlast the history of notifications.
     if (its === undefined)
       return { received: worstOf([latest.received, latest.severity ?? alert.severity]), awaited: null };
+    const current = its.filter((sent) => !kindOf(alert.condition).hasSpread?.(alert, sent));
+    if (current.length === 0) return { received: null, awaited: null };
     // Only what a channel has received gets a reminder.
-    const received = its.filter(({ hasArrived, row }) => hasArrived || row.kind === "repeated");
+    const received = current.filter(({ hasArrived, row }) => hasArrived || row.kind === "repeated");
     return {
       received: worstOf([latest.received, ...received.map(({ severity }) => severity)]),
-      awaited: worstOf(its.filter(({ row }) => isAwaited(row)).map(({ severity }) => severity)),
+      awaited: worstOf(current.filter(({ row }) => isAwaited(row)).map(({ severity }) => severity)),
     };
   };
 }

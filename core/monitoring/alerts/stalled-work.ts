@@ -34,7 +34,14 @@ const anyOf = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
 const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || state === "fails";
 
-function wordsOf(workers: readonly WorkerState[], ending: string): Pick<Said, "title" | "detail"> {
+type Words = Pick<Said, "title" | "detail">;
+const namesTask = ({ title, detail }: Words, task: string): boolean => `${title} ${detail}`.includes(task);
+
+/** A warning about a cleanup that can wait must not hide that snapshots have stopped, too. */
+export const namesMoreTasks = (now: Words, sent: Words): boolean =>
+  Object.values(tasks).some((task) => namesTask(now, task) && !namesTask(sent, task));
+
+function wordsOf(workers: readonly WorkerState[], ending: string): Words {
   const theirs = new Set(workers.map(({ name }) => tasks[name]));
   const [first, ...others] = Object.values(tasks).filter((task) => theirs.has(task));
   const detail = others.length === 0 ? ending : `It also can't ${anyOf.format(others)}. ${ending}`;
@@ -62,10 +69,10 @@ export function stalledCheck(workers: readonly WorkerState[]) {
 }
 
 /** A restart forgets which workers had stopped, but the alert still names their tasks. */
-export const afterStall: OutcomeRule = ({ title, detail }, { ask }) => {
+export const afterStall: OutcomeRule = (alert, { ask }) => {
   const unproven = ask.supervisor
     .states()
-    .filter(({ name, state }) => state !== "works" && `${title} ${detail}`.includes(tasks[name]));
+    .filter(({ name, state }) => state !== "works" && namesTask(alert, tasks[name]));
   if (unproven.length === 0) return "works";
   return { stays: wordsOf(unproven, "The alert ends when Snapkeep has seen this work succeed again.") };
 };

@@ -63,6 +63,31 @@ it("a worker that keeps failing raises one warning, which ends when it works aga
   await runUntil(() => expect(receiver.received).toMatchObject([{ kind: "raised" }, { kind: "resolved" }]));
 });
 
+it("a second task that stops reaches the channel, too, as the same alert", async () => {
+  const { dataFolder, execute, receiver, runtime, runUntil } = await start();
+  await refuseWrites(dataFolder, { act: "UPDATE", table: "Setting", when: `NEW."key" = 'time.seen'` });
+  await runUntil(() => expect(receiver.received).toHaveLength(1));
+  await refuseWrites(dataFolder, { act: "INSERT", table: "ScheduleRun" });
+  await execute("schedules.save", { clusterId, cron: "*/15 * * * *" });
+  await runUntil(() => expect(receiver.received).toHaveLength(2));
+  await runtime.watch();
+  expect(receiver.received).toMatchObject([
+    { kind: "raised", key: "workers" },
+    { kind: "raised", key: "workers", title: "Snapkeep can't take scheduled snapshots." },
+  ]);
+});
+
+it("a search for losses that keeps failing reaches the channel, and is tried again", async () => {
+  const { dataFolder, receiver, runUntil, take } = await start();
+  const allow = await refuseWrites(dataFolder, { act: "INSERT", table: "SnapshotAges" });
+  await take();
+  await runUntil(() =>
+    expect(receiver.received).toEqual([saying({ title: "Snapkeep can't search new snapshots for losses." })]),
+  );
+  await allow();
+  await runUntil(() => expect(receiver.received).toMatchObject([{ kind: "raised" }, { kind: "resolved" }]));
+});
+
 it("a check of alerts that hangs reaches pages, channels and /healthz", async () => {
   const { disk, execute, receiver, runtime, runUntil, verdict } = await start();
   let release = (): void => undefined;
