@@ -64,3 +64,11 @@ it("an invalid proxy is reported when it is needed, by its variable and without 
   expect(choose(new URL("https://127.0.0.1:8501"))).toBeNull();
   expect(() => choose(new URL("https://consul.example.com"))).toThrow(/^HTTPS_PROXY must be [^@]*$/);
 });
+
+it.each(["CORP\\ada:secret", "ada:12#secret", "ada:a/secret", "ada:?secret"])(
+  "explains how to write %s, and doesn't take the username for the proxy",
+  (credentials) => {
+    const choose = createProxyChoice({ http: null, https: `http://${credentials}@proxy.test`, noProxy: "" });
+    expect(() => choose(new URL("https://s3.test"))).toThrow(/^(?!.*secret).*as %5C/);
+  },
+);

@@ -57,10 +57,15 @@ export function proxyAuthorization({ username, password }: URL): string | null {
 function toProxyUrl(variable: string, text: string): URL {
   const withScheme = /^[a-z][a-z0-9+.-]*:\/\//i.test(text) ? text : `http://${text}`;
   const url = URL.canParse(withScheme) ? new URL(withScheme) : null;
-  if (url !== null && ["http:", "https:"].includes(url.protocol)) return url;
+  // These characters end the host, so `CORP\ada:secret@proxy` would be the proxy `corp`.
+  const isCutShort = /:\/\/.*[\\/?#].*@/.test(withScheme);
+  if (url !== null && !isCutShort && ["http:", "https:"].includes(url.protocol)) return url;
+  const help = isCutShort
+    ? " In the username and password, write \\ as %5C, / as %2F, ? as %3F and # as %23."
+    : "";
   throw new AppError({
     code: "consul_unreachable",
-    userMessage: `${variable} must be the URL of an HTTP proxy, e.g. http://proxy.example.com:3128.`,
+    userMessage: `${variable} must be the URL of an HTTP proxy, e.g. http://proxy.example.com:3128.${help}`,
   });
 }
 
