@@ -5,7 +5,7 @@ import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isSoaking } from "#testing/seed.ts";
 import { bucketStory, checkAllArchives } from "#testing/simulation/bucket-steps.ts";
 import { startBucketWorld } from "#testing/simulation/bucket-world.ts";
-import { liveCalmMonth } from "#testing/simulation/calm-month.ts";
+import { liveCalmMonth, liveMonthWithoutSchedule, octoberMs } from "#testing/simulation/calm-month.ts";
 import { checkCalmDays } from "#testing/simulation/ordinary-calm.ts";
 import { stories } from "#testing/simulation/ordinary-steps.ts";
 import { newModel } from "#testing/simulation/ordinary-truths.ts";
@@ -85,10 +85,17 @@ describe("with a bucket that has versions", () => {
     await checkAllArchives(world);
   });
 
+  it("a calm month of daily snapshots through the API sends no message", async () => {
+    const world = await startBucketWorld(consul, s3, "as suggested");
+    onTestFinished(world.end);
+    await liveMonthWithoutSchedule(world);
+    expect(world.messages).toEqual([]);
+  });
+
   it.each(["quarter", "hourly", "daily", "weekly"] as const)(
     "a calm month with the setup's plan and the preset %s sends no message",
     async (repeat) => {
-      const world = await startBucketWorld(consul, s3, "as suggested");
+      const world = await startBucketWorld(consul, s3, "as suggested", octoberMs);
       onTestFinished(world.end);
       await liveCalmMonth(world, repeat);
       expect(world.messages).toEqual([]);

@@ -32,6 +32,7 @@ export async function startBucketWorld(
   consul: SingleServer,
   s3: S3Server,
   keeps: "as suggested" | "all in the bucket",
+  startMs = Date.now(),
 ) {
   const bucket = `never-lose-${Date.now()}`;
   // Object Lock turns on versions, and locks nothing without a period.
@@ -39,7 +40,6 @@ export async function startBucketWorld(
   const proxy = await startFaultProxy({ target: s3.endpoint });
   const { messages, server, url } = await startInbox();
   let passedMs = 0;
-  const startMs = Date.now();
   const clock = { nowMs: () => startMs + passedMs, monotonicMs: () => performance.now() + passedMs };
   const options = {
     consulAddress: consul.server.httpAddress,

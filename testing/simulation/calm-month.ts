@@ -2,14 +2,28 @@ import fc from "fast-check";
 import { expect } from "vitest";
 import { type Repeat, withRepeat } from "#app/_ui/timetable/repeats.ts";
 import { usualPlan } from "#app/(console)/schedules/_lib/usual-timetables.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
 import { clusterId } from "../runtime.ts";
 import { isSoaking } from "../seed.ts";
 import type { BucketWorld } from "./bucket-world.ts";
 
-/** A month has 2,976 quarters of an hour. Only the soak has time for all of them. */
-const runsMax = isSoaking ? 3_000 : 31;
-const chance = fc.record({ lateMinutes: fc.nat(10), die: fc.nat(isSoaking ? 49 : 9) });
+/** The runs of a month. Only the soak has time for all its hours and quarters of an hour. */
+const runsOf: Record<Repeat, number> = {
+  quarter: isSoaking ? 31 * 96 : 31,
+  hourly: isSoaking ? 31 * 24 : 31,
+  daily: 31,
+  weekly: 5,
+};
+
+/** In this time zone, October has a day of 25 hours. */
+const timeZone = "Europe/Berlin";
+export const octoberMs = Date.UTC(new Date().getUTCFullYear() + 1, 9, 2);
+
+/** Each run is up to ten minutes late, and about three of them follow a restart. */
+function chances(numRuns: number): { lateMinutes: number; restarts: boolean }[] {
+  const restarts = fc.nat(numRuns - 1).map((die) => die < 3);
+  return fc.sample(fc.record({ lateMinutes: fc.nat(10), restarts }), { numRuns, unbiased: true });
+}
 
 /** Lets the time pass until the next run, which Snapkeep takes itself, and perhaps a drill. */
 async function liveThroughRun(world: BucketWorld, lateMinutes: number): Promise<void> {
@@ -28,24 +42,32 @@ async function liveThroughRun(world: BucketWorld, lateMinutes: number): Promise<
 /** A team accepts the setup's plan, chooses a preset after the first run, and returns to the plan a month later. */
 export async function liveCalmMonth(world: BucketWorld, repeat: Repeat): Promise<void> {
   const { schedule, retention, drill } = usualPlan;
-  const save = (cron: string) =>
-    world.snapkeep.execute("schedules.save", { clusterId, ...schedule, cron, retention });
+  const save = (changes: Partial<typeof schedule> = {}) =>
+    world.snapkeep.execute("schedules.save", { clusterId, ...schedule, ...changes, retention });
   const cluster = { id: clusterId, name: "default", addresses: [world.consulAddress] };
   await world.snapkeep.execute("clusters.update", { ...cluster, objectiveFollows: true });
-  await save(schedule.cron);
+  await save();
   await world.snapkeep.execute("drills.saveSchedule", { clusterId, datacenter: "dc1", ...drill });
   await liveThroughRun(world, 0);
 
-  await save(withRepeat(schedule.cron, repeat));
-  const endMs = world.nowMs() + 31 * dayMs;
-  for (const { lateMinutes, die } of fc.sample(chance, { numRuns: runsMax, unbiased: true })) {
-    if (world.nowMs() > endMs) break;
-    if (die === 0) await world.restart();
+  await save({ cron: withRepeat(schedule.cron, repeat), timeZone });
+  for (const { lateMinutes, restarts } of chances(runsOf[repeat])) {
+    if (restarts) await world.restart();
     await liveThroughRun(world, lateMinutes);
   }
 
   const [{ nextAt = null } = {}] = (await world.snapkeep.execute("schedules.list", {})).places;
   await world.pass(Math.floor((Date.parse(nextAt ?? "") - world.nowMs()) / 2));
-  await save(schedule.cron);
+  await save();
   await liveThroughRun(world, 0);
+}
+
+/** A program takes a snapshot each day, with the API's objective of 24 hours. The clocks change on the last day. */
+export async function liveMonthWithoutSchedule(world: BucketWorld): Promise<void> {
+  await world.snapkeep.execute("retention.save", { clusterId, ...usualPlan.retention });
+  for (const [day, { lateMinutes, restarts }] of chances(31).entries()) {
+    if (restarts) await world.restart();
+    const minutes = day % 2 === 0 ? lateMinutes : -lateMinutes;
+    await world.live((day === 30 ? 25 : 24) + minutes / 60);
+  }
 }
