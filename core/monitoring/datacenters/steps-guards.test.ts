@@ -57,6 +57,19 @@ it("lists every running server in peers.json, also one whose HTTP address Snapke
   );
 });
 
+it.each([
+  ["1.21.3", false],
+  ["1.22.0", true],
+  ["2.1.0-dev", true],
+  [null, true],
+])("decides whether to warn that peers.json drops config entries in Consul %s", (consulVersion, warns) => {
+  const peers = peersOf(raft(3), oneOfThree, gossip(true, false, false));
+  for (const quorum of [null, { peers, answers: oneOfThree, askedAt: "" }]) {
+    const step = stepsOf({ ...health, consulVersion }, quorum).find(({ name }) => name === "peers");
+    expect(step?.text.includes("can drop config entries")).toBe(warns);
+  }
+});
+
 it("says how the cluster of CONSUL_HTTP_ADDR gets a new address, and offers no restore without a snapshot", () => {
   expect(stepsOf({ ...health, clusterId: "c-environment" }, null).at(-1)).toMatchObject({
     text: expect.stringContaining("restart Snapkeep with it in CONSUL_HTTP_ADDR"),

@@ -1,3 +1,4 @@
+import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
@@ -25,7 +26,18 @@ export function stepsOf(
   if (health.state === "unreachable" && health.isListed) return [startAny, newServersStep(health, restore)];
   if (health.state !== "no_leader") return [];
   const voters = votersOf(quorum ?? { peers: [] });
-  return [staleStep(voters), ...quorumSteps(voters, quorum !== null), newServersStep(health, restore)];
+  const repairs = quorumSteps(voters, quorum !== null).map((step) => withDropWarning(step, health));
+  return [staleStep(voters), ...repairs, newServersStep(health, restore)];
+}
+
+/** While it applies peers.json, a recent Consul can't assign virtual IPs, and skips the log entries that need one. */
+function withDropWarning(step: OutageStep, { consulVersion }: Health): OutageStep {
+  const version = parseConsulVersion(consulVersion);
+  if (step.name !== "peers" || (version !== null && isOlder(version, [1, 22, 0]))) return step;
+  const before =
+    "Take the stale snapshot first: since Consul 1.22, this step can drop config entries and sidecars of the service mesh.";
+  const after = "Afterwards, compare the stale snapshot with the datacenter, and restore what differs.";
+  return { ...step, text: `${before} ${step.text} ${after}` };
 }
 
 const startAny: OutageStep = {
