@@ -53,3 +53,11 @@ describe("a cluster's draft", () => {
     expect(input).not.toHaveProperty("token");
   });
 });
+
+it("writes pasted addresses as they are stored, so that a form can tell whether they are new and use TLS", () => {
+  const addresses = `"https://10.0.0.1:8501", HTTPS://10.0.0.2:8501\r\n`;
+  expect(toInput({ ...newDraft(), addresses }).addresses).toEqual([
+    "https://10.0.0.1:8501",
+    "https://10.0.0.2:8501",
+  ]);
+});
