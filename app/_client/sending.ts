@@ -6,6 +6,8 @@ export class AnswerLost extends Error {
   override readonly name = "AnswerLost";
 }
 
+export const answerLostTitle = "Snapkeep's response didn't arrive.";
+
 /** The actions without a response, with the path of their page. Next stops waiting for them on another page. */
 const unanswered = new Map<Promise<unknown>, string>();
 /** How long an action waits for an earlier one. */

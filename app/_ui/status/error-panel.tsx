@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconCircleX, IconRefresh } from "@tabler/icons-react";
 import { type ReactNode, useEffect } from "react";
 import { ApiError } from "#app/_client/api.ts";
-import { AnswerLost } from "#app/_client/sending.ts";
+import { AnswerLost, answerLostTitle } from "#app/_client/sending.ts";
 import { isUpgradeError } from "#app/_client/upgrade.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
 import { ErrorManualLink } from "../controls/manual-link.tsx";
@@ -12,8 +12,6 @@ import { Panel } from "../layout/panel.tsx";
 import css from "./error-panel.module.css";
 import { Note } from "./note.tsx";
 import { hideToast } from "./toast.ts";
-
-const lostTitle = "Snapkeep's response didn't arrive.";
 
 type Props = {
   /** What failed: "The history could not be read". */
@@ -37,7 +35,7 @@ export function ErrorPanel({ title, error, onRetry, children, actions }: Props) 
     <Panel className={css.panel} role="alert">
       <div className={css.title}>
         <IconCircleX aria-hidden />
-        {isLost ? lostTitle : title}
+        {isLost ? answerLostTitle : title}
       </div>
       {children !== undefined && !isLost && <div className="t2">{children}</div>}
       <div className={css.raw}>
@@ -78,7 +76,7 @@ export function ErrorNote({
   // The title would say that the action has failed.
   if (error instanceof AnswerLost)
     return (
-      <Note tone="warn" role="alert" title={lostTitle}>
+      <Note tone="warn" role="alert" title={answerLostTitle}>
         {error.message}
       </Note>
     );

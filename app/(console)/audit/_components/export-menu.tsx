@@ -5,10 +5,9 @@ import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useId, useRef } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { ApiError } from "#app/_client/api.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { Popup } from "#app/_ui/popups/popup.tsx";
-import { toast } from "#app/_ui/status/toast.ts";
+import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import type { ExportFormat } from "#core/platform/audit/contract.ts";
 import { exportEntries } from "../actions.ts";
 import type { AuditUrl } from "./use-audit-url.ts";
@@ -76,9 +75,6 @@ function useExport(url: AuditUrl) {
       link.click();
       void client.invalidateQueries({ queryKey: ["audit"] });
     },
-    onError: (error) => {
-      const id = error instanceof ApiError && error.requestId !== "" ? ` (${error.requestId})` : "";
-      toast({ tone: "bad", title: "Could not start the export", message: `${error.message}${id}` });
-    },
+    onError: sayFailed("Could not start the export"),
   });
 }

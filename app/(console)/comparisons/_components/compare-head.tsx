@@ -3,10 +3,9 @@
 import { IconDownload, IconRestore } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { ApiError } from "#app/_client/api.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
-import { toast } from "#app/_ui/status/toast.ts";
+import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { apartWords } from "../_lib/side-words.ts";
 import { exportComparison } from "../actions.ts";
 import type { ComparisonState } from "./use-comparison.ts";
@@ -62,9 +61,6 @@ function useExport() {
       anchor.download = "";
       anchor.click();
     },
-    onError: (error) => {
-      const id = error instanceof ApiError && error.requestId !== "" ? ` (${error.requestId})` : "";
-      toast({ tone: "bad", title: "Could not start the export", message: `${error.message}${id}` });
-    },
+    onError: sayFailed("Could not start the export"),
   });
 }

@@ -7,8 +7,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import { errorText } from "#app/_ui/status/error-panel.tsx";
-import { toast } from "#app/_ui/status/toast.ts";
+import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { openTake } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
@@ -70,9 +69,7 @@ export function ActionButton({ action, ...rest }: Props) {
   }
 }
 
-export const failing = (title: string) => ({
-  onError: (error: Error) => toast({ tone: "bad", title, message: errorText(error) }),
-});
+export const failing = (title: string) => ({ onError: sayFailed(title) });
 
 function PartButton({ action: { label, snapshotId, selections }, dc, look }: Props<"restorePart">) {
   const plan = usePlan();

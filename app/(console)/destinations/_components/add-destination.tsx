@@ -1,8 +1,7 @@
 "use client";
 import { useState } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { errorText } from "#app/_ui/status/error-panel.tsx";
-import { toast } from "#app/_ui/status/toast.ts";
+import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { copyOlder } from "../actions.ts";
 import { DestinationDialog, type DestinationSuggestion } from "./destination-dialog.tsx";
@@ -21,9 +20,7 @@ export function AddDestination({ suggestion, onAdded, ...common }: Props) {
   const [unencrypted, setUnencrypted] = useState<{ destination: Destination; enable: Enable } | null>(null);
   const finish = ({ id }: Destination) => {
     common.onClose();
-    unwrapped(copyOlder({ id, onlyLatest: true })).catch((error: unknown) =>
-      toast({ tone: "bad", title: "Could not copy the latest snapshot", message: errorText(error) }),
-    );
+    unwrapped(copyOlder({ id, onlyLatest: true })).catch(sayFailed("Could not copy the latest snapshot"));
     onAdded(id);
   };
   if (unencrypted !== null) {

@@ -2,20 +2,13 @@
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { ApiError } from "#app/_client/api.ts";
+import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { toast } from "#app/_ui/status/toast.ts";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { createDownloadTicket, pinSnapshot } from "../actions.ts";
 
 type Target = Pick<SnapshotRow, "id" | "clusterName" | "datacenter" | "takenAt">;
-
-function sayFailed(title: string) {
-  return (error: Error) => {
-    const id = error instanceof ApiError && error.requestId !== "" ? ` (${error.requestId})` : "";
-    toast({ tone: "bad", title, message: `${error.message}${id}` });
-  };
-}
 
 /** Requests a ticket and then starts a normal browser download. */
 export function useDownload() {

@@ -1,0 +1,14 @@
+import { ApiError } from "#app/_client/api.ts";
+import { AnswerLost, answerLostTitle } from "#app/_client/sending.ts";
+import { toast } from "./toast.ts";
+
+/** Shows the error of an action that has no form. Without a response, the title would claim too much. */
+export function sayFailed(title: string): (error: Error) => void {
+  return (error) => {
+    const id = error instanceof ApiError && error.requestId !== "" ? ` (${error.requestId})` : "";
+    const message = `${error.message}${id}`;
+    if (error instanceof AnswerLost)
+      toast({ tone: "warn", title: answerLostTitle, message, autoClose: false });
+    else toast({ tone: "bad", title, message });
+  };
+}
