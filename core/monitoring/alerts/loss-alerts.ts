@@ -1,4 +1,11 @@
-import { isLarge, isNews, lossKeptMs, missingWords, type StoredLoss } from "#core/inspect/changes/index.ts";
+import {
+  isLarge,
+  isNews,
+  isNotice,
+  lossKeptMs,
+  missingWords,
+  type StoredLoss,
+} from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
@@ -27,8 +34,9 @@ export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "
       // The key stays the same if the loss becomes large.
       const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
       if (!loss.isSeenTwice) return [{ key, said: "as before" }];
-      // A notice opens no incident, so nothing has to be closed after three days.
-      if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isNews(loss, known.nowMs))) return [];
+      // An incident closes when its loss leaves the headline. A notice that was never worse has opened none.
+      const isHeadline = !isNotice(loss.currentLevel) && isNews(loss, known.nowMs);
+      if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return [];
       const said = {
         severity: loss.currentLevel,
         title: `${nameOf(dc)} ${isLarge(loss) ? "has lost" : "is missing"} ${missingWords(loss)}.`,
@@ -46,10 +54,9 @@ export const afterLoss: OutcomeRule = async ({ key }, { ask }) => {
   if (loss === null) return { why: null };
   if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.` };
   if (loss.endedAt !== null) return { why: "The records are back." };
-  const why =
-    loss.currentLevel === "small"
-      ? "Too little is missing now for an alert"
-      : "This alert closes after three days";
+  const why = isNotice(loss.currentLevel)
+    ? "The rest of this loss needs no alert"
+    : "This alert closes after three days";
   return { why: `${why}, but ${loss.datacenter} still lacks ${missingWords(loss)}. ${holdWords(loss)}` };
 };
 

@@ -54,6 +54,21 @@ it("is as severe as what is still missing, and keeps its size and its snapshot",
   expect(await usual()).toMatchObject(critical);
 });
 
+it("closes the incident when only young keys are missing, and sends the next deletion", async () => {
+  const usual = await channel("usual");
+  await fill("payments/limits/preview/", 15);
+  await take();
+  await remove("payments/limits/");
+  await checkTwice();
+  expect(await usual()).toMatchObject([{ severity: "warning" }]);
+  await fill("payments/limits/", 20);
+  await check();
+  expect(await usual()).toMatchObject(resolved("dc1 still lacks 15 keys"));
+  await remove("payments/limits/");
+  await check();
+  expect(await usual()).toMatchObject([{ type: "alarm.raised", severity: "warning" }]);
+});
+
 it("is open again after the rollback of its restore", async () => {
   const usual = await channel("usual");
   await remove("");
