@@ -1,8 +1,8 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 
-/** Missing records: the usual number, and how many are left. */
-export type Lost = { name: string; usual: number; left: number };
+/** Missing records: the usual number, and how many are left. Both include the records `ofPeers`, like all counts. */
+export type Lost = { name: string; usual: number; left: number; ofPeers?: number };
 
 /** Smaller losses raise no alert, whatever their share. */
 export const fewerLeast = 10;
@@ -163,3 +163,7 @@ function lower(counts: RecordCounts, sinceMs: number, reasons: readonly Reason[]
 /** Whether at least ten records are gone, and less than a share of them is left. */
 export const isLargeFall = (had: number, left: number, percent = 50): boolean =>
   had - left >= fewerLeast && left * 100 < had * percent;
+
+/** The same for the records that a datacenter owns. */
+export const isLargeOwnFall = ({ usual, left, ofPeers = 0 }: Lost, percent: number): boolean =>
+  isLargeFall(usual - ofPeers, left - ofPeers, percent);

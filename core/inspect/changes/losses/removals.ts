@@ -58,11 +58,11 @@ function toRemoval(loss: ShownLoss): Removal {
       takenAt: loss.startedAt.toISOString(),
     },
     beforeAt: loss.snapshotAt?.toISOString() ?? null,
-    lost: loss.lostCounts.map(({ name, usual, left }) => ({
+    lost: loss.lostCounts.map(({ name, usual, left, ofPeers = 0 }) => ({
       what: removalKinds.find((kind) => kind === name) ?? "folder",
       folder: countedFolder(name) || null,
-      usual,
-      left,
+      usual: usual - ofPeers,
+      left: Math.max(0, left - ofPeers),
     })),
     lastFull: goodSnapshotOf(loss),
     confirmed:

@@ -38,7 +38,9 @@ const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
 const storedParts = storedJson("the records of a loss", z.array(missingPart));
 export const storedLostCounts = storedJson(
   "the size of a loss",
-  z.array(z.object({ name: z.string(), usual: z.number(), left: z.number() })),
+  z.array(
+    z.object({ name: z.string(), usual: z.number(), left: z.number(), ofPeers: z.number().exactOptional() }),
+  ),
 );
 
 /** Its level and its snapshot are columns, so a loss with unreadable details still keeps the snapshot. */

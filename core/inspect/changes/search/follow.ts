@@ -4,7 +4,7 @@ import { endedAt, type Followed, isLarge, isNotice, originalPartsOf, wasLarge } 
 import { countOfParts, partsUnder } from "../losses/lost-counts.ts";
 import { allExcused, type Missing, sizeOf, stillMissing, together, without } from "../losses/missing.ts";
 import { toParts } from "../losses/to-parts.ts";
-import { isFull, isLargeFall, type Lost } from "../rule.ts";
+import { isFull, isLargeOwnFall, type Lost } from "../rule.ts";
 import { absentWithin, findAbsent } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 
@@ -72,7 +72,7 @@ const countsNow = ({ lostCounts }: Followed, { counts }: Observation): Lost[] =>
   lostCounts.map((lost) => ({ ...lost, left: Math.max(lost.left, counts[lost.name] ?? 0) }));
 
 const lowCounts = ({ lostCounts }: Followed, { percent }: Observation): Lost[] =>
-  lostCounts.filter(({ usual, left }) => isLargeFall(usual, left, percent));
+  lostCounts.filter((lost) => isLargeOwnFall(lost, percent));
 
 async function withParts(loss: Followed, observation: Observation): Promise<Followed> {
   const { missing } = loss;
@@ -91,9 +91,10 @@ function resize(loss: Followed, observation: Observation): Followed {
   const { percent, at } = observation;
   if (!loss.isSeenTwice) return { ...loss, lostCounts: lowCounts(loss, observation) };
   if (!wasLarge(loss)) return loss;
-  const isStillLarge = loss.lostCounts.some(({ name, usual, left }) =>
-    isLargeFall(usual, Math.min(left, usual - countOfParts(partsUnder(name, loss.parts))), percent),
-  );
+  const isStillLarge = loss.lostCounts.some((lost) => {
+    const left = Math.min(lost.left, lost.usual - countOfParts(partsUnder(lost.name, loss.parts)));
+    return isLargeOwnFall({ ...lost, left }, percent);
+  });
   return { ...loss, largeUntil: isStillLarge ? null : (loss.largeUntil ?? at) };
 }
 

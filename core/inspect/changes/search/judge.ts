@@ -5,7 +5,7 @@ import { countOfParts, partsUnder } from "../losses/lost-counts.ts";
 import { type Missing, sizeOf, together } from "../losses/missing.ts";
 import type { LossStore } from "../losses/store.ts";
 import { toParts } from "../losses/to-parts.ts";
-import { isLargeFall, type Lost } from "../rule.ts";
+import { isLargeOwnFall, type Lost } from "../rule.ts";
 import type { UsualCounts } from "../usual-counts.ts";
 import { findExcuses } from "./excuses.ts";
 import { absentWithin, type Excuses, findAbsent, isNothing, withoutKnown } from "./find-absent.ts";
@@ -117,13 +117,18 @@ function claimCounts(loss: Followed, unclaimed: Set<Lost>, observation: Observat
   if (base === null || loss.snapshotId !== base.id || loss.missing === null || loss.largeUntil !== null)
     return loss;
   const own = [...unclaimed].filter(
-    ({ name, left }) =>
-      loss.lostCounts.every((lost) => lost.name !== name) &&
-      isLargeFall(left + countOfParts(partsUnder(name, loss.parts)), left, percent),
+    (lost) =>
+      loss.lostCounts.every(({ name }) => name !== lost.name) &&
+      isLargeOwnFall(
+        { ...lost, usual: lost.left + countOfParts(partsUnder(lost.name, loss.parts)) },
+        percent,
+      ),
   );
   if (own.length === 0) return loss;
   for (const lost of own) unclaimed.delete(lost);
-  const exact = own.map((lost) => ({ ...lost, usual: base.counts[lost.name] ?? lost.usual }));
+  const exact = own.map((lost) =>
+    lost.ofPeers === undefined ? { ...lost, usual: base.counts[lost.name] ?? lost.usual } : lost,
+  );
   return grown({ ...loss, lostCounts: [...loss.lostCounts, ...exact] }, observation);
 }
 

@@ -1,7 +1,8 @@
 // Finds the counts of which a datacenter has lost a large part.
+import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { countedFolder } from "../losses/lost-counts.ts";
 import { countForeign } from "../losses/owners.ts";
-import { findLost, isLargeFall, type Lost, type Reason, referencesAt } from "../rule.ts";
+import { findLost, isLargeFall, type Lost, type Reason, referencesAt, scaling } from "../rule.ts";
 import type { UsualCounts } from "../usual-counts.ts";
 import type { Observation } from "./observation.ts";
 
@@ -16,10 +17,30 @@ export async function findLostCounts(observation: Observation, usualCounts: Usua
   const earlier = history.filter(({ id }) => id !== snapshot?.id);
   const lostDespite = (all: readonly Reason[]) =>
     findLost(counts, referencesAt(at.getTime(), earlier, all), percent);
-  const lostCounts: Lost[] = [];
-  for (const lost of lostDespite(explained))
-    if (await isOwn(lost, observation, usualCounts)) lostCounts.push(lost);
+  const lostCounts = await lostBesidePeers(observation, referencesAt(at.getTime(), earlier, explained).usual);
+  for (const lost of lostDespite(explained)) {
+    const isKnown = lostCounts.some(({ name }) => name === lost.name);
+    if (!isKnown && (await isOwn(lost, observation, usualCounts))) lostCounts.push(lost);
+  }
   return { lostCounts, restoreId: restoreId !== null && lostDespite(reasons).length > 0 ? restoreId : null };
+}
+
+/** In the counts, many nodes and services of peers would hide the fall of the datacenter's own since the snapshot before. */
+export async function lostBesidePeers(
+  { base, snapshot, counts, percent }: Pick<Observation, "base" | "snapshot" | "counts" | "percent">,
+  usual: RecordCounts,
+): Promise<Lost[]> {
+  if (base === null || snapshot === null) return [];
+  const lostCounts: Lost[] = [];
+  for (const name of scaling) {
+    const ofPeersBefore = await countForeign(base.index, name, null);
+    if (ofPeersBefore === 0) continue;
+    const ofPeers = await countForeign(snapshot.index, name, null);
+    const [had = 0, left = 0] = [base.counts[name], counts[name]];
+    if (isLargeFall(Math.min(had, usual[name] ?? 0) - ofPeersBefore, left - ofPeers, percent))
+      lostCounts.push({ name, usual: had - ofPeersBefore + ofPeers, left, ofPeers });
+  }
+  return lostCounts;
 }
 
 /**

@@ -8,6 +8,8 @@ import {
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { snapshotInventory } from "../losses/inventory.ts";
 import { stillMissing, together } from "../losses/missing.ts";
+import { lostWords } from "../losses/words.ts";
+import { lostBesidePeers } from "./large.ts";
 import { findShortfalls } from "./shortfalls.ts";
 
 function indexWith(own: number, imported: number) {
@@ -29,6 +31,23 @@ it.each([
 ])("of 20 own instances and 50 of a peer, %d and %d are left", async (own, imported, expected) => {
   const inventory = snapshotInventory(await indexWith(own, imported));
   expect(await findShortfalls(await indexWith(20, 50), { inventory, primary: null })).toMatchObject(expected);
+});
+
+it.each([
+  [5, 50, 70, "15 of 20 service instances"],
+  [5, 0, 70, "15 of 20 service instances"],
+  [5, 90, 70, "15 of 20 service instances"],
+  [20, 0, 70, ""],
+  [5, 50, 55, ""],
+])("with %d and %d left of usually %d, the large loss is %j", async (own, imported, usual, words) => {
+  const taken = { id: "", takenAt: new Date(0) };
+  const observation = {
+    base: { ...taken, index: await indexWith(20, 50), counts: { services: 70 } },
+    snapshot: { ...taken, index: await indexWith(own, imported) },
+    counts: { services: own + imported },
+    percent: 50,
+  };
+  expect(lostWords(await lostBesidePeers(observation, { services: usual }))).toBe(words);
 });
 
 it.each([
