@@ -92,3 +92,12 @@ it("a full restore of a smaller snapshot is intended, but a rollback to an accid
     reason: expect.stringContaining("180 of 180"),
   });
 });
+
+it("restoring a wiped snapshot doesn't make the wipe intended", async () => {
+  await remove("");
+  const wiped = await take();
+  await check();
+  expect(await restoreWords(() => snapkeep, wiped).restore()).toMatchObject({ state: "succeeded" });
+  await take();
+  expect(await toRestore()).toMatchObject({ pick: "complete", complete: { id: first } });
+});

@@ -1,7 +1,7 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { countedAs, type StoredLoss } from "#core/inspect/changes/index.ts";
 import { parseFacts, removedByUndo } from "#core/restore/partial/index.ts";
-import type { Intent } from "./choose.ts";
+import type { Candidate, Intent } from "./choose.ts";
 import type { ChoiceStore } from "./store.ts";
 
 /** What users have done in a datacenter that can explain lower counts. */
@@ -11,8 +11,10 @@ export type Decisions = {
   partialRestores: Awaited<ReturnType<ChoiceStore["partialRestores"]>>;
 };
 
+/** @param history the datacenter's own snapshots */
 export async function intentsOf(
   { losses, restores, partialRestores }: Decisions,
+  history: readonly Candidate[],
   countsOf: (snapshotId: string) => Promise<RecordCounts | null>,
 ): Promise<Intent[]> {
   const intents = losses.filter(({ markedBy }) => markedBy !== null).flatMap(ofLoss);
@@ -20,8 +22,10 @@ export async function intentsOf(
     restores.find((one) => one.id === id)?.firstByteSentAt?.getTime() ?? 0;
   for (const { id, snapshotId, returnOf } of restores) {
     if (restores.some((later) => later.returnOf === id)) continue;
-    // A rollback only rejects what its restore had written. An accident before that is still one.
-    intents.push({ fromMs: sentMs(returnOf), untilMs: sentMs(id), left: (await countsOf(snapshotId)) ?? {} });
+    // A restore only rejects what came after its snapshot, and a rollback what its restore had written. An accident
+    // before that is still one.
+    const fromMs = Math.max(history.find((one) => one.id === snapshotId)?.atMs ?? 0, sentMs(returnOf));
+    intents.push({ fromMs, untilMs: sentMs(id), left: (await countsOf(snapshotId)) ?? {} });
   }
   for (const row of partialRestores) {
     const appliedMs = row.appliedAt?.getTime() ?? 0;

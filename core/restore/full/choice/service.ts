@@ -71,8 +71,8 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
     if (last?.basis === basis) return last.choice;
 
     const latest = { id: row.id, atMs, counts: await count(row.id), isRestorable: true };
-    const intents = await intentsOf(decisions, countsOf);
     const earlier = await readEarlier(dc, latest, since);
+    const intents = await intentsOf(decisions, [latest, ...earlier], countsOf);
     const choice = describeChoice(chooseSnapshot(latest, earlier, { intents, sinceMs }));
     known.set(keyOf(dc), { basis, choice });
     return choice;
