@@ -70,7 +70,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const isLive = back.comparedWith === "live";
     const note = sentences(
       isLive ? "" : "What was removed after the latest snapshot isn't listed yet.",
-      isLive && back.count === 0 ? "The live check found nothing missing." : "",
+      isLive && back.count === 0 ? "The live check found nothing missing from this snapshot." : "",
       unlisted > 0 ? `Keys have changed in more than ${revertedMax} folders.` : "",
       "Compare with now to see everything that was overwritten.",
     );
