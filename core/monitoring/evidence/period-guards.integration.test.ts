@@ -96,8 +96,9 @@ it.each<[string, boolean, Partial<Prisma.AlarmCreateManyInput>, "ok" | "denied"]
   ["is for another loss", false, { key: "c/dc1/loss/other" }, "ok"],
   ["is for another cluster", false, { clusterId: "other" }, "ok"],
   ["is for another datacenter", false, { datacenter: "dc2" }, "ok"],
-  ["is older than the loss", false, { since: daysAgo(24) }, "ok"],
-  ["came after its end", false, { endedAt: daysAgo(26) }, "ok"],
+  ["came after its alert had closed", true, { endedAt: daysAgo(26) }, "ok"],
+  ["is older than an alert of 1.0", false, { key: "c/dc1/loss", since: daysAgo(24) }, "ok"],
+  ["came after the end of an alert of 1.0", false, { key: "c/dc1/loss", endedAt: daysAgo(26) }, "ok"],
 ])("a mark that %s makes a loss intended: %s", async (id, isIntended, change, outcome) => {
   // The audit log can't be emptied, so the loss of each row has its own ID.
   await openAudit().write(
