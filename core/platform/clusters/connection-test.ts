@@ -19,7 +19,7 @@ const clockSlackMs = 30_000;
 const respondedTitles: Partial<Record<ErrorCode, string>> = {
   consul_denied: "Consul rejected this token",
   consul_no_leader: "No cluster leader",
-  consul_error: "This address responds with an error",
+  consul_error: "This address responds, but can't be used",
 };
 
 /** Finds the cluster that has one of these servers, and returns its name. */

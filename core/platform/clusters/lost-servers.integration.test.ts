@@ -20,7 +20,7 @@ it("a client agent that the servers reject isn't said to refuse connections", as
     await proxy.use({ kind: "answer-at-once", status: 500, text });
     const { checks } = await snapkeep.execute("clusters.test", { name: "prod", addresses: [proxy.address] });
     expect(checks).toMatchObject([
-      { title: "This address responds with an error", detail: expect.stringContaining("auto_encrypt") },
+      { title: "This address responds, but can't be used", detail: expect.stringContaining("auto_encrypt") },
     ]);
   }
 });

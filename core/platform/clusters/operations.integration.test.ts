@@ -167,12 +167,12 @@ describe("the connection test says", () => {
   it("that a stranger answers", async () => {
     await proxy.use({ kind: "answer-at-once", status: 200, text: "<html>It works!</html>" });
     expect((await testWords(form(proxy.address)))[0]).toMatch(
-      /^block Can't connect: Response from a gateway instead of Consul: 200 /,
+      /^block This address responds, but can't be used: Response from a gateway instead of Consul: 200 /,
     );
     await proxy.clear();
     await proxy.use({ kind: "answer-at-once", status: 200, text: '{"not":"a list"}' });
     expect((await testWords(form(proxy.address)))[0]).toMatch(
-      /^block Can't connect: .*doesn't seem to be Consul/,
+      /^block This address responds, but can't be used: .*doesn't seem to be Consul/,
     );
     await proxy.clear();
   });
