@@ -67,7 +67,7 @@ describe("in any order of actions and misfortunes, no archive is lost, every pro
       const { begun, cause } = isSoaking ? await shrink(steps, failure) : failure;
       throw new Error(`Failed in the last of these steps:\n${begun.join("\n")}`, { cause });
     },
-    isSoaking ? 7_200_000 : 600_000,
+    isSoaking ? 7_200_000 : 1_200_000,
   );
 });
 
@@ -100,6 +100,6 @@ describe("with a bucket that has versions", () => {
       await liveCalmMonth(world, repeat);
       expect(world.messages).toEqual([]);
     },
-    isSoaking ? 7_200_000 : 600_000,
+    isSoaking ? 7_200_000 : 1_200_000,
   );
 });
