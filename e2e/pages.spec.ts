@@ -90,6 +90,8 @@ test("every page can be read without scripts, and comes with all of its data", a
   browser,
   world: { dc1 },
 }) => {
+  // It loads each of about 35 pages twice.
+  test.slow();
   const folders = readdirSync("app/(console)", { recursive: true, encoding: "utf8" })
     .filter((file) => path.basename(file) === "page.tsx")
     .map((file) => path.dirname(file).replace(/^\.$/, ""));
