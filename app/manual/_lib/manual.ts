@@ -19,7 +19,15 @@ export const guides = [
 const reference = {
   "Alerts and restores": ["troubleshooting", "datacenters", "alerts", "changes", "restores"],
   "Snapshots and copies": ["schedules", "destinations", "protect-copies", "clouds", "scripts"],
-  Installation: ["install", "upgrade", "consul-token", "connections", "postgresql", "two-hosts"],
+  Installation: [
+    "install",
+    "upgrade",
+    "own-backups",
+    "consul-token",
+    "connections",
+    "postgresql",
+    "two-hosts",
+  ],
   Security: ["access", "audit-log", "security", "asvs"],
   Interfaces: ["cli", "api", "settings", "settings-file"],
 };

@@ -21,7 +21,7 @@ const alert: Record<AlertView["condition"], string> = {
   locks: "/manual/protect-copies#object-lock",
   store: "/manual/troubleshooting#snapshots-fail",
   records: "/manual/troubleshooting#snapkeeps-database",
-  backup: "/manual/disaster-recovery#snapkeep-from-a-destination",
+  backup: "/manual/own-backups#in-destinations",
   workers: "/manual/troubleshooting#background-work",
   "audit-feed": "/manual/audit-log#send-entries-to-a-siem",
   exposure: "/manual/destinations#what-a-destination-contains",

@@ -15,7 +15,7 @@ import css from "./destinations.module.css";
 type Backup = NonNullable<Destination["backup"]>;
 type Needs = Backup["needs"];
 
-/** What a restore needs after this host is lost. Keep it equal to the table in docs/disaster-recovery.md. */
+/** What a restore needs after this host is lost. Keep it equal to the table in docs/own-backups.md. */
 const needsWords: Readonly<Record<Needs, string>> = {
   kit: "the recovery kit",
   "kit and secret": "the recovery kit and the value of SNAPKEEP_SECRET",
