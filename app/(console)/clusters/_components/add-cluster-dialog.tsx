@@ -5,7 +5,7 @@ import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { PlanFields, usePlan } from "../../schedules/index.ts";
-import { ConnectionFields } from "./connection-fields.tsx";
+import { ConnectionForm } from "./connection-form.tsx";
 import { useClusterForm } from "./use-cluster-form.ts";
 
 type Closable = { onClose: () => void };
@@ -27,18 +27,7 @@ export function AddClusterDialog({ opened, onClose }: Closable & { opened: boole
 
 function Connect({ onSaved, onClose }: Closable & { onSaved: (cluster: ClusterView) => void }) {
   const form = useClusterForm(null, onSaved);
-  return (
-    <ActionForm
-      act={{ isPending: form.saving || form.testing.pending, error: form.saveError }}
-      verb={form.failed ? "Save anyway and continue" : "Save and continue"}
-      failed="Could not save the cluster."
-      hint="The connection is tested before saving."
-      onAct={() => void form.submit()}
-      onClose={onClose}
-    >
-      <ConnectionFields form={form} />
-    </ActionForm>
-  );
+  return <ConnectionForm form={form} hasNextStep onClose={onClose} />;
 }
 
 function Plan({ cluster, onClose }: Closable & { cluster: ClusterView }) {

@@ -1,9 +1,8 @@
 "use client";
 import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { ApprovalField } from "./approval-field.tsx";
-import { ConnectionFields } from "./connection-fields.tsx";
+import { ConnectionForm } from "./connection-form.tsx";
 import { EnvironmentClusterForm } from "./environment-cluster-form.tsx";
 import { ObjectiveField } from "./objective-field.tsx";
 import { RemovalFields } from "./removal-fields.tsx";
@@ -27,32 +26,23 @@ export function ClusterDialog({ saved, opened, onClose }: Props) {
 function ClusterForm({ saved, onClose }: { saved: ClusterView; onClose: () => void }) {
   const form = useClusterForm(saved, onClose);
   return (
-    <ActionForm
-      act={{ isPending: form.saving || form.testing.pending, error: form.saveError }}
-      verb={form.failed ? "Save anyway" : "Save"}
-      failed="Could not save the cluster."
-      hint="The connection is tested before saving."
-      onAct={() => void form.submit()}
-      onClose={onClose}
-    >
-      <ConnectionFields form={form}>
-        <ObjectiveField
-          clusterId={saved.id}
-          draft={form.draft}
-          onChange={form.setDraft}
-          error={form.fieldErrors.objectiveMinutes}
-        />
-        <RemovalFields
-          clusterId={saved.id}
-          draft={form.draft}
-          onChange={form.setDraft}
-          errors={form.fieldErrors}
-        />
-        <ApprovalField
-          value={form.draft.restoreApproval}
-          onChange={(restoreApproval) => form.setDraft({ ...form.draft, restoreApproval })}
-        />
-      </ConnectionFields>
-    </ActionForm>
+    <ConnectionForm form={form} onClose={onClose}>
+      <ObjectiveField
+        clusterId={saved.id}
+        draft={form.draft}
+        onChange={form.setDraft}
+        error={form.fieldErrors.objectiveMinutes}
+      />
+      <RemovalFields
+        clusterId={saved.id}
+        draft={form.draft}
+        onChange={form.setDraft}
+        errors={form.fieldErrors}
+      />
+      <ApprovalField
+        value={form.draft.restoreApproval}
+        onChange={(restoreApproval) => form.setDraft({ ...form.draft, restoreApproval })}
+      />
+    </ConnectionForm>
   );
 }
