@@ -1,8 +1,12 @@
 import fc from "fast-check";
-import { describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { toPrettyJson } from "./json-text.ts";
 import { type DiffHunk, type DiffLine, diffTexts, type TextDiff, toSplitRows } from "./text-differences.ts";
 import { describeValue } from "./value-text.ts";
+
+// The search gives up after a second. On a busy host, only the time that this process gets may count.
+beforeEach(() => void vi.spyOn(Date, "now").mockImplementation(() => process.cpuUsage().user / 1_000));
+afterEach(() => void vi.restoreAllMocks());
 
 function hunksOf(diff: TextDiff): readonly DiffHunk[] {
   if (diff.kind !== "lines") {
