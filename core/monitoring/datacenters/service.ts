@@ -3,15 +3,7 @@ import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
-import { newRestoreHref } from "#core/restore/full/names.ts";
-import type {
-  DatacenterAction,
-  DatacenterPage,
-  DatacenterRow,
-  pickInput,
-  timelineInput,
-  VerdictKind,
-} from "./contract.ts";
+import type { DatacenterPage, DatacenterRow, pickInput, timelineInput, VerdictKind } from "./contract.ts";
 import { fleetOf } from "./fleet.ts";
 import { createKeyTimeline } from "./key-timeline.ts";
 import { nowOf } from "./now.ts";
@@ -19,6 +11,7 @@ import { createPick } from "./pick.ts";
 import { connectAndRestore, rebuildOf } from "./rebuilt.ts";
 import { leadingLoss } from "./situation.ts";
 import { createSituations, type FullSituation, type SituationDeps } from "./situations.ts";
+import { withSnapshotToRestore } from "./snapshot-to-restore.ts";
 import { stepsOf } from "./steps.ts";
 import { createTimeline } from "./timeline.ts";
 import { verdictOf } from "./verdict.ts";
@@ -32,15 +25,8 @@ type Deps = SituationDeps &
 function rowOf(known: FullSituation): DatacenterRow {
   const { health, facts, lastGood } = known;
   const { clusterId, clusterName, datacenter } = health;
-  const verdict = verdictOf(known);
-  const actions = verdict.actions.map((action) => withChoice(action, known));
-  return { clusterId, clusterName, datacenter, verdict: { ...verdict, actions }, facts, health, lastGood };
-}
-
-/** Where Snapkeep picks no snapshot for a full restore, no button of the verdict does. */
-function withChoice(action: DatacenterAction, { toRestore, health }: FullSituation): DatacenterAction {
-  if (action.kind !== "restoreAll" || toRestore?.pick !== "none") return action;
-  return { kind: "link", label: action.label, href: newRestoreHref(health) };
+  const verdict = withSnapshotToRestore(verdictOf(known), known);
+  return { clusterId, clusterName, datacenter, verdict, facts, health, lastGood };
 }
 
 function pageOf(known: FullSituation): DatacenterPage {

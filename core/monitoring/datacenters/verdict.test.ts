@@ -5,6 +5,7 @@ import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import { verdictKinds } from "./names.ts";
 import { nowOf } from "./now.ts";
 import type { Situation } from "./situation.ts";
+import { withSnapshotToRestore } from "./snapshot-to-restore.ts";
 import { countTones, summaryOf } from "./summary.ts";
 import { verdictOf } from "./verdict.ts";
 
@@ -260,12 +261,13 @@ it.each<[string, Situation, boolean]>([
   if (isOffered) expect([tone, JSON.stringify(actions[0])]).toEqual(["bad", expect.stringContaining("s-1")]);
 });
 
+const offered = (id: string) => ({ id, takenAt: at("03:00"), countsText: "" });
+
 it.each([
   ["latest", "snapshot=s-3"],
   ["complete", "snapshot=s-2"],
   ["none", "cluster=c-1&datacenter=dc1"],
 ] as const)("if the pick is %s, new servers get %s, whatever an open loss names", (pick, query) => {
-  const offered = (id: string) => ({ id, takenAt: at("03:00"), countsText: "" });
   const toRestore = { pick, latest: offered("s-3"), complete: offered("s-2"), reason: "" };
   const { actions } = verdictOf(live({ large }, { ...rejected, toRestore }));
   expect(actions[0]).toMatchObject({ href: `/restores/new?${query}&servers=new` });
@@ -308,4 +310,16 @@ it.each<[string, Situation, string]>([
 it("doesn't call a later copy good", () => {
   const all = { ...withHealth({ state: "unreachable" }), laterCopy: { id: "s-2", takenAt: at("03:00") } };
   expect(verdictOf(all).sentence).toContain("doesn't know whether it is consistent");
+});
+
+it.each([
+  ["latest", { snapshotId: large.snapshot?.snapshotId }],
+  ["complete", { snapshotId: "s-0" }],
+  ["none", { kind: "link", href: expect.not.stringContaining("snapshot=") }],
+] as const)("the full restore of a loss follows the pick %s", (pick, action) => {
+  const complete = pick === "latest" ? null : offered("s-0");
+  const all = live({ large }, { toRestore: { pick, latest: offered("s-3"), complete, reason: "" } });
+  const { actions, sentence } = withSnapshotToRestore(verdictOf(all), all);
+  expect(actions[0]).toMatchObject({ label: "Restore everything…", ...action });
+  expect(sentence.includes("last complete snapshot")).toBe(pick === "complete");
 });

@@ -1,0 +1,33 @@
+import { newRestoreHref } from "#core/restore/full/names.ts";
+import type { DatacenterAction, DatacenterRow } from "./contract.ts";
+import { sentences } from "./phrase.ts";
+import type { Situation } from "./situation.ts";
+import { time } from "./verdict-rule.ts";
+
+type Verdict = DatacenterRow["verdict"];
+
+/**
+ * A loss knows the last snapshot with its own records, which may lack those of an earlier accident. So if the latest
+ * snapshot lacks a large part, a verdict's full restore uses the complete one, or asks.
+ */
+export function withSnapshotToRestore(verdict: Verdict, all: Situation): Verdict {
+  const { toRestore, health } = all;
+  const full = verdict.actions.find((action) => action.kind === "restoreAll");
+  if (full === undefined || !toRestore?.complete) return verdict;
+  const replaced = (by: DatacenterAction) => verdict.actions.map((action) => (action === full ? by : action));
+  if (toRestore.pick === "none")
+    return {
+      ...verdict,
+      actions: replaced({ kind: "link", label: full.label, href: newRestoreHref(health) }),
+    };
+  const { id, takenAt } = toRestore.complete;
+  if (id === full.snapshotId) return verdict;
+  return {
+    ...verdict,
+    sentence: sentences(
+      verdict.sentence,
+      `A full restore uses the last complete snapshot, of ${time(takenAt, all)}.`,
+    ),
+    actions: replaced({ ...full, snapshotId: id }),
+  };
+}
