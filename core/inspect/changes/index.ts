@@ -6,6 +6,7 @@ export { isLarge, isNews, isNotice, keptMs as lossKeptMs, type StoredLoss } from
 export { countedAs } from "./losses/lost-counts.ts";
 export { createMarkOperations } from "./losses/mark-operations.ts";
 export { createLossOperations } from "./losses/operations.ts";
+export { linkedIdsIn } from "./losses/record-names.ts";
 export { createLossReports, type LargeLoss, type LossState } from "./losses/reports.ts";
 export { createLosses, type Losses } from "./losses/service.ts";
 export { createLossStore } from "./losses/store.ts";

@@ -16,7 +16,7 @@ export type RunOptions = {
   /** The store for the differences. */
   readonly results: ArchiveStore;
   readonly signal: AbortSignal;
-  readonly onBytes: (bytes: number) => void;
+  readonly onBytes?: (bytes: number) => void;
 };
 export type RunResult = { readonly summary: CompareSummary; readonly sections: readonly DifferenceSection[] };
 
@@ -25,7 +25,7 @@ export type RunResult = { readonly summary: CompareSummary; readonly sections: r
  * @throws AppError `archive_invalid` if one no longer verifies. Nothing is stored then.
  */
 export async function runComparison(options: RunOptions): Promise<RunResult> {
-  const { id, sides, primary, results, signal, onBytes } = options;
+  const { id, sides, primary, results, signal, onBytes = () => undefined } = options;
   const writer = await results.create(id);
   const open = (side: StoredArchive) => () => side.store.open(side.id);
   try {

@@ -14,6 +14,7 @@ import { createComparisonJob, type JobDeps } from "./job.ts";
 import { toMatcher } from "./matcher.ts";
 import { createRegister, type Entry } from "./register.ts";
 import { toDifferenceRow } from "./rows.ts";
+import { runComparison } from "./run.ts";
 import { liveSide, snapshotSide } from "./sides.ts";
 import { createValues } from "./values.ts";
 
@@ -40,6 +41,7 @@ export function createComparisonService(deps: ComparisonDeps) {
 
   const run = createComparisonJob(deps);
   const values = createValues(contents);
+  const stopping = new AbortController();
 
   function readyEntry(id: string): Entry & { archives: readonly [StoredArchive, StoredArchive] } {
     const entry = register.get(id);
@@ -50,11 +52,15 @@ export function createComparisonService(deps: ComparisonDeps) {
   }
 
   /** Every difference except churn, always in the same order. */
-  async function* lines(id: string) {
-    const reader = createDifferencesReader(results, id, readyEntry(id).sections);
+  async function* readLines(id: string, sections: Entry["sections"]) {
+    const reader = createDifferencesReader(results, id, sections);
     for (const kind of reader.kinds) {
       for await (const { line } of reader.lines(kind, 0)) if (!line.churn) yield line;
     }
+  }
+
+  async function* lines(id: string) {
+    yield* readLines(id, readyEntry(id).sections);
   }
 
   return {
@@ -151,6 +157,22 @@ export function createComparisonService(deps: ComparisonDeps) {
       for await (const line of lines(id)) yield toDifferenceRow(line);
     },
     lines,
+    /** The same for any two archives, without keeping a comparison. @throws AppError `archive_invalid` */
+    async *linesBetween(sides: readonly [StoredArchive, StoredArchive]) {
+      const id = newComparisonId();
+      const { sections } = await runComparison({
+        id,
+        sides,
+        primary: null,
+        results,
+        signal: stopping.signal,
+      });
+      try {
+        yield* readLines(id, sections);
+      } finally {
+        await results.remove(id);
+      }
+    },
 
     value: async (id: string, keyId: string) => values.ofKey(readyEntry(id).archives, keyId, false),
     reveal: async (id: string, keyId: string) => values.ofKey(readyEntry(id).archives, keyId, true),
@@ -167,6 +189,7 @@ export function createComparisonService(deps: ComparisonDeps) {
 
     start: register.start,
     async stop(): Promise<void> {
+      stopping.abort();
       await jobs.stop();
       await register.stop();
     },

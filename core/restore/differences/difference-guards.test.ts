@@ -130,3 +130,8 @@ it("keeps the list short if each key has its own folder", () => {
   for (const key of keys) folders.take(key);
   expect(new Set(keys.map(folders.titleOf)).size).toBe(101);
 });
+
+it("a focus with too many parts is refused", () => {
+  expect(parseWithin("kind:intention,".repeat(200))("intention", "web")).toBe(true);
+  expect(() => parseWithin("kind:intention,".repeat(201))).toThrow("at most 200");
+});

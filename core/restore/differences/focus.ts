@@ -20,23 +20,38 @@ export const toWithin = (
     ...kinds.filter((kind) => kind !== "kv").map((kind) => `kind:${kind}`),
   ].join(",");
 
+/** Each part is tried on every key that differs. A row of the timeline has far fewer. */
+const partsMax = 200;
+
+const invalid = (userMessage: string) =>
+  new AppError({ code: "invalid_input", field: "within", userMessage });
+
 /** @throws AppError `invalid_input` */
 export function parseWithin(within = ""): RecordTest {
-  const tests = within.split(",").flatMap((part) => (part.trim() === "" ? [] : parsePart(part.trim())));
-  return (kind, id) => tests.some((test) => test(kind, id));
+  const parts = within.split(",").flatMap((part) => (part.trim() === "" ? [] : parsePart(part.trim())));
+  if (parts.length > partsMax) throw invalid(`Name at most ${partsMax} folders, keys and record types.`);
+  const valuesOf = (wanted: string) => parts.flatMap(({ type, value }) => (type === wanted ? [value] : []));
+  const bytesOf = (id: string) => Buffer.from(id, "base64url");
+  const [kinds, keys, prefixes] = [
+    valuesOf("kind"),
+    valuesOf("key").map(bytesOf),
+    valuesOf("prefix").map(bytesOf),
+  ];
+  function hasKey(key: Buffer): boolean {
+    const short = shortKey(key);
+    return (
+      keys.some((one) => one.equals(key) || one.equals(short)) ||
+      prefixes.some((one) => one.equals(key.subarray(0, one.length)))
+    );
+  }
+  return (kind, id) => kinds.includes(kind) || (kind === "kv" && hasKey(bytesOf(id)));
 }
 
-function parsePart(part: string): RecordTest {
+function parsePart(part: string): { type: string; value: string } {
   const [, type, value = ""] = /^(prefix|key|kind):([\w-]*)$/.exec(part) ?? [];
-  const bytes = Buffer.from(value, "base64url");
-  const keyOf = (id: string) => Buffer.from(id, "base64url");
-  if (type === "kind") return (kind) => kind === value;
-  if (type === "key")
-    return (kind, id) => kind === "kv" && (id === value || bytes.equals(shortKey(keyOf(id))));
-  if (type === "prefix")
-    return (kind, id) => kind === "kv" && bytes.equals(keyOf(id).subarray(0, bytes.length));
-  const userMessage = "Each part must be prefix:ID, key:ID or kind:TYPE. An ID is a name in base64url.";
-  throw new AppError({ code: "invalid_input", field: "within", userMessage });
+  if (type === undefined)
+    throw invalid("Each part must be prefix:ID, key:ID or kind:TYPE. An ID is a name in base64url.");
+  return { type, value };
 }
 
 /** Deletions and old permissions can do harm that an undo doesn't repair, so only a user selects them. */

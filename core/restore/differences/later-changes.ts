@@ -1,16 +1,16 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
-import { compareArchives } from "#core/engine/archive/compare/index.ts";
+import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { recordKey } from "#core/restore/partial/index.ts";
 import type { RecordTest } from "./focus.ts";
 import { createRecordSurvey } from "./record-facts.ts";
 
-const bytesOf = ({ store, id }: StoredArchive) =>
-  async function* () {
-    yield* await store.open(id);
-  };
+type Deps = {
+  contents: Pick<ContentsService, "indexOf">;
+  comparisons: Pick<ComparisonService, "linesBetween">;
+};
 
 /**
  * Finds what no longer is as a change has left it. It compares values, because indexes also differ after a restore.
@@ -18,25 +18,21 @@ const bytesOf = ({ store, id }: StoredArchive) =>
  * @throws AppError `archive_invalid`
  */
 export async function findLaterChanges(
-  contents: Pick<ContentsService, "indexOf">,
+  { contents, comparisons }: Deps,
   changed: StoredArchive,
   now: StoredArchive,
 ): Promise<RecordTest> {
-  let keys = createNameSet();
+  const keys = createNameSet();
   const survey = createRecordSurvey(
     () => contents.indexOf(changed),
     () => contents.indexOf(now),
   );
-  const { outcome } = await compareArchives(bytesOf(changed), bytesOf(now), {
-    onDifference(one) {
-      if (one.kind === "kv") keys.add(one.key);
-      else survey.take(one.kind, one.identity, one.change);
-    },
-    onRestart() {
-      keys = createNameSet();
-    },
-  });
-  if (outcome !== "compared") {
+  try {
+    for await (const { kind, id, change } of comparisons.linesBetween([changed, now]))
+      if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
+      else survey.take(kind, id, change);
+  } catch (error) {
+    if (!isAppError(error) || error.code !== "archive_invalid") throw error;
     const userMessage =
       "The snapshot after this change can't be read. Pick the snapshot before it, and select the keys yourself.";
     throw new AppError({ code: "archive_invalid", userMessage });

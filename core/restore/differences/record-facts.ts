@@ -3,22 +3,21 @@
 
 import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { DifferenceChange } from "#core/engine/archive/compare/index.ts";
-import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { type ContentsIndex, hasCutValue } from "#core/engine/archive/contents-index/index.ts";
 import {
   ownerOf,
   type RecordKind,
   type RecordOwner,
   recordName,
   textOf,
-  toPlainFields,
 } from "#core/engine/archive/index.ts";
+import { linkedIdsIn } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { isAclKind, restorableKinds } from "#core/restore/partial/contract.ts";
 import {
   compareStored,
   hasSameName,
   type LinkNames,
-  linkIds,
   recordKey,
   toWantedRecord,
   type WantedRecord,
@@ -74,7 +73,7 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
     if (now === undefined) continue;
     const { isEqual, deletesItems } = compareStored(record, now.fields, links.names);
     // An index leaves out very large fields.
-    const isUnknown = JSON.stringify([fields, now.fields]).includes('{"cut":true');
+    const isUnknown = hasCutValue(JSON.stringify([fields, now.fields]));
     const lacksLinks = now.identity !== identity && links.idsNow.has(identity);
     facts.set(keyOf(now), { ...factsOf(now), isListed: false });
     facts.set(key, {
@@ -112,12 +111,8 @@ async function readSide({ identities, open }: Side, facts: Map<string, RecordFac
 async function readLinks(a: Side, b: Side): Promise<Links> {
   const index = await b.open();
   const [before, after] = [await linkableNames(await a.open()), await linkableNames(index)];
-  const idsNow = new Set<string>();
-  for (const kind of ["acl-token", "acl-role"] as const)
-    for await (const { fields } of recordsOf(index, kind))
-      for (const id of linkIds(toPlainFields(fields))) idsNow.add(id);
   // A link to a renamed record hasn't changed.
-  return { names: { before: new Map([...before, ...after]), after }, idsNow };
+  return { names: { before: new Map([...before, ...after]), after }, idsNow: await linkedIdsIn(index) };
 }
 
 async function linkableNames(index: ContentsIndex): Promise<Map<string, string>> {

@@ -21,17 +21,15 @@ const listsKept = 8;
 /** Turns a comparison into a list to select from, and a selection into the input of a plan. */
 export function createDifferenceService({ comparisons, contents, snapshots }: Deps) {
   /** The key is the comparison's pair of archives, so its lists end with it. */
-  const known = new WeakMap<object, { survey: DifferenceSurvey; lists: Map<string, Listed> }>();
+  const known = new WeakMap<object, { survey: DifferenceSurvey; lists: Map<string, Promise<Listed>> }>();
 
   async function surveyOf(id: string) {
     const archives = comparisons.archives(id);
     const [a, b] = archives;
-    const found = known.get(archives) ?? {
-      survey: await surveyDifferences(comparisons.lines(id), await contents.indexOf(a), () =>
-        contents.indexOf(b),
-      ),
-      lists: new Map<string, Listed>(),
-    };
+    const survey =
+      known.get(archives)?.survey ??
+      (await surveyDifferences(comparisons.lines(id), await contents.indexOf(a), () => contents.indexOf(b)));
+    const found = known.get(archives) ?? { survey, lists: new Map<string, Promise<Listed>>() };
     known.set(archives, found);
     return found;
   }
@@ -44,7 +42,11 @@ export function createDifferenceService({ comparisons, contents, snapshots }: De
     const [, now] = comparisons.archives(id);
     return {
       isWithin,
-      hasChangedSince: await findLaterChanges(contents, await snapshots.stored(changedIn), now),
+      hasChangedSince: await findLaterChanges(
+        { contents, comparisons },
+        await snapshots.stored(changedIn),
+        now,
+      ),
     };
   }
 
@@ -52,12 +54,17 @@ export function createDifferenceService({ comparisons, contents, snapshots }: De
     const { id, within, changedIn } = request;
     const { survey, lists } = await surveyOf(id);
     const key = JSON.stringify([within, changedIn]);
-    const focus = lists.get(key)?.focus ?? (await focusOf(request));
-    const sorted = () => sortDifferences(comparisons.lines(id), survey, focus);
-    const list = lists.get(key)?.list ?? (await toDifferenceList(sorted(), survey));
-    lists.set(key, { focus, list });
+    const sortedBy = (focus: Focus) => sortDifferences(comparisons.lines(id), survey, focus);
+    const toListed = async (focus: Focus) => ({
+      focus,
+      list: await toDifferenceList(sortedBy(focus), survey),
+    });
+    const listed = lists.get(key) ?? focusOf(request).then(toListed);
+    lists.set(key, listed);
+    listed.catch(() => lists.delete(key));
     for (const old of [...lists.keys()].slice(0, -listsKept)) lists.delete(old);
-    return { list, sorted };
+    const { focus, list } = await listed;
+    return { list, sorted: () => sortedBy(focus) };
   }
 
   return {

@@ -3,7 +3,6 @@ export { createPartialRestoreFiles, type PartialRestoreFiles } from "./files.ts"
 export { isLock } from "./locks.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { tooMuch, toWantedRecord, type WantedRecord } from "./plan-archive.ts";
-export { linkIds } from "./records/acl.ts";
 export { compareStored, type LinkNames } from "./records/compare-stored.ts";
 export { hasSameName } from "./records/find-same.ts";
 export { removedByUndo } from "./removed-by-undo.ts";

@@ -1,6 +1,7 @@
 import { canonicalRecord } from "../compare/canonical.ts";
 import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
+import { hasCutValue } from "../contents-index/record-json.ts";
 import { decodeRecord } from "../contents-index/record-lines.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import type { ChangeCounts } from "./contract.ts";
@@ -64,7 +65,7 @@ function changeOf(kind: RecordKind, before: string, after: string): "changed" | 
   const [old, now] = [partsOf(before).fields, partsOf(after).fields];
   if (old === now) return null;
   // The index doesn't contain fields that are too large, so they can't be compared. But the record was written again.
-  if (now.includes(cutMark) || old.includes(cutMark)) return "changed";
+  if (hasCutValue(now) || hasCutValue(old)) return "changed";
   // Nearly every check has a different output and nearly every record different indexes. This avoids decoding them.
   if (withoutChurn(kind, old) === withoutChurn(kind, now)) return "churn";
   const [left, right] = [decodeRecord(kind, before), decodeRecord(kind, after)];
@@ -73,7 +74,6 @@ function changeOf(kind: RecordKind, before: string, after: string): "changed" | 
   return isDerivedRecord(kind, left.identity) ? "churn" : "changed";
 }
 
-const cutMark = '{"cut":true';
 const indexes = /"(?:CreateIndex|ModifyIndex)":\d+,?/g;
 const output = /"Output":"[^"\\]*(?:\\.[^"\\]*)*",?/;
 

@@ -15,6 +15,9 @@ export function isCutValue(value: unknown): value is CutValue {
   return typeof value === "object" && value !== null && "cut" in value && value.cut === true;
 }
 
+/** The same for fields as JSON, at any depth. */
+export const hasCutValue = (json: string): boolean => json.includes('{"cut":true');
+
 // JSON has no bytes, no integers beyond 2^53, no NaN and no -0. Each is written as an object whose first key is "$". An
 // object with its own key "$" is written as pairs, so that nothing is ambiguous.
 
