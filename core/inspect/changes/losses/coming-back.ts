@@ -23,11 +23,13 @@ type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
 /**
  * The records of a snapshot that the datacenter lacks, routine or not. Those of losses are counted first.
  * @param losses the most urgent first
+ * @param keysOf the hashes of the keys that a loss has, if they are known
  */
 export async function findComingBack(
   snapshotId: string,
   sides: Sides,
   losses: readonly Loss[],
+  keysOf: (lossId: string) => Promise<Buffer | undefined>,
 ): Promise<ComingBack> {
   const { picked, latest, live } = sides;
   const present = live.get("kv") ?? (await keyNamesIn(latest));
@@ -37,19 +39,23 @@ export async function findComingBack(
   const kindsLeft = new Set(lossKinds.filter((kind) => kind !== "kv"));
   const of = (lossId: string | null, parts: readonly MissingPart[]) =>
     parts.map((part) => ({ ...part, lossId })).sort(byKindAndSize);
-  const parts: ComingBack["parts"] = [];
-  for (const { id, snapshot, parts: lost } of losses) {
-    const found = await toKeyParts(
-      missing,
-      lost.flatMap(({ place: keyPath }) => keyPath ?? []),
-      counted,
-    );
+  const pathsOf = (lost: readonly MissingPart[]) => lost.flatMap(({ place: keyPath }) => keyPath ?? []);
+  // The snapshot's own losses have the counts that all screens show, also while there are no live names.
+  const own = losses.filter(({ snapshot }) => snapshot.snapshotId === snapshotId);
+  const parts: ComingBack["parts"] = own.flatMap(({ id, parts: lost }) =>
+    lost.map((part) => ({ ...part, lossId: id })),
+  );
+  const ownPaths = pathsOf(parts);
+  for (const { kind } of parts) if (kind !== "kv") kindsLeft.delete(kind);
+  for (const { id } of own) counted.addHashes((await keysOf(id)) ?? Buffer.alloc(0));
+  for (const { id, parts: lost } of losses.filter((loss) => !own.includes(loss))) {
+    const found = await toKeyParts(missing, pathsOf(lost), counted);
     for (const { kind } of lost)
       if (kind !== "kv" && kindsLeft.delete(kind)) found.push(...(await recordParts(kind, sides)));
-    // The loss has the counts that all screens show, also while there are no live names.
-    const isOwn = snapshot.snapshotId === snapshotId;
-    parts.push(...(isOwn ? lost.map((part) => ({ ...part, lossId: id })) : of(id, found)));
+    parts.push(...of(id, found));
   }
+  // What else those folders lack is routine or intended, so it gets no part.
+  for (const keyPath of ownPaths) await missing.count(keyPath, counted);
   const others = await toKeyParts(missing, joinPaths(await missing.paths()), counted);
   for (const kind of kindsLeft) others.push(...(await recordParts(kind, sides)));
   parts.push(...of(null, others));

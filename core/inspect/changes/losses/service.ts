@@ -24,6 +24,7 @@ export function createLosses(deps: Deps) {
   const search = createSearch(deps);
   const checks = createLiveChecks({ ...deps, search });
   const answers = new Map<string, Promise<ComingBack | null>>();
+  const keysOf = async (id: string) => (await store.recordsOf(id))?.missing?.keys;
 
   return {
     ...reports,
@@ -62,7 +63,7 @@ export function createLosses(deps: Deps) {
         const [picked, latest] = [await openIndex(deps, snapshotId), await openIndex(deps, latestId)];
         return picked === null || latest === null
           ? null
-          : findComingBack(snapshotId, { picked, latest, live }, losses);
+          : findComingBack(snapshotId, { picked, latest, live }, losses, keysOf);
       };
       const answer = answers.get(key) ?? find();
       answers.set(key, answer);
