@@ -209,7 +209,7 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
       sandbox,
       { name: label, kind: "usual", keys },
       `A Consul with ${keys} small keys`,
-      (stage) => add("Restoring a deleted folder", (step) => measureUsual({ ...kit, stage }, step)),
+      (stage) => add("Restoring deleted data", (step) => measureUsual({ ...kit, stage }, step)),
     );
   }
   if (wanted("memory")) {

@@ -9,7 +9,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { inParallel, seedBigValues } from "../../testing/consul/consul-seed.ts";
 import { startConsulServer } from "../../testing/consul-cluster.ts";
-import { type ConsulTarget, callConsul } from "../../testing/consul-http.ts";
+import { type ConsulTarget, callConsul, fetchArchive } from "../../testing/consul-http.ts";
 import { seedBytes } from "../../testing/data/seed-bytes.ts";
 import { seedUsualState } from "./usual-state.ts";
 
@@ -44,9 +44,10 @@ async function loadOrSeed(client: ConsulTarget, address: string, folder: string)
 
 async function main(): Promise<void> {
   const { server, target } = await startConsulServer();
+  const emptyArchive = (await fetchArchive(target())).toString("base64");
   const folder = process.env.BENCH_STATES;
   await (folder ? loadOrSeed(target(), server.httpAddress, folder) : seed(target()));
-  process.send?.({ kind: "ready", address: server.httpAddress, version: server.version });
+  process.send?.({ kind: "ready", address: server.httpAddress, version: server.version, emptyArchive });
 }
 
 // The helper ends its server and removes its folder with this process, whatever the reason.
