@@ -20,11 +20,14 @@ export type JobDeps = {
   /** For the differences. */
   results: RemovableStore;
 };
-type ComparisonRequest = {
-  input: z.output<typeof startInput>;
-  token: string | undefined;
-  onOutline: OnOutline | undefined;
+export type LiveOptions = {
+  /** Replaces the cluster's token. */
+  token?: string | undefined;
+  onOutline?: OnOutline;
+  /** Asked once both archives are there. If true, they are only compared when someone opens the comparison. */
+  canWait?: () => boolean;
 };
+type ComparisonRequest = LiveOptions & { input: z.output<typeof startInput> };
 
 /** Gets both sides, taking a snapshot of a live one, and compares them. */
 export function createComparisonJob({ snapshots, clusters, log, live, results }: JobDeps) {
@@ -75,9 +78,9 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
 
   async function compare(job: Job<Entry>, asked: ComparisonRequest): Promise<string> {
     const { progress: entry, signal } = job;
-    const a = await archiveOf(job, "a", asked);
-    const b = await archiveOf(job, "b", asked);
-    entry.archives = [a, b];
+    entry.archives ??= [await archiveOf(job, "a", asked), await archiveOf(job, "b", asked)];
+    if (asked.canWait?.()) return "not compared yet";
+    const [a, b] = entry.archives;
     entry.phase = "comparing";
     entry.bytesTotal = (await a.store.stat(a.id))?.bytes ?? 0;
     entry.bytesTotal += (await b.store.stat(b.id))?.bytes ?? 0;

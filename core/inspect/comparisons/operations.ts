@@ -72,7 +72,10 @@ export function createComparisonOperations(deps: {
       output: comparison,
       ...reading,
       target: (_, input) => targetOf(input.id),
-      run: async (_, input) => comparisons.get(input.id),
+      run: async (_, { id }) => {
+        await comparisons.open(id);
+        return comparisons.get(id);
+      },
     }),
     "comparisons.differences": operation({
       api: ["GET /comparisons/{id}/differences", "List differences"],

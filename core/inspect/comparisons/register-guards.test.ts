@@ -6,13 +6,14 @@ import { createRegister, type Entry } from "./register.ts";
 
 const side = { snapshotId: "s" } as ComparisonSide;
 const log = createLogger("silent");
+const inputOf = (snapshotId: string) => ({ a: { snapshotId }, b: { snapshotId } });
 
 function registerWith(state: Entry["state"]) {
   const time = { ms: 0 };
   const clock = { nowMs: () => time.ms, monotonicMs: () => time.ms };
   const removed: string[] = [];
   const register = createRegister({ clock, log }, async ({ id }) => void removed.push(id));
-  const add = (id: string) => register.add({ id, input: id, a: side, b: side });
+  const add = (id: string) => register.add({ id, input: inputOf(id), a: side, b: side });
   add("first").state = state;
   return { register, add, time, removed };
 }
@@ -37,5 +38,5 @@ it.each([
   ["ready", true],
   ["failed", false],
 ] as const)("a %s comparison is reused: %s", (state, isReused) => {
-  expect(registerWith(state).register.find("first") !== null).toBe(isReused);
+  expect(registerWith(state).register.find(inputOf("first")) !== null).toBe(isReused);
 });

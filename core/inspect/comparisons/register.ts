@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from "node:util";
+import type { z } from "zod";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { CompareSummary } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceSection } from "#core/engine/archive/thread/index.ts";
@@ -5,16 +7,18 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { noSuch } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { Comparison, ComparisonSide } from "./contract.ts";
+import type { Comparison, ComparisonSide, startInput } from "./contract.ts";
 
 /** An unused comparison is deleted after this time. The page then starts it again. */
 const idleMsMax = 60 * 60_000;
 const sweepEveryMs = 60_000;
 const entriesMax = 12;
 
+type Input = z.output<typeof startInput>;
+
 export type Entry = {
   readonly id: string;
-  readonly key: string;
+  readonly input: Input;
   a: ComparisonSide;
   b: ComparisonSide;
   state: Comparison["state"];
@@ -22,6 +26,7 @@ export type Entry = {
   failureText: string | null;
   bytesDone: number;
   bytesTotal: number;
+  /** null in a ready comparison: it waits until someone opens it. */
   summary: CompareSummary | null;
   sections: readonly DifferenceSection[];
   archives: readonly [StoredArchive, StoredArchive] | null;
@@ -57,11 +62,11 @@ export function createRegister(
   });
 
   return {
-    add(begun: { id: string; input: unknown; a: ComparisonSide; b: ComparisonSide }): Entry {
+    add(begun: { id: string; input: Input; a: ComparisonSide; b: ComparisonSide }): Entry {
       const nowMs = clock.monotonicMs();
       const entry: Entry = {
         id: begun.id,
-        key: JSON.stringify(begun.input),
+        input: begun.input,
         a: begun.a,
         b: begun.b,
         state: "running",
@@ -81,9 +86,12 @@ export function createRegister(
       return entry;
     },
     /** Finds an existing comparison with the same input that has not failed. */
-    find(input: unknown): Entry | null {
-      const key = JSON.stringify(input);
-      return [...entries.values()].find((entry) => entry.key === key && entry.state !== "failed") ?? null;
+    find(input: Input): Entry | null {
+      return (
+        [...entries.values()].find(
+          (entry) => isDeepStrictEqual(entry.input, input) && entry.state !== "failed",
+        ) ?? null
+      );
     },
     /** @throws AppError `not_found`. */
     get(id: string): Entry {

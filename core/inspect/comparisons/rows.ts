@@ -10,22 +10,39 @@ import { isElsewhere, namespaceWords } from "#core/inspect/contents/contract.ts"
 import type { DifferenceRow, DiffLine, FieldDifference } from "./contract.ts";
 
 export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
-  const name = line.kind === "kv" ? toShortName(line.id) : null;
   const [partition, namespace] = line.ns.split("/");
-  const ns = isElsewhere({ partition, namespace }) ? ` (${namespaceWords({ partition, namespace })})` : "";
+  const named =
+    line.kind === "kv"
+      ? toKeyRow(line.id, { partition, namespace })
+      : { key: `${line.kind}:${line.id}`, label: line.id, name: null, closed: null };
   return {
-    key: `${line.kind}:${name?.keyId ?? line.id}${ns}`,
+    key: named.key,
     kind: line.kind,
     typeName: line.typeName,
-    label: `${name?.text ?? line.id}${ns}`,
-    name,
+    label: named.label,
+    name: named.name,
     change: line.change,
     churn: line.churn,
     parts: [...line.parts],
-    closed: name === null ? null : credentialRule(name.text),
+    closed: named.closed,
     before: toSide(line.before),
     after: toSide(line.after),
     byConsul: line.byConsul ?? null,
+  };
+}
+
+/** How a row names a key. */
+export function toKeyRow(
+  keyId: string,
+  within: Parameters<typeof isElsewhere>[0],
+): Pick<DifferenceRow, "key" | "label" | "name" | "closed"> {
+  const name = toShortName(keyId);
+  const ns = isElsewhere(within) ? ` (${namespaceWords(within)})` : "";
+  return {
+    key: `kv:${name.keyId}${ns}`,
+    label: `${name.text}${ns}`,
+    name,
+    closed: credentialRule(name.text),
   };
 }
 

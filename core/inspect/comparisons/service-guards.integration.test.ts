@@ -42,7 +42,7 @@ async function addArchive(name: string, archive: Buffer) {
 }
 
 async function compareWith(b: typeof stored | typeof dc1, token?: string) {
-  const prepared = await services.comparisons.prepare({ a: stored, b }, "ada", token);
+  const prepared = await services.comparisons.prepare({ a: stored, b }, "ada", { token });
   await prepared.start(null);
   return services.comparisons.get(prepared.id);
 }

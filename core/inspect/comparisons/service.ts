@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { OnOutline, StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { RecordKind } from "#core/engine/archive/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -10,7 +10,7 @@ import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
 import type { Comparison, DifferencesPage, differencesInput, startInput } from "./contract.ts";
 import { createDifferencesReader } from "./differences-file.ts";
-import { createComparisonJob, type JobDeps } from "./job.ts";
+import { createComparisonJob, type JobDeps, type LiveOptions } from "./job.ts";
 import { toMatcher } from "./matcher.ts";
 import { createRegister, type Entry } from "./register.ts";
 import { toDifferenceRow } from "./rows.ts";
@@ -51,6 +51,14 @@ export function createComparisonService(deps: ComparisonDeps) {
     throw new AppError({ code: "conflict", userMessage });
   }
 
+  /** Runs a comparison that has waited for its first reader. Call it before reading its summary or differences. */
+  async function open(id: string): Promise<void> {
+    const entry = register.get(id);
+    if (entry.state !== "ready" || entry.summary !== null) return;
+    const { input } = entry;
+    await (jobs.get(id) ?? jobs.start(id, { progress: entry, run: (job) => run(job, { input }, null) })).done;
+  }
+
   /** Every difference except churn, always in the same order. */
   async function* readLines(id: string, sections: Entry["sections"]) {
     const reader = createDifferencesReader(results, id, sections);
@@ -60,21 +68,19 @@ export function createComparisonService(deps: ComparisonDeps) {
   }
 
   async function* lines(id: string) {
+    await open(id);
     yield* readLines(id, readyEntry(id).sections);
   }
 
   return {
     /**
      * Reuses a comparison of the same two snapshots. A live side is always read again.
-     * @param token replaces the cluster's token for a live side.
-     * @param onOutline gets the outline of a live side.
      * @returns `start` resolves when the comparison has ended.
      */
     async prepare(
       input: StartRequest,
       byName: string,
-      token?: string,
-      onOutline?: OnOutline,
+      options: LiveOptions = {},
     ): Promise<{ id: string; start: (subject: AuditSubject | null) => Promise<void> }> {
       const isLive = !("snapshotId" in input.a && "snapshotId" in input.b);
       const known = isLive ? null : register.find(input);
@@ -96,11 +102,12 @@ export function createComparisonService(deps: ComparisonDeps) {
       const start = (subject: AuditSubject | null) =>
         jobs.start(entry.id, {
           progress: entry,
-          run: (job) => run(job, { input, token, onOutline }, subject),
+          run: (job) => run(job, { input, ...options }, subject),
         }).done;
       return { id: entry.id, start };
     },
 
+    open,
     get(id: string): Comparison {
       const entry = register.get(id);
       const { state, phase, failureText, a, b, summary } = entry;
@@ -131,6 +138,7 @@ export function createComparisonService(deps: ComparisonDeps) {
     archives: (id: string): readonly [StoredArchive, StoredArchive] => readyEntry(id).archives,
 
     async differences(input: z.output<typeof differencesInput>): Promise<DifferencesPage> {
+      await open(input.id);
       const entry = readyEntry(input.id);
       const from = Number(input.cursor ?? 0);
       if (!Number.isSafeInteger(from) || from < 0)

@@ -318,7 +318,7 @@ it.each([
   ["none", { kind: "link", href: expect.not.stringContaining("snapshot=") }],
 ] as const)("the full restore of a loss follows the pick %s", (pick, action) => {
   const complete = pick === "latest" ? null : offered("s-0");
-  const all = live({ large }, { toRestore: { pick, latest: offered("s-3"), complete, reason: "" } });
+  const all = { ...live({ large }), toRestore: { pick, latest: offered("s-3"), complete, reason: "" } };
   const { actions, sentence } = withSnapshotToRestore(verdictOf(all), all);
   expect(actions[0]).toMatchObject({ label: "Restore everything…", ...action });
   expect(sentence.includes("last complete snapshot")).toBe(pick === "complete");

@@ -1,4 +1,4 @@
-import { rmSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
@@ -114,12 +114,45 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
     await expect(words.begin({ ...dc, preflightId: id, accepted: [] })).rejects.toThrow('"age"');
   });
 
+  it("has the counts and keys of the comparison, which runs when someone opens it", async () => {
+    const { impact } = await words.preflight({ ...dc, token: tokens.management });
+    const id = impact?.comparisonId ?? "";
+    const [{ rows }, { state, summary }] = await Promise.all([
+      snapkeep.execute("comparisons.differences", { id, kind: "kv", limit: 8 }),
+      snapkeep.execute("comparisons.get", { id }),
+    ]);
+    expect([state, impact?.keysTotal, rows.length]).toEqual(["ready", 30, 8]);
+    expect(impact?.keys).toMatchObject(
+      rows.map(({ label, after }) => ({ label, snapshotBytes: after?.bytes })),
+    );
+    expect(impact?.kinds).toEqual(
+      summary?.kinds.map(({ kind, typeName, added, changed, removed }) => ({
+        kind,
+        typeName,
+        comesBack: added,
+        reverts: changed,
+        disappears: removed,
+      })),
+    );
+  });
+
+  it("still blocks an archive with a changed byte", async () => {
+    const { id: snapshotId } = await snapkeep.take({ ...dc, token: tokens.management });
+    const bytes = readFileSync(snapkeep.archivePath(snapshotId));
+    bytes.writeUInt8(bytes.readUInt8(200) ^ 1, 200);
+    writeFileSync(snapkeep.archivePath(snapshotId), bytes);
+    const { lines, impact } = await words.preflight({ ...dc, snapshotId, token: tokens.management });
+    expect([lines[0], impact]).toMatchObject([{ name: "archive", result: "block" }, null]);
+    await snapkeep.execute("snapshots.delete", { id: snapshotId });
+  });
+
   it("is restored and repaired by a restorer in one request, which keeps a snapshot with the new nodes", async () => {
     const input = await words.input({ ...dc, token: tokens.management, repair: true });
     const row = await words.ended((await snapkeep.execute("restores.start", input, userWith("restorer"))).id);
     expect(row).toMatchObject({
       state: "succeeded",
       openRepairs: null,
+      removed: { wasEmpty: true, count: 1 },
       safetySnapshot: { state: "verified" },
     });
     expect(repairsOf(row)).toEqual(["Nodes repaired"]);

@@ -177,7 +177,8 @@ export function createStreams(deps: {
     async exportDifferences(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const { objectId, correlationId } = await redeem("export", text, caller, request);
       const about = subject("snapshot.exportDifferences", caller, request, objectId, objectId, correlationId);
-      const { a, b, summary } = await stillTo(about, () => {
+      const { a, b, summary } = await stillTo(about, async () => {
+        await comparisons.open(objectId);
         const found = comparisons.get(objectId);
         assertStill(caller, "snapshot.read", [found.a, found.b]);
         return found;

@@ -1,5 +1,7 @@
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { canonicalRecord } from "../compare/canonical.ts";
 import { isDerivedRecord } from "../compare/derived-fields.ts";
+import { damaged } from "../contents-index/errors.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { hasCutValue } from "../contents-index/record-json.ts";
 import { decodeRecord } from "../contents-index/record-lines.ts";
@@ -21,9 +23,14 @@ export async function compareRecords(
 ): Promise<ChangeCounts> {
   const [gone, made]: [Waiting, Waiting] = [new Map(), new Map()];
   const counts = { added: 0, changed: 0, removed: 0, churn: 0 };
-  const take = (line: string, own: Waiting, other: Waiting) => {
+  const countSingle = (identity: string, change: "added" | "removed", times = 1) => {
+    counts[isDerivedRecord(kind, parseTransientJson<string>(identity)) ? "churn" : change] += times;
+  };
+  const take = (line: string, own: Waiting, other: Waiting, hasOtherEnded = false) => {
     const { identity } = partsOf(line);
     const counterpart = other.get(identity);
+    if (counterpart === undefined && hasOtherEnded)
+      return countSingle(identity, own === made ? "added" : "removed");
     if (counterpart === undefined) {
       const waiting = own.get(identity);
       if (waiting === undefined) own.set(identity, [line]);
@@ -39,16 +46,12 @@ export async function compareRecords(
   const [olds, news] = [before.lines(kind), after.lines(kind)];
   let [old, now] = [await olds.next(), await news.next()];
   while (!old.done || !now.done) {
-    if (!old.done) for (const line of old.value) take(line, gone, made);
-    if (!now.done) for (const line of now.value) take(line, made, gone);
+    if (!old.done) for (const line of old.value) take(line, gone, made, now.done);
+    if (!now.done) for (const line of now.value) take(line, made, gone, old.done);
     [old, now] = [await olds.next(), await news.next()];
   }
-  for (const [waiting, change] of [
-    [gone, "removed"],
-    [made, "added"],
-  ] as const)
-    for (const line of [...waiting.values()].flat())
-      counts[isDerivedRecord(kind, decodeRecord(kind, line).identity) ? "churn" : change] += 1;
+  for (const [identity, { length }] of gone) countSingle(identity, "removed", length);
+  for (const [identity, { length }] of made) countSingle(identity, "added", length);
   return counts;
 }
 
@@ -57,7 +60,8 @@ const parts = /^\[("[^"\\]*(?:\\.[^"\\]*)*"),\d+,"[^"\\]*(?:\\.[^"\\]*)*",\d+,\d
 
 function partsOf(line: string): { identity: string; fields: string } {
   const found = parts.exec(line);
-  return { identity: found?.[1] ?? line, fields: line.slice(found?.[0].length ?? 0) };
+  if (found?.[1] === undefined) throw damaged("a record lacks its parts");
+  return { identity: found[1], fields: line.slice(found[0].length) };
 }
 
 /** Returns null if nothing differs. */

@@ -1,12 +1,15 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { verifyStored } from "#core/backup/snapshots/index.ts";
 import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { allEnded } from "#core/kernel/all-ended.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import type { Impact } from "../contract.ts";
 import { damagedLine, unreadableLine } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { isEmpty } from "./empty-target.ts";
-import { readImpact } from "./impact.ts";
+import { countImpact, readImpact } from "./impact.ts";
 import { pass } from "./line.ts";
 import { liveLines } from "./live-lines.ts";
 
@@ -14,19 +17,48 @@ import { liveLines } from "./live-lines.ts";
 export function createArchiveChecks(deps: PreflightDeps) {
   const { snapshots, contents, comparisons, clusters } = deps;
 
-  /** @returns `sides` null: the comparison has failed. */
-  async function compareWithLive(target: PreflightTarget, context: PreflightContext) {
+  /** @returns `found` null: the comparison has failed. */
+  async function compareWithLive(target: PreflightTarget, isSecondary: boolean, context: PreflightContext) {
     const { clusterId, datacenter, snapshotId } = target;
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
     const index = await contents.indexOf(await snapshots.stored(snapshotId));
     let live: Outline | undefined;
-    const { id, start } = await comparisons.prepare(input, "preflight", context.token, (outline) => {
-      live = outline;
+    const { id, start } = await comparisons.prepare(input, "preflight", {
+      token: context.token,
+      onOutline: (outline) => {
+        live = outline;
+      },
+      // Only the comparison counts the records that a primary replicates.
+      canWait: () => live !== undefined && isEmpty(live) && !isSecondary,
     });
     context.onComparison(id);
-    const [, snapshot] = await Promise.all([start(null), outlineOf(index)]);
+    const [impact, snapshot] = await allEnded([
+      start(null).then(() => impactOf(id, index, context.signal)),
+      outlineOf(index),
+    ]);
+    return {
+      ready: comparisons.get(id),
+      found: impact === null || live === undefined ? null : { impact, live, snapshot },
+    };
+  }
+
+  async function impactOf(id: string, index: ContentsIndex, signal: AbortSignal): Promise<Impact | null> {
     const ready = comparisons.get(id);
-    return { ready, sides: ready.state === "ready" && live !== undefined ? { live, snapshot } : null };
+    if (ready.state !== "ready") return null;
+    if (ready.summary !== null) return readImpact(comparisons, ready);
+    const [live, chosen] = comparisons.archives(id);
+    const count = async () => {
+      const liveIndex = await contents.indexOf(live);
+      const [impact, report] = await allEnded([
+        countImpact(liveIndex, index, ready),
+        verifyStored(chosen, signal),
+      ]);
+      return report.ok ? impact : null;
+    };
+    // The comparison needs no index, and names what is wrong with an archive.
+    const impact = await count().catch(() => null);
+    signal.throwIfAborted();
+    return impact ?? comparisons.open(id).then(() => impactOf(id, index, signal));
   }
 
   async function checkLive(
@@ -47,7 +79,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
   async function archiveAndImpact(
     target: PreflightTarget,
     snapshot: SnapshotDetail,
-    current: DatacenterHealth,
+    { current, isSecondary }: { current: DatacenterHealth; isSecondary: boolean },
     context: PreflightContext,
   ): Promise<PreflightFindings & { liveBytes: number | null }> {
     const none = { impact: null, liveIndex: null, comparisonId: null };
@@ -61,10 +93,10 @@ export function createArchiveChecks(deps: PreflightDeps) {
     let liveBytes: number | null = null;
     if (current.state === "ok") {
       context.onPhase("comparing");
-      const { ready, sides } = await compareWithLive(target, context);
+      const { ready, found } = await compareWithLive(target, isSecondary, context);
       liveBytes = ready.a.archiveBytes;
-      if (sides !== null) {
-        const impact = await readImpact(comparisons, ready);
+      if (found !== null) {
+        const { impact, ...sides } = found;
         impact.isTargetEmpty = isEmpty(sides.live);
         const compared = pass("impact", "Compared with the live data");
         const lines = [verified, compared, ...(await checkLive(target, sides, current.consulVersion))];

@@ -1,7 +1,13 @@
+import { compareRecords } from "#core/engine/archive/changes/index.ts";
+import { differenceOrder, type KindCounts, kvTypeName } from "#core/engine/archive/compare/index.ts";
+import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Comparison, DifferenceRow } from "#core/inspect/comparisons/contract.ts";
-import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
+import { type ComparisonService, toKeyRow } from "#core/inspect/comparisons/index.ts";
 import { type Impact, type ImpactGroup, impactGroups } from "../contract.ts";
+
+type KindChanges = Pick<KindCounts, "kind" | "typeName" | "added" | "changed" | "removed">;
+type KeyChange = Pick<DifferenceRow, "label" | "change" | "before" | "after" | "closed">;
 
 /** How many keys are listed by name. */
 const shownKeys = 8;
@@ -30,14 +36,47 @@ const groupOf: { readonly [kind in RecordKind]?: ImpactGroup } = {
  * snapshot are restored, different ones revert, and records only in the live state disappear.
  */
 export async function readImpact(comparisons: ComparisonService, ready: Comparison): Promise<Impact> {
-  const kinds = (ready.summary?.kinds ?? []).map(({ kind, typeName, added, changed, removed }) => ({
+  const page = await comparisons.differences({ id: ready.id, kind: "kv", churn: false, limit: shownKeys });
+  return toImpact(ready, ready.summary?.kinds ?? [], page.rows.map(toKey));
+}
+
+/** The same for a target without keys. No values need comparing then, so the two indexes have the answer. */
+export async function countImpact(
+  live: ContentsIndex,
+  snapshot: ContentsIndex,
+  waiting: Comparison,
+): Promise<Impact> {
+  const kinds: KindChanges[] = [];
+  for (const kind of differenceOrder) {
+    const [index] = [snapshot, live].filter((one) => one.kinds().some((its) => its.kind === kind));
+    if (index === undefined) continue;
+    if (kind === "kv") {
+      const { keys: added } = await snapshot.kv.stats("");
+      kinds.push({ kind, typeName: kvTypeName, added, changed: 0, removed: 0 });
+    } else {
+      const [first] = (await index.records(kind, { limit: 1 })).items;
+      kinds.push({ kind, typeName: first?.typeName ?? "", ...(await compareRecords(kind, live, snapshot)) });
+    }
+  }
+  const keys = ((await snapshot.kv.scan().next()).value ?? []).slice(0, shownKeys).map((entry) =>
+    toKey({
+      ...toKeyRow(toKeyName(entry.key).keyId, entry),
+      change: "added",
+      before: null,
+      after: { bytes: entry.valueBytes, modifyIndex: entry.modifyIndex },
+    }),
+  );
+  return toImpact(waiting, kinds, keys);
+}
+
+function toImpact(ready: Comparison, changes: readonly KindChanges[], shown: Impact["keys"]): Impact {
+  const kinds = changes.map(({ kind, typeName, added, changed, removed }) => ({
     kind,
     typeName,
     comesBack: added,
     reverts: changed,
     disappears: removed,
   }));
-  const page = await comparisons.differences({ id: ready.id, kind: "kv", churn: false, limit: shownKeys });
   const sum = (rows: readonly Counts[]) => ({
     comesBack: total(rows, "comesBack"),
     reverts: total(rows, "reverts"),
@@ -54,7 +93,7 @@ export async function readImpact(comparisons: ComparisonService, ready: Comparis
       ...sum(kinds.filter(({ kind }) => (groupOf[kind] ?? "other") === group)),
     })),
     kinds,
-    keys: page.rows.map(toKey),
+    keys: shown,
     keysTotal: keys.comesBack + keys.reverts + keys.disappears,
     comparisonId: ready.id,
   };
@@ -66,7 +105,7 @@ function total(rows: readonly Counts[], name: keyof Counts): number {
   return rows.reduce((sum, row) => sum + row[name], 0);
 }
 
-function toKey({ label, change, before, after, closed }: DifferenceRow): Impact["keys"][number] {
+function toKey({ label, change, before, after, closed }: KeyChange): Impact["keys"][number] {
   return {
     label,
     change: change === "added" ? "comes_back" : change === "removed" ? "disappears" : "reverts",

@@ -5,7 +5,7 @@ type Replaced<Kind = LossKind> = { kind: Kind; removed: number; changed: number 
 export type RemovedCounts = Omit<RemovedRecords, "wasEmpty">;
 
 /** Agents register their nodes and services again, and the next steps name the workloads that don't. */
-const countedKinds = lossKinds.filter((kind) => kind !== "node" && kind !== "service");
+export const countedKinds = lossKinds.filter((kind) => kind !== "node" && kind !== "service");
 
 /** @param kinds from a comparison of the safety snapshot with the restored one */
 export const replacedIn = (kinds: readonly Replaced<string>[]): Replaced[] =>
