@@ -37,6 +37,8 @@ export default defineConfig({
       chromiumSandbox: !isRoot,
       args: [...quiet, ...frugal, ...(isRoot ? ["--no-sandbox"] : [])],
     },
+    // Pages show times in the browser's zone, which would otherwise be the developer's.
+    timezoneId: "UTC",
     baseURL: process.env.SNAPKEEP_E2E_URL,
     // A trace of every test costs a seventh of the time. A failure has its picture; for more: --trace on.
     trace: "on-first-retry",

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { requestNonce } from "./_server/request.ts";
 import { getRuntime } from "./_server/runtime.ts";
 import { RehearsalBanner } from "./_ui/status/rehearsal-banner.tsx";
+import { RememberZone } from "./_ui/text/zone-choice.ts";
 import { ColorSchemeScript } from "./color-scheme-script.tsx";
 import { inter, jetbrainsMono } from "./fonts.ts";
 import "./globals.css";
@@ -43,6 +44,7 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
       <body>
         {getRuntime().isRehearsal && <RehearsalBanner />}
         {children}
+        <RememberZone />
       </body>
     </html>
   );

@@ -9,10 +9,10 @@ import { TimeProvider } from "./_ui/text/time.tsx";
 import { cssVariablesResolver, theme } from "./_ui/theme/theme.ts";
 import { ConfirmHost } from "./sign-in/confirm/confirm-host.tsx";
 
-type Props = { nonce: string | undefined; nowMs: number; children: ReactNode };
+type Props = { nonce: string | undefined; nowMs: number; timeZone: string; children: ReactNode };
 
 /** Styles, data, time, toasts and the dialog for a recent sign-in, for the console and the setup. */
-export function Providers({ nonce: ofResponse, nowMs, children }: Props) {
+export function Providers({ nonce: ofResponse, nowMs, timeZone, children }: Props) {
   const [queryClient] = useState(createQueryClient);
   const nonce = nonceOfDocument() ?? ofResponse;
   // The library that stops scrolling behind dialogs adds a style element and takes its nonce from here.
@@ -25,7 +25,7 @@ export function Providers({ nonce: ofResponse, nowMs, children }: Props) {
       {...(nonce === undefined ? {} : { getStyleNonce: () => nonce })}
     >
       <QueryClientProvider client={queryClient}>
-        <TimeProvider nowMs={nowMs}>
+        <TimeProvider nowMs={nowMs} timeZone={timeZone}>
           <ConfirmHost />
           {children}
           <ToastHost />

@@ -86,7 +86,7 @@ test("rebuilt servers are restored in one form, five clicks from the datacenter'
   await decisions.getByRole("checkbox").click();
   await page.getByRole("button", { name: /^Restore dc1 to / }).click();
 
-  await expect(headline()).toHaveText(/^dc1 was restored to [\d:]+$/);
+  await expect(headline()).toHaveText(/^dc1 was restored to [\d:]+ UTC$/);
   expect(clicks).toBe(5);
   expect(await web()).toEqual([newAddress]);
   expect(await callConsul(restored(), "GET", "/v1/session/list")).toHaveLength(1);
@@ -134,7 +134,7 @@ test("repairs that a restore has left open are two actions on its page", async (
   await dialog.getByLabel("Reason").fill("new servers");
   await expectGoodLooks(page, "the repair of nodes");
   await dialog.getByRole("button", { name: "Repair 4 nodes" }).click();
-  await expect(result).toHaveText(/^dc1 was restored to [\d:]+$/);
+  await expect(result).toHaveText(/^dc1 was restored to [\d:]+ UTC$/);
   expect(await web()).toEqual([newAddress]);
   expect(await snapshot()).toMatchObject({ state: "verified" });
   expect(errors).toEqual([]);

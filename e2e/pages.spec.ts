@@ -64,7 +64,7 @@ const pages: Record<string, Row> = {
 /** Contents that a page loads on demand or shows at another address. */
 const parts: Record<string, Row> = {
   "second step of the setup": { address: "setup", says: "from CONSUL_HTTP_ADDR" },
-  charts: { address: "snapshots", says: "Raft index growth" },
+  charts: { address: "snapshots", says: "Archive size" },
   "record table": { address: ({ snapshot }) => `snapshots/${snapshot}?records=node`, says: "ModifyIndex" },
   "key search": { address: ({ snapshot }) => `snapshots/${snapshot}?pattern=read/`, says: "scripts" },
 };

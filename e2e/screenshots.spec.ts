@@ -100,7 +100,7 @@ test("the guides lead from the setup to a restored key, and to a history with a 
     await expect(page.getByRole("row").filter({ hasText: "during the outage" })).toContainText(
       /no.* leader/i,
     );
-    await expect(page.getByText("Raft index growth")).toBeVisible();
+    await expect(page.getByText("Archive size")).toBeVisible();
     await shoot(page, "history");
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(

@@ -6,7 +6,7 @@ import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { type RightsByPermission, ViewerProvider } from "#app/_client/viewer.tsx";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { fullVersion } from "#app/_server/release.ts";
-import { requestNonce } from "#app/_server/request.ts";
+import { requestNonce, requestZone } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
 import { EarlyActsScript } from "#app/early-acts-script.tsx";
 import { Providers } from "#app/providers.tsx";
@@ -19,7 +19,7 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
   const viewer = await requireViewer();
   const nonce = await requestNonce();
   return (
-    <Providers nonce={nonce} nowMs={Date.now()}>
+    <Providers nonce={nonce} nowMs={Date.now()} timeZone={await requestZone()}>
       <EarlyActsScript nonce={nonce} />
       <ViewerProvider viewer={viewer} rights={rightsOf(viewer)}>
         <Prefetch queries={[datacentersQuery, worstVerdictsQuery, snapshotStatusQuery, newestRestoresQuery]}>

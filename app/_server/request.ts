@@ -1,6 +1,9 @@
 import "server-only";
-import { headers } from "next/headers";
+import { cookies, headers } from "next/headers";
+import { cache } from "react";
+import { zoneCookie } from "#app/_ui/text/zone-cookie.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
+import { usableZone } from "#core/kernel/zone.ts";
 
 /** The client's address and the request ID, which server/main.ts put into the headers. */
 export async function requestContext(door: RequestContext["door"]): Promise<RequestContext> {
@@ -22,3 +25,6 @@ export async function requestNonce(): Promise<string | undefined> {
 export async function requestUrl(): Promise<URL> {
   return new URL((await headers()).get("x-snapkeep-path") ?? "/", "http://snapkeep.invalid");
 }
+
+/** The time zone in which this browser has last shown a page. */
+export const requestZone = cache(async () => usableZone((await cookies()).get(zoneCookie)?.value));

@@ -4,7 +4,20 @@ import { dayMs, hourMs, minuteMs } from "./durations.ts";
 
 /** Shown for an unknown value. Zero is 0. */
 export const unknownText = "—";
-const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"] as const;
+export const months: readonly string[] = [
+  "Jan",
+  "Feb",
+  "Mar",
+  "Apr",
+  "May",
+  "Jun",
+  "Jul",
+  "Aug",
+  "Sep",
+  "Oct",
+  "Nov",
+  "Dec",
+];
 
 /** ISO 8601 text, or milliseconds since 1970. */
 export type Moment = string | number | null | undefined;

@@ -7,6 +7,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import css from "./find.module.css";
 import { type Find, findsOf } from "./finds.ts";
 import { useFoundKeys } from "./use-found-keys.ts";
@@ -36,16 +37,16 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
     refetchInterval: false,
   });
   const keys = useFoundKeys(asked, data?.datacenters ?? []);
+  const times = useTimes();
   const finds = useMemo(() => {
-    const now = Date.now();
     const taken = (snapshots.data?.rows ?? []).map((row) => ({
       id: row.id,
-      label: `${exactName(row, now)}${row.note === "" ? "" : ` · ${row.note}`}`,
+      label: `${exactName(row, times)}${row.note === "" ? "" : ` · ${row.note}`}`,
       hint: "snapshot",
       href: `/snapshots/${row.id}`,
     }));
-    return findsOf(typed, data?.datacenters ?? [], { keys: keys.rows, snapshots: taken }, now);
-  }, [typed, data, snapshots.data, keys.rows]);
+    return findsOf(typed, data?.datacenters ?? [], { keys: keys.rows, snapshots: taken }, times);
+  }, [typed, data, snapshots.data, keys.rows, times]);
   // Enter doesn't wait for the last datacenter if something has been found.
   const hasAnswer = !keys.isSearching || (keys.hasBegun && finds[0]?.isFallback !== true);
   const isSettled = asked === typed.trim() && !snapshots.isFetching && hasAnswer;

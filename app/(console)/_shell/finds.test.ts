@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { createTimes } from "#app/_ui/text/times.ts";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { findsOf } from "./finds.ts";
@@ -35,16 +36,20 @@ describe("search results", () => {
   });
   it("starts with a key, including removed ones", () => {
     const lost = { ...folder, missing: { keys: 8, of: 24, last } };
-    expect(findsOf("gateway", [dc("dc1")], { keys: [lost], snapshots: [] }, now)[0]).toMatchObject({
+    expect(
+      findsOf("gateway", [dc("dc1")], { keys: [lost], snapshots: [] }, createTimes("UTC", now))[0],
+    ).toMatchObject({
       label: "payments/gateway/ in dc1",
-      hint: "8 of 24 keys are gone since 18:55",
+      hint: "8 of 24 keys are gone since 18:55 UTC",
       href: "/datacenters/c-1/dc1?key=payments%2Fgateway%2F",
     });
     const key = { ...folder, isFolder: false, missing: { keys: 1, of: 1, last } };
-    expect(findsOf("gateway", [dc("dc1")], { keys: [key], snapshots: [] }, now)[0]?.hint).toBe(
-      "gone since 18:55",
-    );
-    expect(findsOf("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, now)[0]?.hint).toBe("folder");
+    expect(
+      findsOf("gateway", [dc("dc1")], { keys: [key], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
+    ).toBe("gone since 18:55 UTC");
+    expect(
+      findsOf("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
+    ).toBe("folder");
   });
   it("reach every datacenter of a fleet, and the keys of each", () => {
     const fleet = ["site-30", "site-31", "site-32", "site-33", "site-34", "site-3"].map(dc);

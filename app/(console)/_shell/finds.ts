@@ -3,7 +3,8 @@ import { timelineHref } from "#app/_client/datacenter-url.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { plainText } from "#app/_ui/table/arrange.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { utcShort } from "#app/_ui/text/format-time.ts";
+import type { Times } from "#app/_ui/text/times.ts";
+import { createTimes } from "#app/_ui/text/times.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
@@ -53,7 +54,7 @@ export function findsOf(
   typed: string,
   datacenters: readonly DatacenterHealth[],
   { keys, snapshots }: ServerMatches = { keys: [], snapshots: [] },
-  now = 0,
+  times = createTimes("UTC", 0),
 ): Find[] {
   const words = typed.trim();
   if (words === "") return [];
@@ -64,7 +65,7 @@ export function findsOf(
   if (ids.length > 0) return ids;
   const near = nearOf(lower, datacenters);
   const acts = "take snapshot".includes(lower) ? datacenters : near;
-  const held = [...keys.map((key) => keyFind(key, datacenters, now)), ...snapshots];
+  const held = [...keys.map((key) => keyFind(key, datacenters, times)), ...snapshots];
   const named = [
     ...pages
       .filter(({ name }) => name.toLowerCase().includes(lower))
@@ -157,22 +158,22 @@ function historyFinds({ q, among }: KeySearch): Find[] {
   }));
 }
 
-function keyFind(key: FoundKey, datacenters: readonly DatacenterHealth[], now: number): Find {
+function keyFind(key: FoundKey, datacenters: readonly DatacenterHealth[], times: Times): Find {
   const { clusterId, datacenter, text, isFolder } = key;
   const health = datacenters.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
   const label = health === undefined ? datacenter : datacenterLabel(health);
   return {
     id: `found ${keyOf({ clusterId, datacenter })}/${key.keyId}`,
     label: `${keyWords(text, 60)} in ${label}`,
-    hint: missingHint(key, now) ?? (isFolder ? "folder" : "key"),
+    hint: missingHint(key, times) ?? (isFolder ? "folder" : "key"),
     href: timelineHref(key, { key: text }),
   };
 }
 
 /** `8 of 24 keys are gone since 18:55` */
-function missingHint({ isFolder, missing }: FoundKey, now: number): string | null {
+function missingHint({ isFolder, missing }: FoundKey, times: Times): string | null {
   if (missing === null) return null;
-  const since = `gone since ${utcShort(missing.last.takenAt, now)}`;
+  const since = `gone since ${times.short(missing.last.takenAt)}`;
   if (!isFolder) return since;
   const { keys, of } = missing;
   return `${formatNumber(keys)} of ${countOf(of, "key")} ${keys === 1 ? "is" : "are"} ${since}`;

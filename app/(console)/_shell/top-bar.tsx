@@ -5,8 +5,8 @@ import { usePathname } from "next/navigation";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type Crumb, useTrail } from "#app/_ui/layout/crumbs.tsx";
-import { Clock } from "#app/_ui/text/time.tsx";
 import { areaOf } from "./areas.ts";
+import { Clock } from "./clock.tsx";
 import { FindField, useFind } from "./find-field.tsx";
 import { RunningJobs } from "./running-jobs.tsx";
 import css from "./shell.module.css";
@@ -24,12 +24,7 @@ export function TopBar() {
       {/* On the left, so that nothing moves when an operation starts or ends. */}
       <RunningJobs />
       <FindField find={find} />
-      <span className={`${css.clock} from-768`}>
-        <Clock />
-      </span>
-      <span className="below-768">
-        <Clock short />
-      </span>
+      <Clock />
       <span className={css.mobileOnly}>
         <ActionIcon size="lg" aria-label="Search" onClick={find.focus}>
           <IconSearch size={20} aria-hidden />

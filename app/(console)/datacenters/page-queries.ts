@@ -2,6 +2,7 @@ import "server-only";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { prefetched, prefetchedPage } from "#app/_server/prefetch.tsx";
+import { requestZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { pickedIdOf } from "./_lib/picked-id.ts";
@@ -9,7 +10,7 @@ import { pickQuery, timelineQuery } from "./queries.ts";
 
 /** Everything that the page of a datacenter shows. */
 export async function datacenterQueries(dc: Datacenter, url: DatacenterUrl) {
-  const [page, timeline] = [datacenterPageQuery(dc), timelineQuery(dc, url)];
+  const [page, timeline] = [datacenterPageQuery(dc), timelineQuery(dc, url, await requestZone())];
   const id = pickedIdOf(url, ...(await Promise.all([prefetched(page), prefetchedPage(timeline)])));
   return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(dc, id, url)])];
 }

@@ -10,12 +10,14 @@ import type { PickedSnapshot, Timeline } from "#core/monitoring/datacenters/cont
 export const timelineQuery = (
   dc: Datacenter,
   { since, key }: Pick<DatacenterUrl, "since" | "key">,
+  timeZone: string,
   cursor?: string,
 ) =>
   infiniteQueryOptions({
     ...apiPagesQuery<Timeline>("verdicts", `${datacenterPath(dc)}/timeline`, {
       since: since ?? periods[0],
       key,
+      timeZone,
       cursor,
     }),
     getNextPageParam: (last) => last.nextCursor ?? (cursor === undefined ? last.earlierCursor : null),

@@ -3,32 +3,35 @@ import { IconCheck } from "@tabler/icons-react";
 import { lazy, Suspense } from "react";
 import popup from "../popups/popup.module.css";
 import { PopupChip } from "../popups/popup-chip.tsx";
-import { calendarName, calendarSpans, type TimeRange } from "../text/time-range.ts";
+import { useTimes } from "../text/time.tsx";
+import { calendarSpans, rangeWords, type TimeRange } from "../text/time-range.ts";
 
-const DayFields = lazy(() => import("./day-fields.tsx").then((module) => ({ default: module.DayFields })));
+const RangeFields = lazy(() =>
+  import("./range-fields.tsx").then((module) => ({ default: module.RangeFields })),
+);
 
 type Props = {
   label: string;
   /** The name of the popup: "When it happened". */
   title: string;
-  /** The value in the URL: a preset, or two UTC days; null: any. */
+  /** The value in the URL: a preset, or what `readRange` reads; null: any. */
   value: string | null;
   /** The parsed value; null also for invalid text. */
   range: TimeRange | null;
-  words: (range: TimeRange) => string;
   presets: readonly { value: string; label: string }[];
-  nowMs: number;
   onChange: (value: string | null) => void;
 };
 
-/** A filter by time: a span up to now, or whole UTC days. */
-export function RangeChip({ label, title, value, range, words, presets, nowMs, onChange }: Props) {
+/** A filter by time: a span up to now, or between two days or times. */
+export function RangeChip({ label, title, value, range, presets, onChange }: Props) {
+  const times = useTimes();
+  const chosen = presets.find((one) => one.value === value);
   return (
     <PopupChip
       label={label}
       on={range !== null}
-      words={range === null ? "any" : (calendarName(range) ?? words(range))}
-      popup={{ role: "dialog", label: title, width: 272 }}
+      words={range === null ? "any" : (chosen?.label.toLowerCase() ?? rangeWords(range, times))}
+      popup={{ role: "dialog", label: title, width: 340 }}
       onClear={() => onChange(null)}
     >
       {(close) => {
@@ -38,7 +41,7 @@ export function RangeChip({ label, title, value, range, words, presets, nowMs, o
         };
         return (
           <>
-            {[...presets, ...calendarSpans(nowMs)].map((preset) => (
+            {[...presets, ...calendarSpans(times)].map((preset) => (
               <button
                 key={preset.value}
                 type="button"
@@ -53,7 +56,7 @@ export function RangeChip({ label, title, value, range, words, presets, nowMs, o
               </button>
             ))}
             <Suspense>
-              <DayFields range={range} nowMs={nowMs} onPick={pick} />
+              <RangeFields range={chosen === undefined ? range : null} onPick={pick} />
             </Suspense>
           </>
         );

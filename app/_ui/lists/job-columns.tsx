@@ -2,7 +2,7 @@ import { Link } from "../controls/link.tsx";
 import { StateText } from "../status/state-text.tsx";
 import type { Shown } from "../status/states.ts";
 import type { Column } from "../table/column.ts";
-import { Ago, Utc } from "../text/time.tsx";
+import { Ago, Time, useTimes } from "../text/time.tsx";
 
 export function stateColumn<Row>(shown: (row: Row) => Shown): Column<Row> {
   return {
@@ -17,19 +17,26 @@ export function startColumn<Row>(
   head: string,
   of: (row: Row) => { at: string; href: string; name: string },
 ): Column<Row> {
-  const cell = (row: Row) => {
-    const { at, href, name } = of(row);
-    return (
-      <>
-        <Link href={href} prefetch={false} aria-label={`Open ${name} ${at.slice(11, 19)}`} data-opens>
-          <Utc at={at} />
-        </Link>
-        {"\u2002"}
-        <Ago at={at} className="t3" />
-      </>
-    );
+  return {
+    head,
+    sorted: "descending",
+    className: "tn",
+    phone: "side",
+    cell: (row) => <Start {...of(row)} />,
   };
-  return { head, sorted: "descending", className: "tn", phone: "side", cell };
+}
+
+function Start({ at, href, name }: { at: string; href: string; name: string }) {
+  const times = useTimes();
+  return (
+    <>
+      <Link href={href} prefetch={false} aria-label={`Open ${name} ${times.exact(at)}`} data-opens>
+        <Time at={at} />
+      </Link>
+      {"\u2002"}
+      <Ago at={at} className="t3" />
+    </>
+  );
 }
 
 /** `dc1 · prod` */

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contract.ts";
 import { Link } from "../controls/link.tsx";
-import { useNow } from "../text/time.tsx";
+import { useTimes } from "../text/time.tsx";
 import { pointInTime } from "./restore-words.ts";
 import { Way, Ways } from "./ways.tsx";
 
@@ -11,9 +11,9 @@ type Props = { choice: SnapshotChoice; hrefOf: (snapshotId: string) => string };
 
 /** The latest snapshot and the last complete one. Either loses something, so neither button stands out. */
 export function BothSnapshots({ choice: { latest, complete, reason }, hrefOf }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const way = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (
-    <Way title={`The ${name} one, of ${pointInTime(takenAt, now)}`} text={`It has ${countsText}. ${loses}`}>
+    <Way title={`The ${name} one, of ${pointInTime(takenAt, times)}`} text={`It has ${countsText}. ${loses}`}>
       <Button w={176} component={Link} href={hrefOf(id)}>
         Use the {name} one
       </Button>

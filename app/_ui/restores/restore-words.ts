@@ -1,6 +1,6 @@
 import type { RestoreRow, RestoreState } from "#core/restore/full/contract.ts";
 import { type Shown, type StateName, states } from "../status/states.ts";
-import { utcShort, utcTime } from "../text/format-time.ts";
+import type { Times } from "../text/times.ts";
 
 export const restoreStages = ["Snapshot and target", "Review impact", "Restore", "Check result"] as const;
 
@@ -10,15 +10,15 @@ export function stageOf(row: Pick<RestoreRow, "state" | "phase">): number {
   return row.state === "running" && row.phase !== "comparing" ? 2 : 3;
 }
 
-/** `00:02:11`, with the date unless it is today: the time of the restored snapshot. */
-export function pointInTime(takenAt: string | null, now: number): string {
+/** `00:02:11 CEST`, with the date unless it is today: the time of the restored snapshot. */
+export function pointInTime(takenAt: string | null, times: Times): string {
   if (takenAt === null) return "the snapshot";
-  return utcShort(takenAt, now, utcTime);
+  return times.exact(takenAt);
 }
 
 /** Describes the restore in one sentence, also used for the red button. */
-export function restoreSentence(datacenter: string, takenAt: string | null, now: number): string {
-  return `Restore ${datacenter} to ${pointInTime(takenAt, now)}`;
+export function restoreSentence(datacenter: string, takenAt: string | null, times: Times): string {
+  return `Restore ${datacenter} to ${pointInTime(takenAt, times)}`;
 }
 
 const stateNames = {

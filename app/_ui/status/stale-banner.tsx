@@ -1,6 +1,6 @@
 "use client";
 
-import { Utc } from "../text/time.tsx";
+import { Time } from "../text/time.tsx";
 import { errorText } from "./error-panel.tsx";
 import { Note } from "./note.tsx";
 
@@ -12,7 +12,7 @@ export function StaleBanner({ error, at }: { error: Error; at: number }) {
       role="status"
       title={
         <>
-          Showing results from <Utc at={at} />.
+          Showing results from <Time at={at} />.
         </>
       }
     >

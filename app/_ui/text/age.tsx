@@ -1,8 +1,8 @@
 "use client";
 
 import { ageWords } from "./age-words.ts";
-import { ageMs } from "./format-time.ts";
 import { useTicking } from "./time.tsx";
+import { ageMs } from "./times.ts";
 
 /** A ticking age with hours and minutes: `1 h 52 min`. */
 export function Age({ at, suffix = "" }: { at: string; suffix?: string }) {

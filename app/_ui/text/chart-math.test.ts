@@ -1,16 +1,9 @@
 import { describe, expect, it } from "vitest";
-import {
-  advanceBuckets,
-  compactCount,
-  linearScale,
-  linePath,
-  nearestPoint,
-  niceTicks,
-  outlierLimit,
-  timeTicks,
-} from "./chart-math.ts";
+import { createZone } from "#core/kernel/zone.ts";
+import { linearScale, linePath, nearestPoint, timeTicks } from "./chart-math.ts";
 
 const hour = 3_600_000;
+const berlin = createZone("Europe/Berlin");
 
 describe("scales", () => {
   it("map a domain onto pixels, and a domain without width onto the middle", () => {
@@ -33,50 +26,12 @@ describe("scales", () => {
 });
 
 describe("ticks", () => {
-  it("are at full days for two weeks, and at full hours for one day", () => {
+  it("are at the zone's midnights for two weeks, and at full hours for one day", () => {
     const day = 24 * hour;
-    const weeks = timeTicks(0.5 * day, 14.5 * day, 5);
-    expect(weeks.at.every((at) => at % day === 0)).toBe(true);
+    const weeks = timeTicks(0.5 * day, 14.5 * day, 5, berlin);
+    expect(weeks.at.every((at) => (at + hour) % day === 0)).toBe(true);
     expect(weeks.at.length).toBeLessThanOrEqual(5);
-    expect(timeTicks(0, day, 6).stepMs).toBe(4 * hour);
-  });
-  it("of values are round and begin at zero", () => {
-    expect(niceTicks(4_200, 2)).toEqual([0, 2_500]);
-    expect(niceTicks(0, 2)).toEqual([0]);
-  });
-  it("read short", () => {
-    expect(compactCount(840)).toBe("840");
-    expect(compactCount(3_900)).toBe("3.9k");
-    expect(compactCount(1_284_113)).toBe("1.3M");
-  });
-});
-
-describe("the index's advance", () => {
-  const points = [
-    { atMs: 0, value: 100 },
-    { atMs: 2 * hour, value: 300 },
-    { atMs: 4 * hour, value: 300 },
-  ];
-  it("is spread evenly between two snapshots", () => {
-    expect(advanceBuckets(points, 0, 4 * hour, hour).map((bucket) => bucket.advance)).toEqual([
-      100, 100, 0, 0,
-    ]);
-  });
-  it("is nothing before the first snapshot and after the last", () => {
-    expect(advanceBuckets(points, -2 * hour, 0, hour).map((bucket) => bucket.advance)).toEqual([0, 0]);
-    expect(advanceBuckets(points, 4 * hour, 5 * hour, hour).map((bucket) => bucket.advance)).toEqual([0]);
-  });
-  it("is never below zero when the index fell", () => {
-    const fell = [
-      { atMs: 0, value: 300 },
-      { atMs: hour, value: 10 },
-    ];
-    expect(advanceBuckets(fell, 0, hour, hour)[0]?.advance).toBe(0);
-  });
-  it("is strong beyond twice the median, once there is enough to compare with", () => {
-    const buckets = [1, 2, 3, 4, 50].map((advance, i) => ({ fromMs: i, advance }));
-    expect(outlierLimit(buckets)).toBe(6);
-    expect(outlierLimit(buckets.slice(0, 3))).toBe(Number.POSITIVE_INFINITY);
+    expect(timeTicks(0, day, 6, berlin).stepMs).toBe(4 * hour);
   });
 });
 

@@ -12,7 +12,6 @@ import {
   inSentence,
   percentOf,
 } from "./format.ts";
-import { utcDay, utcDayHeading, utcMinute, utcShort, utcTime, utcTitle } from "./format-time.ts";
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -83,26 +82,6 @@ describe("durations and ages", () => {
     expect(formatObjective(24 * 60)).toBe("24 h");
     expect(formatObjective(7 * 24 * 60)).toBe("7 d");
     expect(formatObjective(15)).toBe("15 min");
-  });
-});
-
-describe("times", () => {
-  const at = "2026-07-23T02:32:04.900Z";
-  const now = Date.parse("2026-07-23T03:14:22Z");
-  it("are UTC, 24 h, with the year only when it differs", () => {
-    expect(utcTime(at)).toBe("02:32:04");
-    expect(utcMinute(at)).toBe("02:32");
-    expect(utcTitle(at, now)).toBe("Thu 23 Jul 02:32:04 UTC");
-    expect(utcTitle("2025-07-23T02:32:04Z", now)).toBe("Wed 23 Jul 2025 02:32:04 UTC");
-    expect(utcDay(at, now)).toBe("Thu 23 Jul");
-    expect(utcTime(null)).toBe("—");
-    expect(utcTime("nonsense")).toBe("—");
-  });
-  it("name the day of now Today, and short times carry a date only on other days", () => {
-    expect(utcDayHeading(at, now)).toBe("Today, Thu 23 Jul");
-    expect(utcDayHeading("2026-07-22T23:59:59Z", now)).toBe("Wed 22 Jul");
-    expect(utcShort(at, now)).toBe("02:32");
-    expect(utcShort("2026-07-22T23:32:00Z", now)).toBe("22 Jul 23:32");
   });
 });
 

@@ -1,7 +1,7 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { SnapshotSource } from "#core/backup/snapshots/names.ts";
-import { utcShort, utcTime } from "./format-time.ts";
+import type { Times } from "./times.ts";
 
 type Named = Pick<SnapshotRow, "clusterName" | "datacenter" | "takenAt">;
 
@@ -10,14 +10,14 @@ export function datacenterOf({ clusterName, datacenter }: Pick<Named, "clusterNa
   return datacenter === null ? "unknown datacenter" : datacenterLabel({ clusterName, datacenter });
 }
 
-/** `dc1 00:02`, or `dc1 22 Jul 00:02` on another day, for lists. */
-export function shortName(row: Named, now: number): string {
-  return `${datacenterOf(row)} ${utcShort(row.takenAt, now)}`;
+/** `dc1 00:02 CEST`, or `dc1 22 Jul 00:02 CEST` on another day, for lists. */
+export function shortName(row: Named, times: Times): string {
+  return `${datacenterOf(row)} ${times.short(row.takenAt)}`;
 }
 
-/** `dc1 00:02:11`, for buttons and sentences about one snapshot. */
-export function exactName(row: Named, now: number): string {
-  return `${datacenterOf(row)} ${utcShort(row.takenAt, now, utcTime)}`;
+/** `dc1 00:02:11 CEST`, for buttons and sentences about one snapshot. */
+export function exactName(row: Named, times: Times): string {
+  return `${datacenterOf(row)} ${times.exact(row.takenAt)}`;
 }
 
 /** How a snapshot was created. */

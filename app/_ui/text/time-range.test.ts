@@ -1,25 +1,39 @@
-import { describe, expect, it } from "vitest";
-import { calendarName, calendarSpans, parseDays } from "./time-range.ts";
+import { expect, it } from "vitest";
+import { calendarSpans, rangeWords, readRange, writeRange } from "./time-range.ts";
+import { createTimes } from "./times.ts";
+import { parseTypedRange, toRangeTexts } from "./typed-range.ts";
 
-const nameOf = (text: string) => {
-  const range = parseDays(text);
-  return range === null ? null : calendarName(range);
-};
+const berlin = createTimes("Europe/Berlin", Date.parse("2026-10-29T12:00:00Z"));
 
-describe("months and quarters", () => {
-  it("are offered as the days that they have, over the turn of a year", () => {
-    expect(calendarSpans(Date.parse("2027-01-15T12:00:00Z"))).toMatchObject([
-      { value: "2027-01-01..2027-01-31", label: "January 2027" },
-      { value: "2026-12-01..2026-12-31", label: "December 2026" },
-      { value: "2027-01-01..2027-03-31", label: "Q1 2027" },
-      { value: "2026-10-01..2026-12-31", label: "Q4 2026" },
-    ]);
-  });
+it("months and quarters are offered as the days that they have, over the turn of a year", () => {
+  expect(calendarSpans(createTimes("UTC", Date.parse("2027-01-15T12:00:00Z")))).toEqual([
+    { value: "2027-01-01..2027-01-31", label: "January 2027" },
+    { value: "2026-12-01..2026-12-31", label: "December 2026" },
+    { value: "2027-01-01..2027-03-31", label: "Q1 2027" },
+    { value: "2026-10-01..2026-12-31", label: "Q4 2026" },
+  ]);
+});
 
-  it("are named if the range matches exactly", () => {
-    expect(nameOf("2026-10-01..2026-12-31")).toBe("Q4 2026");
-    expect(nameOf("2028-02-01..2028-02-29")).toBe("February 2028");
-    expect(nameOf("2026-11-01..2027-01-31")).toBeNull();
-    expect(nameOf("2026-10-02..2026-10-31")).toBeNull();
-  });
+it.each([
+  ["", "Tuesday 14:00", "..2026-10-27T13:00:00Z", "before 27 Oct 14:00 CET"],
+  ["", "Tuesday 01:00", "..2026-10-26", "before 27 Oct 01:00 CET"],
+  ["", "Sunday 02:30 CET", "..2026-10-25T01:30:00Z", "before 25 Oct 02:30 CET"],
+  ["9:00:30", " ", "2026-10-29T08:00:30Z..", "since 09:00:30 CET"],
+  ["Sunday", "Sunday", "2026-10-24T22:00:00Z..2026-10-25T23:00:00Z", "25 Oct"],
+  ["2026-10-01", "2026-12-31", "2026-09-30T22:00:00Z..2026-12-31T23:00:00Z", "Q4 2026"],
+  ["2026-10-02", "2026-10-31", "2026-10-01T22:00:00Z..2026-10-31T23:00:00Z", "2 Oct to 31 Oct"],
+])("from %j to %j is %s in the address, and the fields show it again", (from, to, address, words) => {
+  const { range } = parseTypedRange({ from, to }, berlin);
+  expect(range && [writeRange(range), rangeWords(range, berlin)]).toEqual([address, words]);
+  expect(readRange(address)).toEqual(range);
+  expect(parseTypedRange(toRangeTexts(range, berlin), berlin).range).toEqual(range);
+});
+
+it.each([
+  ["", "", "One field is enough"],
+  ["soon", "today", "Enter a time like"],
+  ["today", "yesterday", "From must be before To"],
+  ["", "2026-03-29 02:30", "The clocks skip"],
+])("from %j to %j is refused: %s", (from, to, why) => {
+  expect(parseTypedRange({ from, to }, berlin)).toEqual({ range: null, hint: expect.stringContaining(why) });
 });

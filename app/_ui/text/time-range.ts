@@ -1,58 +1,75 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { startOfDay } from "#core/kernel/zone.ts";
+import type { Times } from "./times.ts";
 
-const dayPattern = /^(\d{4}-\d{2}-\d{2})\.\.(\d{4}-\d{2}-\d{2})$/;
+/** Both in ms, and null for an open end. `toMs` is exclusive. */
+export type TimeRange = { fromMs: number | null; toMs: number | null };
 
-/** Both in ms; `toMs` null means up to now, and `toMs` is exclusive. */
-export type TimeRange = { fromMs: number; toMs: number | null };
+const end = String.raw`([12]\d{3}-\d\d-\d\d(?:T[\d:.]+Z)?)?`;
+const rangePattern = new RegExp(`^${end}\\.\\.${end}$`);
 
-/** Parses two UTC days, `2026-07-09..2026-07-23`; null for other text. */
-export function parseDays(text: string): TimeRange | null {
-  const match = dayPattern.exec(text);
-  if (match === null) return null;
-  const fromMs = Date.parse(`${match[1]}T00:00:00Z`);
-  const lastMs = Date.parse(`${match[2]}T00:00:00Z`);
-  if (Number.isNaN(fromMs) || Number.isNaN(lastMs) || lastMs < fromMs) return null;
-  return { fromMs, toMs: lastMs + dayMs };
+/**
+ * Reads a range in an address: whole days, `2026-07-09..2026-07-23`, or times, `..2026-07-23T12:00:00Z`. It is in UTC, so
+ * a link shows the same rows to everyone. Returns null for other text.
+ */
+export function readRange(text: string): TimeRange | null {
+  const [, from, to] = rangePattern.exec(text) ?? [];
+  if (from === undefined && to === undefined) return null;
+  const fromMs = from === undefined ? null : Date.parse(from);
+  const toMs = to === undefined ? null : Date.parse(to) + (to.includes("T") ? 0 : dayMs);
+  return (fromMs ?? 0) < (toMs ?? Number.POSITIVE_INFINITY) ? { fromMs, toMs } : null;
 }
 
-/** A month or a quarter, as the two days in the URL. */
-export type CalendarSpan = { value: string; label: string };
+export function writeRange({ fromMs, toMs }: TimeRange): string {
+  const write = (ms: number | null, backMs: number): string => {
+    if (ms === null) return "";
+    return ms % dayMs === 0 ? iso(ms - backMs).slice(0, 10) : iso(ms).replace(".000", "");
+  };
+  return `${write(fromMs, 0)}..${write(toMs, dayMs)}`;
+}
 
-const dayText = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+const iso = (ms: number): string => new Date(ms).toISOString();
 
-function spanOf(year: number, month: number, months: 1 | 3): CalendarSpan & TimeRange {
-  const [fromMs, toMs] = [Date.UTC(year, month), Date.UTC(year, month + months)];
-  const from = new Date(fromMs);
+/** The range as a filter of the API. */
+export const rangeInput = (range: TimeRange | null): { from?: string; to?: string } => ({
+  ...(range?.fromMs == null ? {} : { from: iso(range.fromMs) }),
+  ...(range?.toMs == null ? {} : { to: iso(range.toMs) }),
+});
+
+export const isDayStart = (ms: number, times: Times): boolean => times.dayKey(ms - 1) !== times.dayKey(ms);
+
+/** A month or a quarter, with its range as in an address. */
+type CalendarSpan = { value: string; label: string };
+
+/** The month or quarter around a time, or the one that is `back` before it. */
+function spanAt(atMs: number, months: 1 | 3, back: number, { zone }: Times): CalendarSpan {
+  const at = new Date(zone.toLocal(atMs));
+  const month = at.getUTCMonth() - (at.getUTCMonth() % months) - back * months;
+  const from = new Date(Date.UTC(at.getUTCFullYear(), month));
   const name =
     months === 1
       ? from.toLocaleString("en-GB", { month: "long", timeZone: "UTC" })
-      : `Q${Math.floor(from.getUTCMonth() / 3) + 1}`;
-  const label = `${name} ${from.getUTCFullYear()}`;
-  return { value: `${dayText(fromMs)}..${dayText(toMs - dayMs)}`, label, fromMs, toMs };
+      : `Q${from.getUTCMonth() / 3 + 1}`;
+  const toMs = startOfDay(zone, Date.UTC(at.getUTCFullYear(), month + months));
+  const value = writeRange({ fromMs: startOfDay(zone, from.getTime()), toMs });
+  return { value, label: `${name} ${from.getUTCFullYear()}` };
 }
+
+const spanMonths = [1, 3] as const;
 
 /** This and the last month, this and the last quarter: the usual periods of an audit. */
-export function calendarSpans(nowMs: number): CalendarSpan[] {
-  const now = new Date(nowMs);
-  const [year, month] = [now.getUTCFullYear(), now.getUTCMonth()];
-  const quarter = month - (month % 3);
-  return [
-    spanOf(year, month, 1),
-    spanOf(year, month - 1, 1),
-    spanOf(year, quarter, 3),
-    spanOf(year, quarter - 3, 3),
-  ];
-}
+export const calendarSpans = (times: Times): CalendarSpan[] =>
+  spanMonths.flatMap((months) => [0, 1].map((back) => spanAt(times.now, months, back, times)));
 
-/** `Q4 2026` for exactly those days; null for others. */
-export function calendarName({ fromMs, toMs }: TimeRange): string | null {
-  const from = new Date(fromMs);
-  const lengths = from.getUTCMonth() % 3 === 0 ? ([1, 3] as const) : ([1] as const);
-  const spans = lengths.map((months) => spanOf(from.getUTCFullYear(), from.getUTCMonth(), months));
-  return spans.find((span) => span.fromMs === fromMs && span.toMs === toMs)?.label ?? null;
-}
-
-/** The last day in the range, for a label; null if the range ends now. */
-export function lastDayMs(range: TimeRange): number | null {
-  return range.toMs === null ? null : range.toMs - dayMs;
+/** `before 22 Jul 14:00 CEST`, `9 Jul to 23 Jul` or `Q4 2026`. */
+export function rangeWords(range: TimeRange, times: Times): string {
+  const { fromMs, toMs } = range;
+  const time = (ms: number | null) => ((ms ?? 0) % minuteMs === 0 ? times.short(ms) : times.exact(ms));
+  if (fromMs === null) return `before ${time(toMs)}`;
+  if (toMs === null) return `since ${time(fromMs)}`;
+  if (!isDayStart(fromMs, times) || !isDayStart(toMs, times)) return `${time(fromMs)} to ${time(toMs)}`;
+  const span = spanMonths
+    .map((months) => spanAt(fromMs, months, 0, times))
+    .find(({ value }) => value === writeRange(range));
+  return span?.label ?? [...new Set([times.date(fromMs), times.date(toMs - 1)])].join(" to ");
 }

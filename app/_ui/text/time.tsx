@@ -1,16 +1,10 @@
 "use client";
-import { createContext, type ReactNode, useContext, useEffect, useState, useSyncExternalStore } from "react";
+import { createContext, type ReactNode, useContext, useMemo, useSyncExternalStore } from "react";
+import { minuteMs } from "#core/kernel/durations.ts";
+import type { Moment } from "#core/kernel/time-words.ts";
 import { formatAge, formatDuration } from "./format.ts";
-import {
-  ageMs,
-  localTitle,
-  type Moment,
-  utcDay,
-  utcMinute,
-  utcShort,
-  utcTime,
-  utcTitle,
-} from "./format-time.ts";
+import { ageMs, createTimes, type Times } from "./times.ts";
+import { useZoneChoice } from "./zone-choice.ts";
 
 // One timer for the whole page, so that all times change together. It stops if no component needs it.
 let current = 0;
@@ -33,11 +27,27 @@ function subscribe(listener: () => void): () => void {
 }
 
 const ServerNow = createContext(0);
+const PageTimes = createContext(createTimes("UTC", 0));
 
-/** Provides the server's time of rendering, so that the first render in the browser matches the HTML. */
-export function TimeProvider({ nowMs, children }: { nowMs: number; children: ReactNode }) {
-  return <ServerNow value={nowMs}>{children}</ServerNow>;
+type ProviderProps = { nowMs: number; timeZone: string; children: ReactNode };
+
+/** Starts with the time and the zone that the server has used, so that the first render matches the HTML. */
+export function TimeProvider({ nowMs, timeZone, children }: ProviderProps) {
+  return (
+    <ServerNow value={nowMs}>
+      <InZone timeZone={useZoneChoice().shown ?? timeZone}>{children}</InZone>
+    </ServerNow>
+  );
 }
+
+function InZone({ timeZone, children }: Omit<ProviderProps, "nowMs">) {
+  const now = useNow(minuteMs);
+  const times = useMemo(() => createTimes(timeZone, now), [timeZone, now]);
+  return <PageTimes value={times}>{children}</PageTimes>;
+}
+
+/** Writes times in the page's zone. Its `now` is the current minute. */
+export const useTimes = (): Times => useContext(PageTimes);
 
 /** A text that depends on the current time. The component renders again only if the text changes. */
 export function useTicking(toText: (now: number) => string): string {
@@ -54,30 +64,8 @@ export function useNow(stepMs = 1_000): number {
   return Number(useTicking((now) => String(Math.floor(now / stepMs) * stepMs)));
 }
 
-/** Rendered only in the browser, because the server does not know the reader's zone. */
-function useLocalTitle(at: Moment): string | undefined {
-  const [title, setTitle] = useState<string>();
-  useEffect(() => setTitle(localTitle(at)), [at]);
-  return title;
-}
-
 function iso(at: Moment): string | undefined {
   return at === null || at === undefined || at === "" ? undefined : new Date(at).toISOString();
-}
-
-/** The clock of the top bar: `Thu 23 Jul 03:14:22 UTC`; `short` is `03:14 UTC`. */
-export function Clock({ short = false }: { short?: boolean }) {
-  const day = useTicking((now) => utcDay(now, now));
-  const time = useTicking((now) => (short ? utcMinute(now) : utcTime(now)));
-  return (
-    <time role="timer" aria-live="off" className="nowrap fs12 t2">
-      {short ? "" : `${day} `}
-      <b className="med" style={{ color: "var(--text)" }}>
-        {time}
-      </b>{" "}
-      UTC
-    </time>
-  );
 }
 
 type AgoProps = { at: Moment; units?: 1 | 2; suffix?: string; className?: string };
@@ -85,9 +73,9 @@ type AgoProps = { at: Moment; units?: 1 | 2; suffix?: string; className?: string
 /** The current age: `42 min`. Use `suffix=" ago"` unless the time itself is beside it. */
 export function Ago({ at, units = 1, suffix = "", className }: AgoProps) {
   const text = useTicking((now) => formatAge(ageMs(at, now), { units }));
-  const serverNow = useContext(ServerNow);
+  const times = useTimes();
   return (
-    <time dateTime={iso(at)} title={utcTitle(at, serverNow)} className={className}>
+    <time dateTime={iso(at)} title={times.title(at)} className={className}>
       {text}
       {suffix}
     </time>
@@ -101,42 +89,23 @@ export function Until({ at }: { at: string }) {
   );
 }
 
-type UtcProps = {
+type TimeProps = {
   at: Moment;
-  /**
-   * A screen uses either `exact` (02:32:04, or 22 Jul 02:32:04 on another day) or `short` (the same without seconds).
-   * `time` and `minute` have no date, so they belong below a `day` heading. `title` is for the title of a page.
-   */
+  /** See `createTimes`. A screen uses either `exact` or `short`. */
   as?: "exact" | "short" | "time" | "minute" | "day" | "title";
   className?: string;
 };
 
-/** A moment in UTC, with the reader's own time in the tooltip. */
-export function Utc({ at, as = "exact", className }: UtcProps) {
-  const title = useLocalTitle(at);
-  const text = useTicking((now) => inForm(at, as, now));
+/** A moment in the page's zone. The tooltip has it in UTC, as logs and notifications do. */
+export function Time({ at, as = "exact", className }: TimeProps) {
+  const dateTime = iso(at);
   return (
-    <time dateTime={iso(at)} title={title} className={className}>
-      {text}
+    <time
+      dateTime={dateTime}
+      title={dateTime?.replace("T", " ").replace(/\..*/, " UTC")}
+      className={className}
+    >
+      {useTimes()[as](at)}
     </time>
   );
-}
-
-function inForm(at: Moment, as: NonNullable<UtcProps["as"]>, now: number): string {
-  switch (as) {
-    case "exact":
-      return utcShort(at, now, utcTime);
-    case "time":
-      return utcTime(at);
-    case "minute":
-      return utcMinute(at);
-    case "day":
-      return utcDay(at, now);
-    case "short":
-      return utcShort(at, now);
-    case "title":
-      return utcTitle(at, now);
-    default:
-      return as satisfies never;
-  }
 }

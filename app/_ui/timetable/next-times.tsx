@@ -1,13 +1,15 @@
 "use client";
 import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
-import { Until, Utc } from "../text/time.tsx";
+import { utcMinute } from "#core/kernel/time-words.ts";
+import { Time, Until, useTimes } from "../text/time.tsx";
 import css from "./timetable.module.css";
 
-/** The next times of a schedule, saved or not, in UTC and in its time zone. */
+/** The next times of a schedule, saved or not, in the page's time zone and in its own. */
 export function NextTimes({ table }: { table: Timetable }) {
   const data = useTimetable(table);
-  const times = data?.next ?? [];
-  if (times.length === 0) {
+  const times = useTimes();
+  const next = data?.next ?? [];
+  if (next.length === 0) {
     return (
       <p className="t3" style={{ padding: "12px 16px" }}>
         {data?.problem ? "None. The schedule is invalid." : "…"}
@@ -16,18 +18,22 @@ export function NextTimes({ table }: { table: Timetable }) {
   }
   return (
     <ol className={css.next} aria-label="Next runs">
-      {times.map((at) => (
+      {next.map((at) => (
         <li key={at}>
           <b className="med tn">
-            <Utc at={at} as="minute" /> UTC
+            <time dateTime={at}>
+              {utcMinute(times.zone.toLocal(Date.parse(at)))} {times.zoneName(at)}
+            </time>
           </b>
           <span className="t3">
-            <Utc at={at} as="day" />
+            <Time at={at} as="day" />
           </span>
           <span className="t2 fs12">
             <Until at={at} />
           </span>
-          {table.timeZone !== "UTC" && <span className="t3 fs12">{localTime(at, table.timeZone)}</span>}
+          {table.timeZone !== times.timeZone && (
+            <span className="t3 fs12">{localTime(at, table.timeZone)}</span>
+          )}
         </li>
       ))}
     </ol>

@@ -1,6 +1,6 @@
+import { createZone } from "#core/kernel/zone.ts";
 import { ruleNames } from "./names.ts";
 import { type Candidate, type Periodic, periodOf, type Rules } from "./plan.ts";
-import { createZone } from "./zone.ts";
 
 const units: Record<Periodic, string> = {
   hourly: "hour",

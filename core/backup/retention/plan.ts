@@ -1,6 +1,7 @@
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { createZone, type Zone } from "#core/kernel/zone.ts";
+import { monthBegin, monthOf } from "./months.ts";
 import { type GuardName, type RuleName, ruleNames } from "./names.ts";
-import { createZone, monthBegin, monthOf, type Zone } from "./zone.ts";
 
 export type Rules = Record<RuleName, number> & { leastDays: number; timeZone: string };
 

@@ -1,8 +1,8 @@
 import { runsUntil, type Timetable } from "#core/kernel/cron.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { createZone } from "#core/kernel/zone.ts";
 import { type RuleName, ruleNames } from "./names.ts";
 import { type Candidate, plan, type Rules } from "./plan.ts";
-import { createZone } from "./zone.ts";
 
 const quarterMs = 15 * minuteMs;
 

@@ -1,5 +1,6 @@
 import { utcDayKey, utcShort } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
+import type { Zone } from "#core/kernel/zone.ts";
 import type { TimelineRow } from "./contract.ts";
 import { say } from "./phrase.ts";
 import { row } from "./timeline-rows.ts";
@@ -27,10 +28,15 @@ export function fold(
   rows: readonly TimelineRow[],
   isRoutine: (one: TimelineRow) => boolean,
   nowMs: number,
+  zone: Zone,
 ): Folded[] {
   const groupOf = (one: TimelineRow): string | null =>
     isRoutine(one)
-      ? JSON.stringify([utcDayKey(one.at), one.kind, one.kind === "failed" && one.detail])
+      ? JSON.stringify([
+          utcDayKey(zone.toLocal(Date.parse(one.at))),
+          one.kind,
+          one.kind === "failed" && one.detail,
+        ])
       : null;
   const runs: { group: string | null; rows: [TimelineRow, ...TimelineRow[]] }[] = [];
   for (const one of rows) {

@@ -13,6 +13,8 @@ export const timelineInput = datacenterRef.extend({
   key: z.string().max(2_000).optional(),
   /** The `nextCursor` or `earlierCursor` of another page, or the `cursor` of a folded row. */
   cursor: z.string().max(300).optional(),
+  /** A folded row ends with the day in this zone, or in UTC if the zone is missing or unknown. Times stay in UTC. */
+  timeZone: z.string().trim().max(100).optional(),
   limit: z.coerce.number().int().min(1).max(timelineRowsMax).default(50),
 });
 export type TimelineInput = z.input<typeof timelineInput>;

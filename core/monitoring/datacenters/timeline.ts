@@ -10,6 +10,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { createZone, usableZone, type Zone } from "#core/kernel/zone.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { firstRows, fold, type Position, readCursor, toCursor } from "./fold.ts";
@@ -122,7 +123,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     dc: Datacenter,
     at: Position,
     limit: number,
-    now: { latestId?: string | undefined; losses: Loss[] },
+    now: { latestId?: string | undefined; losses: Loss[]; zone: Zone },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
     const { period, snapshots, changes, next } = await scan(dc, wanted);
@@ -130,7 +131,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
       changes.map((one) => [one.snapshotId, one.kinds.find(({ kind }) => kind === "kv")?.after ?? 0]),
     );
     const own = snapshots.map((one) => snapshotRow(one, keys.get(one.id) ?? null, one.id === now.latestId));
-    if (at.isUnfolded) return { period, all: fold(own, () => false, clock.nowMs()) };
+    if (at.isUnfolded) return { period, all: fold(own, () => false, clock.nowMs(), now.zone) };
 
     const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
     const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
@@ -157,7 +158,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
         .filter((one) => isAutomatic(one) && isCompared(one) && !shown.has(one.id))
         .map(({ id }) => id),
     );
-    return { period, all: fold(rows, ({ id }) => folded.has(id), clock.nowMs()) };
+    return { period, all: fold(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };
   }
 
   /** @param latest the latest good snapshot, or a later copy that was found */
@@ -178,7 +179,8 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
       Math.min(since.getTime(), ...offered.map(({ takenAt }) => Date.parse(takenAt))),
     );
     const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
-    const { period, all } = await rowsAt(input, at, limit, { latestId: latest?.id, losses: open });
+    const zone = createZone(usableZone(input.timeZone));
+    const { period, all } = await rowsAt(input, at, limit, { latestId: latest?.id, losses: open, zone });
     const page = firstRows(all, limit);
     const untilMs = (page.length < all.length ? page.at(-1)?.oldestMs : undefined) ?? period.from.getTime();
     const hasMore = untilMs > at.fromMs;

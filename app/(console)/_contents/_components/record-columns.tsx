@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { portWords } from "#core/engine/archive/contract.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
@@ -42,7 +42,7 @@ const time = (head: string, ...path: string[]): Column => ({
   head,
   cell: (fields) => {
     const at = momentAt(fields, ...path);
-    return at === null ? nothing : <Utc at={at} />;
+    return at === null ? nothing : <Time at={at} />;
   },
 });
 const yes = (head: string, ...path: string[]): Column => ({

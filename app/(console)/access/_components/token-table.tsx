@@ -5,7 +5,7 @@ import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import { Ago, Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Ago, Time, useNow } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { endsSoon, isOver } from "../_lib/token-words.ts";
@@ -79,7 +79,7 @@ function Expires({ token }: { token: TokenView }) {
   if (token.expiresAt === null) return <span className="t3">never</span>;
   return (
     <span className={endsSoon(token, now) ? "c-warn med" : undefined}>
-      <Utc at={token.expiresAt} as="day" />
+      <Time at={token.expiresAt} as="day" />
       {endsSoon(token, now) && <span className="sr-only">, soon</span>}
     </span>
   );

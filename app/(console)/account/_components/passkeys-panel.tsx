@@ -8,7 +8,7 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { AccountView, PasskeyView } from "#core/platform/access/contract.ts";
 import { passkeysQuery } from "../queries.ts";
 import css from "./account.module.css";
@@ -99,7 +99,7 @@ function PasskeyLine({ passkey, onAct }: LineProps) {
         <span className="t3 fs12">
           {passkey.createdAt !== null && (
             <>
-              added <Utc at={passkey.createdAt} as="day" />
+              added <Time at={passkey.createdAt} as="day" />
               {passkey.synced && ", "}
             </>
           )}

@@ -11,7 +11,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import { Ago, Utc } from "#app/_ui/text/time.tsx";
+import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { countOf } from "#core/kernel/words.ts";
 import type { SessionView } from "#core/platform/access/contract.ts";
 import { agentWords } from "../_lib/agent-words.ts";
@@ -82,7 +82,7 @@ const columns: readonly Column<SessionView>[] = [
   {
     head: "Since",
     className: "tn",
-    cell: ({ startedAt }) => <Utc at={startedAt} as="short" />,
+    cell: ({ startedAt }) => <Time at={startedAt} as="short" />,
     sortBy: ({ startedAt }) => startedAt,
     sortFirst: "descending",
   },
@@ -93,7 +93,7 @@ const columns: readonly Column<SessionView>[] = [
     sortBy: ({ current, lastSeenAt }) => (current ? Number.POSITIVE_INFINITY : Date.parse(lastSeenAt)),
     sortFirst: "descending",
   },
-  { head: "Expires", className: "tn t2", cell: ({ expiresAt }) => <Utc at={expiresAt} as="short" /> },
+  { head: "Expires", className: "tn t2", cell: ({ expiresAt }) => <Time at={expiresAt} as="short" /> },
 ];
 
 function Sessions({ rows, ...acts }: Acts & { rows: readonly SessionView[] }) {

@@ -25,7 +25,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { ChannelView } from "#core/monitoring/alerts/contract.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { deliveryState, scopeWords } from "../_lib/channel-words.ts";
@@ -151,7 +151,7 @@ function Last({ last }: Pick<ChannelView, "last">) {
       word={
         <>
           {last.state === "sent" && last.text === null ? <span className="sr-only">{word}</span> : word}{" "}
-          <Utc at={last.at} as="short" />
+          <Time at={last.at} as="short" />
         </>
       }
     />

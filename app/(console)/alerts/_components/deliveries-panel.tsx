@@ -4,7 +4,7 @@ import { stateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import type { Column } from "#app/_ui/table/column.ts";
-import { Ago, Utc } from "#app/_ui/text/time.tsx";
+import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { countOf } from "#core/kernel/words.ts";
 import type { DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { deliveryState } from "../_lib/channel-words.ts";
@@ -43,7 +43,7 @@ const columns: readonly Column<Delivery>[] = [
     phone: "side",
     cell: ({ at }) => (
       <>
-        <Utc at={at} as="short" /> <Ago at={at} className="t3" />
+        <Time at={at} as="short" /> <Ago at={at} className="t3" />
       </>
     ),
   },

@@ -7,8 +7,8 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { ShortTimes } from "#app/_ui/text/short-times.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { topicHref } from "#core/kernel/manual.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -38,21 +38,21 @@ export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
             <StateText state={alert.severity} />
             <div>
               <b className="med">
-                <ShortTimes text={shortTitle(alert)} />
+                <LocalTimes text={shortTitle(alert)} />
               </b>
               <small>
-                <ShortTimes text={alert.detail} />{" "}
+                <LocalTimes text={alert.detail} />{" "}
                 <ManualLink href={topicHref("alert", alert.condition)} about={alert.title} />
               </small>
             </div>
             <div>
-              since <Utc at={alert.since} as="short" />
+              since <Time at={alert.since} as="short" />
               <small>
                 {alert.silence === null ? (
                   <Told alert={alert} />
                 ) : (
                   <>
-                    silenced until <Utc at={alert.silence.endsAt} as="short" />
+                    silenced until <Time at={alert.silence.endsAt} as="short" />
                   </>
                 )}
               </small>
@@ -83,7 +83,7 @@ function Told({ alert: { told } }: { alert: AlertView }) {
     <>
       {latest !== undefined && (
         <>
-          {sent.map(({ channelName }) => channelName).join(", ")} at <Utc at={latest} as="short" />
+          {sent.map(({ channelName }) => channelName).join(", ")} at <Time at={latest} as="short" />
         </>
       )}
       {missed.length > 0 && (

@@ -2,8 +2,8 @@
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { ShortTimes } from "#app/_ui/text/short-times.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import css from "./alerts.module.css";
 
@@ -22,14 +22,14 @@ export function ResolvedPanel({ alerts }: { alerts: readonly AlertView[] }) {
             <StateText state="done" word="Resolved" />
             <div>
               <b className="med">
-                <ShortTimes text={shortTitle(alert)} />
+                <LocalTimes text={shortTitle(alert)} />
               </b>
               <small>
-                <ShortTimes text={alert.detail} />
+                <LocalTimes text={alert.detail} />
               </small>
             </div>
             <span className="tn t3">
-              <Utc at={alert.since} as="short" /> to <Utc at={alert.endedAt} as="short" />
+              <Time at={alert.since} as="short" /> to <Time at={alert.endedAt} as="short" />
             </span>
           </li>
         ))}

@@ -8,10 +8,10 @@ import { useMay } from "#app/_client/viewer.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import { Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
+import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import { utcDayKey } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {
@@ -21,7 +21,6 @@ import {
   scopeChoices,
   scopeOfAlerts,
 } from "../_lib/silence-choices.ts";
-import { parseStart } from "../_lib/silence-start.ts";
 import { createSilence } from "../actions.ts";
 import css from "./alerts.module.css";
 
@@ -51,11 +50,14 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
     onClose();
   });
   const scope = choices.find((one) => one.label === label)?.scope;
-  const startsAt = start.trim() === "" ? undefined : parseStart(start);
-  const example = `${utcDayKey(nowMs)} 22:00`;
+  const times = useTimes();
+  const typed = parseTypedTime(start, times, "future");
+  const startsAt = typed.kind === "time" ? new Date(typed.atMs).toISOString() : null;
+  const example = `${times.dayKey(nowMs)} 22:00`;
   const lacks = [
     scope === undefined && "Select what to silence",
-    startsAt === null && `Enter a start like ${example}`,
+    typed.kind === "skipped" && "The clocks skip this time. Enter another start",
+    startsAt === null && start.trim() !== "" && `Enter a start like ${example}`,
     reason.trim() === "" && "Enter a reason",
   ];
   return (
@@ -70,11 +72,10 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
       hint={
         <>
           Until{" "}
-          <Utc
+          <Time
             at={new Date((startsAt ? Date.parse(startsAt) : nowMs) + minutes * minuteMs).toISOString()}
             as="short"
-          />{" "}
-          UTC
+          />
         </>
       }
       onAct={() => save.mutate({ ...scope, ...(startsAt ? { startsAt } : {}), minutes, reason })}
@@ -90,7 +91,7 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
       />
       <div className={css.two}>
         <TextInput
-          label="Start (UTC)"
+          label={`Start (${times.city})`}
           placeholder={`Now, or ${example}`}
           maxLength={40}
           value={start}

@@ -6,7 +6,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { covers, type Scope } from "#core/kernel/permission.ts";
 import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
 import { endSilence } from "../actions.ts";
@@ -39,12 +39,12 @@ function SilenceNote({ silence }: { silence: SilenceView }) {
           <>
             {isPlanned ? (
               <>
-                Silence planned from <Utc at={startsAt} as="short" />
+                Silence planned from <Time at={startsAt} as="short" />
               </>
             ) : (
               "Silenced"
             )}{" "}
-            until <Utc at={endsAt} as="short" />: {scope}.
+            until <Time at={endsAt} as="short" />: {scope}.
           </>
         }
         action={mayEnd ? button : undefined}

@@ -8,7 +8,7 @@ import { stateSpec } from "#app/_ui/status/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { countOf } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { worstFirst } from "#core/monitoring/channels/names.ts";
@@ -87,7 +87,7 @@ function Last({ last }: Pick<Watched, "last">) {
   if (last.endedAt === null) return <b className="med">now{suffix}</b>;
   return (
     <span className="t3">
-      <Utc at={last.since} as="short" />
+      <Time at={last.since} as="short" />
       {suffix}
     </span>
   );

@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IconLink, IconLinkOff, IconLoader2 } from "@tabler/icons-react";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatDigest, formatNumber } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { countOf } from "#core/kernel/words.ts";
 import type { BrokenEntry, ChainReport } from "#core/platform/audit/contract.ts";
 import css from "./audit-head.module.css";
@@ -55,7 +55,7 @@ export function ChainFacts({ report }: { report: ChainReport }) {
           head <span className="mono">{formatDigest(head)}</span>,{" "}
         </>
       )}
-      verified <Utc at={report.checkedAt} />
+      verified <Time at={report.checkedAt} />
       {durationMs >= 1_000 && ` in ${formatNumber(Math.round(durationMs / 1_000))} s`}
       {anchors.checked > 0 && `, ${countOf(anchors.checked, "anchor")}`}
       {archivedThrough !== null && `, archived up to entry ${formatNumber(archivedThrough)}`}

@@ -5,8 +5,8 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { utcDayHeading, utcTime } from "#app/_ui/text/format-time.ts";
-import { Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
 import { editText } from "#core/platform/audit/names.ts";
 import { groupByDay } from "../_lib/days.ts";
@@ -25,17 +25,17 @@ type Props = {
 
 /** Grouped by day, so that the cells only need the time. */
 export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
-  const now = useNow(60_000);
-  const columns = useMemo(() => columnsOf(onOpen), [onOpen]);
+  const times = useTimes();
+  const columns = useMemo(() => columnsOf(onOpen, times), [onOpen, times]);
   return (
     <DataTable
       label="Audit log entries"
       density="compact"
       columns={columns}
       stale={stale}
-      groups={groupByDay(rows).map(({ day, rows }) => ({
+      groups={groupByDay(rows, times).map(({ day, rows }) => ({
         key: day,
-        head: <b>{utcDayHeading(day, now)}</b>,
+        head: <b>{times.dayHeading(rows[0]?.at)}</b>,
         rows,
       }))}
       rowKey={({ entry }) => entry}
@@ -44,7 +44,7 @@ export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
   );
 }
 
-const columnsOf = (onOpen: Props["onOpen"]): Column<AuditRow>[] => [
+const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] => [
   {
     head: "Entry",
     phone: "fact",
@@ -54,13 +54,18 @@ const columnsOf = (onOpen: Props["onOpen"]): Column<AuditRow>[] => [
         entry={entry}
         onOpen={onOpen}
         className={css.open}
-        label={`Entry ${formatNumber(entry)}, ${action} at ${utcTime(at)}`}
+        label={`Entry ${formatNumber(entry)}, ${action} at ${times.exact(at)}`}
       >
         {formatNumber(entry)}
       </EntryLink>
     ),
   },
-  { head: "Time (UTC)", phone: "value", sorted: "descending", cell: ({ at }) => <Utc at={at} as="time" /> },
+  {
+    head: `Time (${times.city})`,
+    phone: "value",
+    sorted: "descending",
+    cell: ({ at }) => <Time at={at} as="time" />,
+  },
   {
     head: "What happened",
     phone: "title",

@@ -1,16 +1,22 @@
-import { lastDayMs, type TimeRange } from "#app/_ui/text/time-range.ts";
+import { isDayStart, type TimeRange } from "#app/_ui/text/time-range.ts";
+import type { Times } from "#app/_ui/text/times.ts";
+import { utcDayKey } from "#core/kernel/time-words.ts";
 
-const dayOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
-
-/** The days of the time filter for a report, without those before the installation. */
+/**
+ * The days of the time filter for a report, without those before the installation. A report has UTC days. Whole days of
+ * the page's zone keep their dates, so that a quarter stays that quarter.
+ */
 export function filteredDays(
   filter: TimeRange | null,
   installedAt: string | null,
+  times: Times,
 ): { from?: string; to?: string } {
   if (filter === null) return {};
-  const lastMs = lastDayMs(filter) ?? null;
-  const installed = installedAt?.slice(0, 10) ?? "";
-  const to = lastMs === null ? null : dayOf(lastMs);
-  const isEarly = installed > dayOf(filter.fromMs) && installed <= (to ?? installed);
-  return { from: isEarly ? installed : dayOf(filter.fromMs), ...(to === null ? {} : { to }) };
+  const dayOf = (ms: number, backMs: number) =>
+    (isDayStart(ms, times) ? times.dayKey : utcDayKey)(ms - backMs);
+  const installed = utcDayKey(installedAt);
+  const to = filter.toMs === null ? "" : dayOf(filter.toMs, 1);
+  const asked = filter.fromMs === null ? "" : dayOf(filter.fromMs, 0);
+  const from = installed > asked && installed <= (to || installed) ? installed : asked;
+  return { ...(from === "" ? {} : { from }), ...(to === "" ? {} : { to }) };
 }

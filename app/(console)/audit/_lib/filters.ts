@@ -1,4 +1,5 @@
 import { fieldParam, numberParam, oneOf, textParam } from "#app/_client/url-params.ts";
+import { rangeInput } from "#app/_ui/text/time-range.ts";
 import type { AuditListInput, AuditOutcome, ExportInput } from "#core/platform/audit/contract.ts";
 import { actorKinds } from "#core/platform/audit/names.ts";
 import { parseTime } from "./time-range.ts";
@@ -71,8 +72,7 @@ export function toFilterInput(filters: AuditFilters, nowMs: number): Omit<Export
     ...(filters.kind === null ? {} : { actorKind: filters.kind }),
     ...(filters.action === null ? {} : { action: filters.action }),
     ...(filters.outcome === null ? {} : { outcome: filters.outcome }),
-    ...(range === null ? {} : { from: new Date(range.fromMs).toISOString() }),
-    ...(range === null || range.toMs === null ? {} : { to: new Date(range.toMs).toISOString() }),
+    ...rangeInput(range),
     ...(filters.target === null ? {} : { targetId: filters.target }),
     ...(filters.snapshot === null ? {} : { snapshotId: filters.snapshot }),
     ...(filters.correlation === null ? {} : { correlationId: filters.correlation }),

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { lastDayMs } from "#app/_ui/text/time-range.ts";
 import { parseTime, timePresets, timeStepMs } from "./time-range.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
@@ -26,7 +25,6 @@ describe("two days", () => {
     const range = parseTime("2026-07-09..2026-07-10", now);
     expect(iso(range?.fromMs)).toBe("2026-07-09T00:00:00.000Z");
     expect(iso(range?.toMs)).toBe("2026-07-11T00:00:00.000Z");
-    expect(iso(range === null ? null : lastDayMs(range))).toBe("2026-07-10T00:00:00.000Z");
   });
 
   it("that can't be read mean any time", () => {

@@ -1,7 +1,7 @@
-import { parseDays, type TimeRange } from "#app/_ui/text/time-range.ts";
+import { readRange, type TimeRange } from "#app/_ui/text/time-range.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 
-/** The period in the URL: `24h`, or two UTC days, `2026-07-09..2026-07-23`. */
+/** The period in the URL: `24h`, or what `readRange` reads. */
 export const timePresets = [
   { value: "1h", hours: 1, label: "last hour" },
   { value: "24h", hours: 24, label: "last 24 h" },
@@ -20,5 +20,5 @@ export function parseTime(text: string | null, nowMs: number): TimeRange | null 
   if (preset !== undefined) {
     return { fromMs: Math.floor(nowMs / timeStepMs) * timeStepMs - preset.hours * hourMs, toMs: null };
   }
-  return parseDays(text);
+  return readRange(text);
 }

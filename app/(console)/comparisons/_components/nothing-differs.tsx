@@ -5,7 +5,7 @@ import { useQueries } from "@tanstack/react-query";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { hiddenChurn } from "../_lib/kinds.ts";
@@ -32,7 +32,7 @@ export function NothingDiffers({ comparison, onChange }: { comparison: Compariso
       >
         {takenAt !== null && (
           <>
-            Nothing has changed since <Utc at={takenAt} as="short" /> UTC.{" "}
+            Nothing has changed since <Time at={takenAt} as="short" />.{" "}
           </>
         )}
         {formatNumber(same)} {same === 1 ? "record is" : "records are"} identical in A and B.{" "}

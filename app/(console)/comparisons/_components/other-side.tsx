@@ -12,7 +12,8 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Ago, useNow } from "#app/_ui/text/time.tsx";
+import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { live } from "../_lib/params.ts";
 import { type Side, sideFacts, sideName, toSide } from "../_lib/side-words.ts";
@@ -29,7 +30,7 @@ const shownRows = 8;
 
 /** One side is selected. Suggests the latest other snapshots of its datacenter. The earlier one becomes A. */
 export function OtherSide({ a, b, known, onPick }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const chosen = a ?? b;
   const list = useQuery({
     ...othersQuery(known?.datacenter ?? null),
@@ -45,7 +46,7 @@ export function OtherSide({ a, b, known, onPick }: Props) {
     <Panel>
       <PanelHeader
         title="Compare with"
-        {...(known === null ? {} : { sub: `${sideName(known, now)} is selected` })}
+        {...(known === null ? {} : { sub: `${sideName(known, times)} is selected` })}
         actions={a !== null && <LiveButton known={known} onClick={() => onPick(a, live)} />}
       />
       {list.data === undefined && <SkeletonList rows={6} />}
@@ -59,7 +60,7 @@ export function OtherSide({ a, b, known, onPick }: Props) {
       {rows.length > 0 && (
         <DataTable
           label="Snapshots to compare with"
-          columns={columnsOf(now)}
+          columns={columnsOf(times)}
           rows={rows.slice(0, shownRows)}
           rowKey={({ id }) => id}
           narrow
@@ -88,7 +89,7 @@ function LiveButton({ known, onClick }: { known: Side | null; onClick: () => voi
   );
 }
 
-const columnsOf = (now: number): Column<SnapshotRow>[] => [
+const columnsOf = (times: Times): Column<SnapshotRow>[] => [
   { head: "State", phone: "hidden", cell: ({ state }) => <StateText state={state} /> },
   {
     head: "Snapshot",
@@ -96,7 +97,7 @@ const columnsOf = (now: number): Column<SnapshotRow>[] => [
     className: "tn",
     cell: (row) => (
       <>
-        <b className="med">{sideName(toSide(row), now)}</b>{" "}
+        <b className="med">{sideName(toSide(row), times)}</b>{" "}
         <Ago at={row.takenAt} className="t3" suffix=" ago" />
       </>
     ),

@@ -8,7 +8,7 @@ import { Tip } from "#app/_ui/popups/tip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import { type CompareParams, live } from "../_lib/params.ts";
 import { type Side, sideFacts, sideName } from "../_lib/side-words.ts";
 import classes from "./side-cards.module.css";
@@ -113,7 +113,7 @@ function SideCard({ name, chosen, own, other, running, onPick }: CardProps) {
 }
 
 function Face({ name, chosen, own, other, running }: Omit<CardProps, "onPick">) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const { side } = own;
   if (side === null) {
     return (
@@ -133,7 +133,7 @@ function Face({ name, chosen, own, other, running }: Omit<CardProps, "onPick">) 
     <>
       <span className="stack grow">
         <span className={classes.first}>
-          <b className="med nowrap trunc">{sideName(side, now)}</b>
+          <b className="med nowrap trunc">{sideName(side, times)}</b>
           {side.raftIndex !== null && (
             <span className="t2 tn nowrap trunc">index {formatNumber(side.raftIndex)}</span>
           )}

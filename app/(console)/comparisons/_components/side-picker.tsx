@@ -11,7 +11,7 @@ import popup from "#app/_ui/popups/popup.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { snapshotState, stateSpec } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { live as liveChoice } from "../_lib/params.ts";
@@ -46,9 +46,9 @@ export function SidePicker({ name, chosen, other, live, onPick }: Props) {
     }),
     placeholderData: keepPreviousData,
   });
-  const now = useNow(60_000);
+  const times = useTimes();
   const rows = (list.data?.rows ?? []).filter(
-    (row) => isKept(row) && (!isTime || sideName(toSide(row), now).toLowerCase().includes(q.toLowerCase())),
+    (row) => isKept(row) && (!isTime || sideName(toSide(row), times).toLowerCase().includes(q.toLowerCase())),
   );
   // The field is rendered after its popup, which therefore can't focus it.
   const field = useRef<HTMLInputElement>(null);
@@ -100,7 +100,7 @@ export function SidePicker({ name, chosen, other, live, onPick }: Props) {
 type ChoiceProps = { row: SnapshotRow; checked: boolean; taken: boolean; onPick: (id: string) => void };
 
 function Choice({ row, checked, taken, onPick }: ChoiceProps) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const side = toSide(row);
   const why = taken
     ? "already selected"
@@ -120,7 +120,7 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
       <StateIcon state={snapshotState(row)} label={stateSpec(snapshotState(row)).word} />
       <span className="stack grow">
         <span className={classes.first}>
-          <span className="med trunc">{sideName(side, now)}</span>
+          <span className="med trunc">{sideName(side, times)}</span>
           <span className="t3 fs12 tn nowrap">
             {why ?? (row.raftIndex === null ? "" : `index ${formatNumber(row.raftIndex)}`)}
           </span>

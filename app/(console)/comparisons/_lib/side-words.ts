@@ -1,7 +1,7 @@
 import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
 import { formatAge, formatBytes, formatBytesChange, formatChange } from "#app/_ui/text/format.ts";
-import { utcShort, utcTime } from "#app/_ui/text/format-time.ts";
 import { datacenterOf, sourceWords } from "#app/_ui/text/snapshot-name.ts";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 
@@ -27,10 +27,10 @@ export function toSide(row: SnapshotRow | SnapshotDetail): Side {
 }
 
 /** `dc1, 00:02:11`, with the date unless it is today; `dc1, now` for a live cluster that hasn't been read yet. */
-export function sideName(side: Pick<Side, "clusterName" | "datacenter" | "takenAt">, now: number): string {
+export function sideName(side: Pick<Side, "clusterName" | "datacenter" | "takenAt">, times: Times): string {
   const datacenter = datacenterOf(side);
   if (side.takenAt === null) return `${datacenter}, now`;
-  return `${datacenter}, ${utcShort(side.takenAt, now, utcTime)}`;
+  return `${datacenter}, ${times.exact(side.takenAt)}`;
 }
 
 /** `Manual by ops-primary, before checkout cutover, 212.4 MB, +2.5 MB against A` */

@@ -4,6 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
+import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { SilenceButton, SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
@@ -26,7 +27,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
     return <NotLoaded title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
   const { verdict } = page;
   return (
-    <>
+    <WrittenAt value={dataUpdatedAt}>
       <Crumbs
         items={[{ label: "Overview", href: "/" }, { label: `${page.datacenter} in ${page.clusterName}` }]}
       />
@@ -54,6 +55,6 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
       <FiveFacts row={page} />
       <TimelineAndPick page={page} dc={dc} />
       <TakeHost />
-    </>
+    </WrittenAt>
   );
 }

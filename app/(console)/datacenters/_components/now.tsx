@@ -4,6 +4,8 @@ import { isContactLoud } from "#app/_client/snapshot-facts.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
+import { markUtc } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { countOf } from "#core/kernel/words.ts";
@@ -27,7 +29,9 @@ export function Now({ now: { title, detail, checkedAt, keys, healthText, servers
   return (
     <Row>
       <span className={css.text}>
-        <b className="med">{title}</b>{" "}
+        <b className="med">
+          <LocalTimes text={markUtc(title)} />
+        </b>{" "}
         {checkedAt !== null && (
           <span className={`nowrap ${css.detail}`}>
             as of <Ago at={checkedAt} suffix=" ago" />
@@ -78,7 +82,7 @@ export function KeyNow({ found: { text, similar }, onFind }: KeyProps) {
   return (
     <Row>
       <b className={`med ${css.text}`} role="status">
-        {text}
+        <LocalTimes text={markUtc(text)} />
       </b>
       {similar.length > 0 && (
         <ul className={css.below} aria-label="Similar names">

@@ -7,6 +7,7 @@ import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
+import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { onlyDatacenter } from "../_lib/only-datacenter.ts";
 import { NotLoaded } from "./not-loaded.tsx";
 
@@ -30,7 +31,7 @@ export function Overview({ demo }: { demo: string | null }) {
   const only = onlyDatacenter(list);
   const waiting = <NotLoaded title="Overview" error={null} onRetry={refetch} />;
   return (
-    <>
+    <WrittenAt value={dataUpdatedAt}>
       {only === null && error !== null && <StaleBanner error={error} at={dataUpdatedAt} />}
       <LazyContent fallback={waiting}>
         {only === null ? (
@@ -39,6 +40,6 @@ export function Overview({ demo }: { demo: string | null }) {
           <DatacenterView dc={only} demo={demo} />
         )}
       </LazyContent>
-    </>
+    </WrittenAt>
   );
 }

@@ -1,3 +1,4 @@
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 
@@ -5,6 +6,10 @@ import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 export function PhraseText({ phrase }: { phrase: Phrase }) {
   return phrase.map(({ text, isName }, at) =>
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity
-    isName ? <KeyName key={at} text={text} charsMax={80} className="" /> : text,
+    isName ? (
+      <KeyName key={at} text={text} charsMax={80} className="" />
+    ) : (
+      <LocalTimes key={at} text={text} />
+    ),
   );
 }

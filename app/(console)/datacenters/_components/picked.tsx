@@ -9,8 +9,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
-import { utcShort, utcTime } from "#app/_ui/text/format-time.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -36,14 +35,14 @@ type Props = {
 
 /** What a restore of the picked snapshot would do. */
 export function Picked({ health, dc, id, url, focus, onKeep, onSteps }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const { data, error, isPlaceholderData } = useQuery(pickQuery(dc, id, url));
   const row = data?.snapshot;
   return (
     // While another snapshot loads, the buttons would still restore the previous one.
     <section aria-label="Picked snapshot" className={css.picked} inert={isPlaceholderData}>
       <header className={split.tools}>
-        <h2>{row === undefined ? "Snapshot" : `Snapshot of ${utcShort(row.takenAt, now, utcTime)}`}</h2>
+        <h2>{row === undefined ? "Snapshot" : `Snapshot of ${times.exact(row.takenAt)}`}</h2>
         {onSteps !== null && (
           <Button {...looks.link} onClick={onSteps}>
             Next steps

@@ -5,6 +5,7 @@ import { useRef } from "react";
 import { datacenterParams, timelineHref } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { BothSnapshots } from "#app/_ui/restores/both-snapshots.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { focusOf } from "../_lib/picked-focus.ts";
@@ -18,7 +19,7 @@ import { Timeline } from "./timeline.tsx";
 /** The timeline, and beside it the picked snapshot or the steps for a lost leader. The address has their state. */
 export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
   const [url, setUrl] = useUrlState(datacenterParams);
-  const list = useInfiniteQuery(timelineQuery(dc, url));
+  const list = useInfiniteQuery(timelineQuery(dc, url, useTimes().timeZone));
   const side = useRef<HTMLDivElement>(null);
   const pages = list.isPlaceholderData ? [] : (list.data?.pages ?? []);
   const pickedId = pickedIdOf(url, page, pages[0]);

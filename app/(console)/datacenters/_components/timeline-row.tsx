@@ -17,8 +17,9 @@ import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { utcTime } from "#app/_ui/text/format-time.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
+import { markUtc } from "#app/_ui/text/server-times.ts";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import { contactWords } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -50,6 +51,7 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
 };
 
 export function Row({ row, view }: Props) {
+  const times = useTimes();
   const { snapshot, snapshotId } = row;
   if (snapshot === null || snapshotId === null) return <EventRow row={row} view={view} />;
   const isPicked = snapshotId === view.pickedId;
@@ -60,12 +62,12 @@ export function Row({ row, view }: Props) {
         data-picked={isPicked || undefined}
         onPointerUp={({ button }) => button === 0 && view.onPick(snapshotId, true)}
       >
-        <Utc at={row.at} as="minute" />
+        <Time at={row.at} as="minute" />
         <span className={css.mark}>
           <input
             type="radio"
             name="snapshot"
-            aria-description={`Taken at ${utcTime(row.at)}`}
+            aria-description={`Taken at ${times.exact(row.at)}`}
             checked={isPicked}
             onChange={() => view.onPick(snapshotId, false)}
           />
@@ -85,7 +87,10 @@ export function Row({ row, view }: Props) {
 function EventRow({ row, view }: Props) {
   const { snapshotId, href, action } = row;
   const Picture = icons[row.kind] ?? IconX;
-  const title = <PhraseText phrase={row.title} />;
+  const phrase = row.title.map((part) => (part.isName ? part : { ...part, text: markUtc(part.text) }));
+  const title = <PhraseText phrase={phrase} />;
+  // The other details have notes and reasons, which users wrote.
+  const hasServerTimes = row.kind === "alert" || row.kind === "failed";
   const rowId = row.kind === "loss" || row.focus !== undefined ? row.id : null;
   // The history of a key has no rows of snapshots, so its oldest row stands for one.
   const isPicked =
@@ -93,7 +98,7 @@ function EventRow({ row, view }: Props) {
   const pick = (event: MouseEvent) => snapshotId !== null && view.onPick(snapshotId, event.detail > 0, rowId);
   return (
     <li className={css.row} data-tone={row.tone} data-picked={isPicked || undefined}>
-      {row.hasTime ? <Utc at={row.at} as="minute" /> : <span />}
+      {row.hasTime ? <Time at={row.at} as="minute" /> : <span />}
       <span className={css.mark}>
         <Picture size={12} stroke={2.4} className={css.sign} aria-hidden />
       </span>
@@ -105,7 +110,9 @@ function EventRow({ row, view }: Props) {
             {title}
           </button>
         )}{" "}
-        <span className={css.detail}>{row.detail}</span>
+        <span className={css.detail}>
+          {hasServerTimes ? <LocalTimes text={markUtc(row.detail)} /> : row.detail}
+        </span>
       </span>
       <span className={css.end} data-wide={action !== null || undefined}>
         {action !== null && <ActionButton action={action} dc={view.dc} look="link" />}
@@ -113,7 +120,7 @@ function EventRow({ row, view }: Props) {
           <Link
             className={css.open}
             href={href}
-            aria-label={`Open: ${row.title.map(({ text }) => text).join("")}`}
+            aria-label={`Open: ${phrase.map(({ text }) => text).join("")}`}
           >
             Open
           </Link>

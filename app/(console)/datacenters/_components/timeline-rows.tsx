@@ -4,8 +4,7 @@ import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { Fragment, useState } from "react";
 import { errorText } from "#app/_ui/status/error-panel.tsx";
-import { utcDay, utcDayKey } from "#app/_ui/text/format-time.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { timelineQuery } from "../queries.ts";
 import { PhraseText } from "./phrase-text.tsx";
@@ -21,11 +20,11 @@ type Props = {
 
 /** Rows with a heading before each earlier day. */
 export function TimelineRows({ rows, view, after }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   return rows.map((row, at) => (
     <Fragment key={row.id}>
-      {utcDayKey(row.at) !== utcDayKey(rows[at - 1]?.at ?? after ?? now) && (
-        <li className={css.day}>{utcDay(row.at, now)}</li>
+      {times.dayKey(row.at) !== times.dayKey(rows[at - 1]?.at ?? after ?? times.now) && (
+        <li className={css.day}>{times.dayHeading(row.at)}</li>
       )}
       {row.cursor === null ? (
         <Row row={row} view={view} />
@@ -38,8 +37,9 @@ export function TimelineRows({ rows, view, after }: Props) {
 
 /** Routine snapshots in one row. They are requested when the user opens it. */
 function Folded({ row, cursor, view }: { row: TimelineRow; cursor: string; view: TimelineView }) {
+  const { timeZone } = useTimes();
   const [isOpen, setOpen] = useState(false);
-  const list = useInfiniteQuery({ ...timelineQuery(view.dc, view.url, cursor), enabled: isOpen });
+  const list = useInfiniteQuery({ ...timelineQuery(view.dc, view.url, timeZone, cursor), enabled: isOpen });
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;
   return (
     <>

@@ -7,6 +7,8 @@ import { withQuery } from "#app/_client/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterPage, Timeline as TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import { looks } from "./action-button.tsx";
@@ -29,6 +31,7 @@ const periodWords = (period: string): string => period.replace(/(\d+)/, "$1 ");
 
 /** What happened in a datacenter, or to one of its keys, newest first. */
 export function Timeline({ page, list, view, onUrl }: Props) {
+  const times = useTimes();
   const { dc, url } = view;
   const since = url.since ?? periods[0];
   const pages = list.data?.pages ?? [];
@@ -38,6 +41,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
     <section className={split.line} aria-label="Timeline">
       <header className={split.tools}>
         <h2>Timeline</h2>
+        <span className="t3 fs12 nowrap">{times.zoneName(times.now)}</span>
         <FindKey name={url.key} onFind={find} />
         {url.key === "" && (
           <fieldset className={split.periods} aria-label="Period">
@@ -55,8 +59,11 @@ export function Timeline({ page, list, view, onUrl }: Props) {
         )}
       </header>
       <ol className={css.rows} aria-busy={list.isPlaceholderData}>
-        {first?.key == null ? <Now now={page.now} /> : <KeyNow found={first.key} onFind={find} />}
-        <TimelineRows rows={pages.flatMap(({ rows }) => rows)} view={view} />
+        {first?.key == null && <Now now={page.now} />}
+        <WrittenAt value={list.dataUpdatedAt}>
+          {first?.key != null && <KeyNow found={first.key} onFind={find} />}
+          <TimelineRows rows={pages.flatMap(({ rows }) => rows)} view={view} />
+        </WrittenAt>
       </ol>
       {list.isPending && <SkeletonList rows={8} height={32} />}
       {list.isError && <ErrorNote title="Could not load the timeline." error={list.error} />}

@@ -1,6 +1,7 @@
 import { IconAlertTriangle, IconCircleCheck, IconCircleX, IconHelpCircle } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import type { Tone } from "#core/monitoring/datacenters/contract.ts";
 import { toneOf } from "../_lib/tones.ts";
 import css from "./verdict.module.css";
@@ -21,7 +22,9 @@ export function VerdictHead({ tone, headline, sentence, children }: Props) {
       <Glyph tone={toneOf[tone]} icon={icons[tone]} size="lg" />
       <div className={css.words}>
         <h1 aria-live="polite">{headline}</h1>
-        <p className="t2">{sentence}</p>
+        <p className="t2">
+          <LocalTimes text={sentence} />
+        </p>
       </div>
       <div className={css.actions}>{children}</div>
     </section>

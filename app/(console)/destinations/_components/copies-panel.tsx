@@ -9,7 +9,7 @@ import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 import { copyState } from "../_lib/copy-words.ts";
 import { bringBack } from "../actions.ts";
@@ -67,12 +67,12 @@ const columns: readonly Column<Copy>[] = [
   {
     head: "Last verified",
     className: "tn",
-    cell: ({ checkedAt }) => checkedAt && <Utc at={checkedAt} as="short" />,
+    cell: ({ checkedAt }) => checkedAt && <Time at={checkedAt} as="short" />,
   },
 ];
 
 function Taken({ copy: { leftAt, snapshotId, takenAt } }: { copy: Copy }) {
-  const time = <Utc at={takenAt} as="short" />;
+  const time = <Time at={takenAt} as="short" />;
   if (leftAt !== null) return time;
   return (
     <Link href={`/snapshots/${snapshotId}`} prefetch={false} data-opens>

@@ -5,7 +5,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { copyState } from "../_lib/copy-words.ts";
@@ -42,7 +42,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
             <div className="grow">
               <b className="med">{datacenterName({ ...one, clusterId: null })}</b>{" "}
               {one.copies > 1 && `${countOf(one.copies, "snapshot")}, latest `}
-              <Utc at={one.takenAt} as="short" />{" "}
+              <Time at={one.takenAt} as="short" />{" "}
               <span className="t3">
                 in {destinations.find(({ id }) => id === one.destinationId)?.name}, {formatBytes(one.bytes)}
               </span>
@@ -50,7 +50,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
                 {one.text}{" "}
                 {one.nextTryAt !== null && (
                   <>
-                    Next try <Utc at={one.nextTryAt} as="short" />.
+                    Next try <Time at={one.nextTryAt} as="short" />.
                   </>
                 )}
               </small>

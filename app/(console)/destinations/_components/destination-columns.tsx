@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Time, useNow } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { heldWords } from "#core/backup/destinations/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -107,7 +107,7 @@ function LatestCopy({ destination: { copiedAt, hold } }: Props) {
     <span className="t3">none yet</span>
   ) : (
     <span className="tn">
-      <Utc at={copiedAt} as="short" />
+      <Time at={copiedAt} as="short" />
     </span>
   );
 }
@@ -134,7 +134,7 @@ function Protection({ destination }: Props) {
             "locked while retained"
           ) : (
             <>
-              locked until <Utc at={lockedUntil} as="day" />
+              locked until <Time at={lockedUntil} as="day" />
             </>
           )}
         </small>

@@ -2,8 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
-import { utcDay } from "#app/_ui/text/format-time.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import { firstLock } from "#core/backup/destinations/names.ts";
 import type { KeepRules, RetentionList } from "#core/backup/retention/contract.ts";
 import { retentionsQuery } from "../../schedules/index.ts";
@@ -16,7 +15,8 @@ type Props = {
 
 /** Until when a copy would be locked that was made now. */
 export function LockDate({ rules, dc }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
+  const { now } = times;
   const { data } = useQuery({ ...retentionsQuery, enabled: rules === null });
   if (rules === null && data === undefined) return null;
   const its = rules === null ? minimumAges(data, dc) : [{ name: "", leastDays: rules.leastDays }];
@@ -29,8 +29,8 @@ export function LockDate({ rules, dc }: Props) {
     );
   const dates = its.map(({ leastDays }) => firstLock(now, { from: now, leastDays: leastDays ?? 0 }));
   if (dates.length === 0) return null;
-  const first = utcDay(Math.min(...dates), now);
-  const last = utcDay(Math.max(...dates), now);
+  const first = times.day(Math.min(...dates));
+  const last = times.day(Math.max(...dates));
   return (
     <p className="t2">
       A copy made now is locked until <b className="med">{first}</b>

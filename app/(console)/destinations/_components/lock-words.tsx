@@ -1,4 +1,4 @@
-import { Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Time, useNow } from "#app/_ui/text/time.tsx";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 
 type Props = { copy: Pick<CopyPage["rows"][number], "lockedUntil" | "isLockFinal"> };
@@ -9,7 +9,7 @@ export function LockWords({ copy: { lockedUntil, isLockFinal } }: Props) {
   if (lockedUntil === null || Date.parse(lockedUntil) <= now) return null;
   return (
     <>
-      Can't be deleted before <Utc at={lockedUntil} as="day" />, not even by Snapkeep.
+      Can't be deleted before <Time at={lockedUntil} as="day" />, not even by Snapkeep.
       {!isLockFinal && " Only users with permission to bypass the Object Lock can delete it earlier."}{" "}
     </>
   );

@@ -5,7 +5,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -55,7 +55,7 @@ const columnsOf = (destinations: readonly Destination[]): Column<Datacenter>[] =
       latestAt === null ? (
         <span className="t3">only stale snapshots</span>
       ) : (
-        <StateText state="stored" word={<Utc at={latestAt} as="short" />} />
+        <StateText state="stored" word={<Time at={latestAt} as="short" />} />
       ),
   },
   ...destinations.map((destination) => ({
@@ -80,7 +80,7 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
   const copies = datacenter.copies.find(({ destinationId }) => destinationId === destination.id);
   if (copies === undefined) return <span className="t3">{unknownText}</span>;
   const { state, latestAt, behind } = copies;
-  const time = latestAt === null ? null : <Utc at={latestAt} as="short" />;
+  const time = latestAt === null ? null : <Time at={latestAt} as="short" />;
   switch (state) {
     case "good":
       return <StateText state={destination.lostWith === null ? "verified" : "stored"} word={time} />;

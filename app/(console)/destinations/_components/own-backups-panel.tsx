@@ -6,7 +6,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { destinationsQuery } from "../queries.ts";
 import type { OpenDestinationDialog } from "./destination-dialogs.tsx";
@@ -111,7 +111,7 @@ function reasonOf(destination: Destination, dialog: Dialog<OpenDestinationDialog
 }
 
 function Latest({ backup: { lastAt, fault } }: { backup: Backup }) {
-  const time = lastAt === null ? null : <Utc at={lastAt} as="short" />;
+  const time = lastAt === null ? null : <Time at={lastAt} as="short" />;
   if (fault !== null)
     return (
       <>

@@ -16,7 +16,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { drillMeaning, drillState, drillVerdict, versionWords } from "../_lib/drill-words.ts";
 import { drillQuery } from "../queries.ts";
@@ -65,7 +65,7 @@ function Detail({ row }: { row: DrillRow }) {
       <PageHead
         title={`Restore drill: ${row.datacenter ?? "unknown datacenter"}`}
         badge={<StateBadge state={shown.name} word={shown.word} size="lg" />}
-        sub={<Utc at={row.startedAt} as="title" />}
+        sub={<Time at={row.startedAt} as="title" />}
       />
       <div className={layout.grid}>
         <div className={layout.column}>
@@ -145,7 +145,7 @@ function DrillFacts({ row }: { row: DrillRow }) {
     { label: "Drill Consul version", value: row.consulVersion ?? unknownText },
     { label: "Trigger", value: row.trigger === "schedule" ? "Schedule" : "Manual" },
     { label: "Started by", value: row.byName },
-    { label: "Ended", value: row.finishedAt === null ? unknownText : <Utc at={row.finishedAt} /> },
+    { label: "Ended", value: row.finishedAt === null ? unknownText : <Time at={row.finishedAt} /> },
     ...(report === null
       ? []
       : [

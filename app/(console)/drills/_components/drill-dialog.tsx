@@ -7,7 +7,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { DrillAbility } from "#core/restore/drills/contract.ts";
 import { startDrill } from "../actions.ts";
@@ -17,13 +17,13 @@ type Props = { row: SnapshotDetail; opened: boolean; onClose: () => void };
 
 /** Explains a drill and whether it can run here. It starts without confirmation, because it touches no cluster. */
 export function DrillDialog({ row, ...common }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const ability = useQuery(drillAbilityQuery);
   const start = useAction(() => startDrill({ snapshotId: row.id }), common.onClose);
   return (
     <ActionDialog
       {...common}
-      title={`Run restore drill: ${exactName(row, now)}`}
+      title={`Run restore drill: ${exactName(row, times)}`}
       act={start}
       verb="Run drill"
       failed="Could not start the drill."

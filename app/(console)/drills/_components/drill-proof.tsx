@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { drillMeaning, drillState, drillVerdict, proofWords, versionWords } from "../_lib/drill-words.ts";
@@ -55,7 +55,7 @@ function Verdict({ drill }: { drill: DrillRow }) {
       <p>
         <StateText state={shown.name} word={<b className="med">{drillVerdict(drill.state)}</b>} />{" "}
         <Link className="link fs12" href={`/drills/${drill.id}`} aria-label="Open the drill">
-          <Utc at={drill.finishedAt} />
+          <Time at={drill.finishedAt} />
         </Link>
       </p>
       <p className="t2">{drillMeaning(drill)}</p>

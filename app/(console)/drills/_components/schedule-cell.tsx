@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { drillState } from "../_lib/drill-words.ts";
@@ -18,7 +18,7 @@ export function DrillScheduleCell({ dc }: Props) {
   const { clusterId, datacenter } = dc;
   const saved =
     data?.schedules.find((one) => one.clusterId === clusterId && one.datacenter === datacenter) ?? null;
-  const words = saved === null ? "None" : repeatWords(saved.cron, saved.words);
+  const words = saved === null ? "None" : `${repeatWords(saved.cron, saved.words)} ${saved.timeZone}`;
   return (
     <>
       {may.allowed ? (
@@ -48,7 +48,7 @@ function LastDrill({ schedule }: { schedule: DrillSchedule | null }) {
           "disabled"
         ) : (
           <>
-            first <Utc at={nextAt} as="short" />
+            first <Time at={nextAt} as="short" />
           </>
         )}
       </small>
@@ -57,7 +57,7 @@ function LastDrill({ schedule }: { schedule: DrillSchedule | null }) {
   return (
     <small className={tone === "bad" ? "c-bad" : undefined}>
       {nextAt === null && "disabled, "}
-      {word.toLowerCase()} <Utc at={lastDrill.startedAt} as="short" />
+      {word.toLowerCase()} <Time at={lastDrill.startedAt} as="short" />
     </small>
   );
 }

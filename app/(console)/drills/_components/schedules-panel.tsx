@@ -15,7 +15,7 @@ import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { drillState } from "../_lib/drill-words.ts";
 import { drillSchedulesQuery } from "../queries.ts";
@@ -88,7 +88,7 @@ function Schedule({ schedule, onRemove }: ScheduleProps) {
       </span>
       <span>
         {schedule.words} <span className="mono t3 nowrap">{schedule.cron}</span>
-        {schedule.timeZone !== "UTC" && <span className="t3"> {schedule.timeZone}</span>}
+        <span className="t3"> {schedule.timeZone}</span>
       </span>
       <span className="tn">
         {schedule.nextAt === null ? (
@@ -96,7 +96,7 @@ function Schedule({ schedule, onRemove }: ScheduleProps) {
         ) : (
           <>
             <span className="t3">next </span>
-            <Utc at={schedule.nextAt} as="short" />
+            <Time at={schedule.nextAt} as="short" />
           </>
         )}
       </span>
@@ -133,7 +133,7 @@ function LastResult({ schedule: { lastDrill, lastSlotAt } }: { schedule: DrillSc
         <StateText
           state={shown.name}
           word={shown.word}
-          detail={<Utc at={lastDrill.startedAt} as="short" />}
+          detail={<Time at={lastDrill.startedAt} as="short" />}
         />
       </Link>
     );

@@ -13,7 +13,7 @@ import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { OnePartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import {
@@ -68,7 +68,7 @@ export function PartialRestoreDetail({ id }: { id: string }) {
 }
 
 function Detail({ row }: { row: OnePartialRestore }) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const shown = partialRestoreState(row.state);
   useItemsAfter(row.id, row.state);
   return (
@@ -76,7 +76,7 @@ function Detail({ row }: { row: OnePartialRestore }) {
       <PageHead
         title={`Partial restore of ${row.datacenter}`}
         badge={<StateBadge state={shown.name} word={shown.word} size="lg" />}
-        sub={`Snapshot from ${pointInTime(row.snapshotTakenAt, now)}`}
+        sub={`Snapshot from ${pointInTime(row.snapshotTakenAt, times)}`}
       />
       <div className={layout.grid}>
         <div className={layout.column}>

@@ -3,7 +3,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { unknownText } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { keyTextOf, selectionWords } from "../_lib/partial-restore-words.ts";
@@ -18,14 +18,14 @@ export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
       label: "Snapshot",
       value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} />,
     },
-    { label: "Taken", value: <Utc at={row.snapshotTakenAt} /> },
+    { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
     { label: "Source", value: row.snapshotDatacenter ?? unknownText },
     { label: "Target", value: `${row.datacenter} in ${row.clusterName}` },
-    { label: "Planned", value: <Utc at={row.plannedAt} /> },
+    { label: "Planned", value: <Time at={row.plannedAt} /> },
     { label: "Started by", value: row.byName },
     ...(row.reason === "" ? [] : [{ label: "Reason", value: row.reason }]),
-    ...(row.appliedAt === null ? [] : [{ label: "Applied", value: <Utc at={row.appliedAt} /> }]),
-    ...(row.undoneAt === null ? [] : [{ label: "Undone", value: <Utc at={row.undoneAt} /> }]),
+    ...(row.appliedAt === null ? [] : [{ label: "Applied", value: <Time at={row.appliedAt} /> }]),
+    ...(row.undoneAt === null ? [] : [{ label: "Undone", value: <Time at={row.undoneAt} /> }]),
     correlationFact(row.correlationId),
   ];
   return (

@@ -8,7 +8,7 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Note } from "#app/_ui/status/note.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { countOfSelected } from "../_lib/partial-restore-words.ts";
 
@@ -26,7 +26,7 @@ export function UndoPanel({ row }: { row: PartialRestore }) {
           <>
             <p className="t2">
               You can reset {countOfSelected(row, row.counts.applied)} in {row.datacenter} to the previous
-              state until <Utc at={row.valuesKeptUntil} as="day" />. Anything changed since is skipped.
+              state until <Time at={row.valuesKeptUntil} as="day" />. Anything changed since is skipped.
             </p>
             <GuardedButton
               permission="restore.run"

@@ -17,7 +17,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { approveRestore } from "../actions.ts";
 
@@ -47,7 +47,7 @@ export function ApprovalPanel({ row }: { row: RestoreDetail }) {
           className={layout.facts}
           facts={[
             { label: approval.state === "approved" ? "Approved" : "By", value: approval.byName ?? "No one" },
-            { label: "At", value: <Utc at={approval.at ?? approval.expiresAt} /> },
+            { label: "At", value: <Time at={approval.at ?? approval.expiresAt} /> },
           ]}
         />
       )}
@@ -57,6 +57,7 @@ export function ApprovalPanel({ row }: { row: RestoreDetail }) {
 
 function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) {
   const now = useNow(10_000);
+  const times = useTimes();
   const dialog = useDialog<string>();
   const approve = useAction(approveRestore);
   const may = useCan("restore.approve", row);
@@ -65,8 +66,9 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
   return (
     <div className={layout.confirm}>
       <p className="t2">
-        {row.byName} requested a restore of {datacenterLabel(row)} to {pointInTime(row.snapshotTakenAt, now)}.
-        It starts as soon as someone else approves it{left === "" ? "" : ` (${left})`}.
+        {row.byName} requested a restore of {datacenterLabel(row)} to{" "}
+        {pointInTime(row.snapshotTakenAt, times)}. It starts as soon as someone else approves it
+        {left === "" ? "" : ` (${left})`}.
       </p>
       {row.preflightId !== null && (
         <Link className="link fs12" href={preflightHref(row.snapshotId, row.preflightId)}>
@@ -83,7 +85,7 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
         loading={approve.isPending}
         onClick={() => approve.mutate({ id: row.id })}
       >
-        Approve: restore {datacenterLabel(row)} to {pointInTime(row.snapshotTakenAt, now)}
+        Approve: restore {datacenterLabel(row)} to {pointInTime(row.snapshotTakenAt, times)}
       </GuardedButton>
       {may.allowed && whyNot === null ? (
         <Button fullWidth onClick={() => dialog.open(row.id)}>

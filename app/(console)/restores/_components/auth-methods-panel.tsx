@@ -8,7 +8,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { writeAuthMethods } from "../actions.ts";
 
@@ -54,7 +54,7 @@ export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
           {kept.whyNot ??
             (kept.writtenBackAt !== null && (
               <>
-                Recreated <Utc at={kept.writtenBackAt} />
+                Recreated <Time at={kept.writtenBackAt} />
               </>
             ))}
         </span>

@@ -8,7 +8,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { checkAgain } from "../actions.ts";
 
@@ -29,7 +29,7 @@ export function CheckAgain({ row }: { row: RestoreDetail }) {
             "Not compared yet."
           ) : (
             <>
-              Last compared at <Utc at={row.checkedAt} />.
+              Last compared at <Time at={row.checkedAt} />.
             </>
           )}{" "}
           Comparing takes a new snapshot and doesn't change anything.

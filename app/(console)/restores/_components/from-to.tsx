@@ -11,7 +11,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 import type { ReviewState } from "./use-review.ts";
@@ -38,7 +38,7 @@ export function FromTo({ review, onTarget }: Props) {
 }
 
 function From({ review }: { review: ReviewState }) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const snapshot = review.preflight?.snapshot ?? review.snapshot;
   if (snapshot === undefined) return <div className={classes.side} />;
   const facts = [
@@ -51,7 +51,7 @@ function From({ review }: { review: ReviewState }) {
       <div className="t3 fs12">Snapshot</div>
       <div className="row">
         <b className="med nowrap">
-          {datacenterOf(snapshot)}, <span className="tn">{pointInTime(snapshot.takenAt, now)}</span>
+          {datacenterOf(snapshot)}, <span className="tn">{pointInTime(snapshot.takenAt, times)}</span>
         </b>
         {isStateName(snapshot.state) && <StateText state={snapshot.state} />}
       </div>

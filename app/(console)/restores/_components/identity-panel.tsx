@@ -7,7 +7,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { kindTitle } from "#core/engine/archive/names.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -30,7 +30,7 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
         sub={
           row.checkedAt === null ? undefined : (
             <>
-              checked <Utc at={row.checkedAt} />
+              checked <Time at={row.checkedAt} />
             </>
           )
         }

@@ -11,7 +11,7 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { kindTitle } from "#core/engine/archive/names.ts";
@@ -39,7 +39,7 @@ export function ImpactPanel({ preflight, name }: Props) {
         title={`Impact on ${name}`}
         sub={
           <span className="from-768">
-            snapshot compared with live data at <Utc at={impact.readAt} />
+            snapshot compared with live data at <Time at={impact.readAt} />
           </span>
         }
         actions={

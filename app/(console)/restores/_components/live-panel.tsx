@@ -8,7 +8,7 @@ import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** The current state of the target, independent of the restore. */
@@ -29,7 +29,7 @@ export function LivePanel({ row }: { row: RestoreDetail }) {
         actions={
           health.checkedAt !== null && (
             <span className="t3 fs12">
-              checked <Utc at={health.checkedAt} />
+              checked <Time at={health.checkedAt} />
             </span>
           )
         }

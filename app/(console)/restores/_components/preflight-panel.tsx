@@ -16,7 +16,8 @@ import { ProgressBar } from "#app/_ui/status/phases.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber, formatSentence } from "#app/_ui/text/format.ts";
-import { Ago, useNow } from "#app/_ui/text/time.tsx";
+import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
+import { Ago, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import { checkHref } from "#core/kernel/manual.ts";
 import type { Preflight, PreflightLine } from "#core/restore/full/contract.ts";
 import {
@@ -189,6 +190,7 @@ type LineProps = {
 };
 
 function Line({ line, ...acts }: LineProps) {
+  const times = useTimes();
   const why = [line.detail, line.isExpected ? "" : line.todo].filter((part) => part !== "").join(" ");
   return (
     <li data-one={line.result === "pass" || undefined} data-block={line.result === "block" || undefined}>
@@ -196,7 +198,9 @@ function Line({ line, ...acts }: LineProps) {
       <div data-words>
         <div className="med">{line.title}</div>
         <div className={classes.why}>
-          {why}{" "}
+          <WrittenAt value={times.now}>
+            <LocalTimes text={why} />
+          </WrittenAt>{" "}
           {isStanding(line) && <ManualLink href={checkHref("preflight", line.name)} about={line.title} />}
         </div>
       </div>

@@ -8,7 +8,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { restoreSentence } from "#app/_ui/restores/restore-words.ts";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import { DrillProgress, type Proof } from "#app/(console)/drills/index.ts";
 
 type Props = {
@@ -35,7 +35,7 @@ export function RestoreButtons({
   takesFocus,
   onRestore,
 }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const router = useRouter();
   const back = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -44,7 +44,7 @@ export function RestoreButtons({
   // A page opened from a link has no history.
   const goBack = () => (window.history.length > 1 ? router.back() : router.push(`/snapshots/${facts.id}`));
   const Picture = isBlocked ? IconBan : asks ? IconUsers : IconRestore;
-  const sentence = restoreSentence(name === "" ? "a datacenter" : name, facts.takenAt, now);
+  const sentence = restoreSentence(name === "" ? "a datacenter" : name, facts.takenAt, times);
   const provesFirst = !isBlocked && (proof.isOffered || proof.running !== null);
   return (
     <div className="stack" style={{ gap: 8 }}>

@@ -14,7 +14,7 @@ import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
 import { stepPhases } from "../_lib/step-phases.tsx";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
@@ -108,12 +108,12 @@ function Body({ row }: { row: Detail }) {
 }
 
 function Steps({ row }: { row: Detail }) {
-  const now = useNow();
+  const times = { ...useTimes(), now: useNow() };
   return (
     <Panel>
       <PanelHeader title="Steps" actions={<span className="t3 fs12 mono">{row.id}</span>} />
       <PanelBody style={{ padding: 16 }}>
-        <Phases phases={stepPhases(row, now)} />
+        <Phases phases={stepPhases(row, times)} />
       </PanelBody>
     </Panel>
   );
@@ -121,8 +121,8 @@ function Steps({ row }: { row: Detail }) {
 
 /** Announces the result. An interruption is an end, too. */
 function Said({ row }: { row: Detail }) {
-  const now = useNow(60_000);
-  const { title, meaning } = verdictWords(row, now, useOutageAlert(row));
+  const times = useTimes();
+  const { title, meaning } = verdictWords(row, times, useOutageAlert(row));
   const goesOn = row.state === "running" || row.state === "waiting";
   return <Announcement goesOn={goesOn} words={`${title}. ${meaning}`} />;
 }

@@ -4,7 +4,7 @@ import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { acceptedWords } from "../_lib/preflight-words.ts";
 import { preflightHref } from "./approval-panel.tsx";
@@ -13,9 +13,9 @@ import { preflightHref } from "./approval-panel.tsx";
 export function RestoreFacts({ row }: { row: RestoreDetail }) {
   const facts: Fact[] = [
     { label: "Snapshot", value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} /> },
-    { label: "Taken", value: <Utc at={row.snapshotTakenAt} /> },
+    { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
     { label: "Target", value: `${row.datacenter} in ${row.clusterName}` },
-    { label: "Started", value: <Utc at={row.startedAt} /> },
+    { label: "Started", value: <Time at={row.startedAt} /> },
     { label: "Started by", value: row.byName },
     { label: "Reason", value: row.reason },
     { label: "Accepted warnings", value: acceptedWords(row.accepted) },

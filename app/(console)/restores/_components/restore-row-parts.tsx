@@ -9,7 +9,7 @@ import { timeLeft } from "#app/_ui/restores/job-words.ts";
 import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
 import { StateBadge, Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** The state of a row. Only a request for approval has a filled badge. */
@@ -32,10 +32,10 @@ export function RowState({ row }: { row: RestoreRow }) {
 
 /** The point in time that is restored, marked if it is a rollback. */
 export function BackTo({ row }: { row: RestoreRow }) {
-  const now = useNow(60_000);
+  const times = useTimes();
   return (
     <>
-      {pointInTime(row.snapshotTakenAt, now)}
+      {pointInTime(row.snapshotTakenAt, times)}
       {row.returnOf !== null && (
         <>
           {" "}

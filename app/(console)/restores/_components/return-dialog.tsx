@@ -8,7 +8,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 import { emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
 import { returnToSafety } from "../actions.ts";
@@ -26,7 +26,7 @@ type Props = {
 };
 
 export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const router = useRouter();
   const [draft, setDraft] = useState(emptyDraft);
   const act = useAction(returnToSafety, ({ id }) => {
@@ -35,7 +35,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
   });
   const seen = useRollbackPreflight(snapshotId);
   const name = datacenterLabel(row);
-  const point = pointInTime(takenAt, now);
+  const point = pointInTime(takenAt, times);
   return (
     <ActionDialog
       {...common}

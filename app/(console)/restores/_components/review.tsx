@@ -16,7 +16,7 @@ import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import { emptyDraft } from "../_lib/confirm-draft.ts";
 import { isTargetEmpty } from "../_lib/preflight-words.ts";
@@ -130,11 +130,11 @@ function Body({ review, facts, name }: BodyProps) {
 }
 
 function Loss({ id, takenAt, name, isEmpty }: BodyProps["facts"] & { name: string; isEmpty: boolean }) {
-  const now = useNow(60_000);
+  const times = useTimes();
   if (isEmpty)
     return (
       <Note title={`The preflight found ${name} empty.`}>
-        It gets all data of {pointInTime(takenAt, now)}.
+        It gets all data of {pointInTime(takenAt, times)}.
       </Note>
     );
   return (
@@ -149,7 +149,7 @@ function Loss({ id, takenAt, name, isEmpty }: BodyProps["facts"] & { name: strin
       }
     >
       KV, catalog, ACLs, sessions, prepared queries and config entries are all reset to{" "}
-      {pointInTime(takenAt, now)}.
+      {pointInTime(takenAt, times)}.
     </Note>
   );
 }

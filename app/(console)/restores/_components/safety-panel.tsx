@@ -12,7 +12,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 
@@ -22,7 +22,7 @@ const ReturnDialog = lazy(() =>
 
 /** Offers the rollback while it is possible. */
 export function SafetyPanel({ row }: { row: RestoreDetail }) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const dialog = useDialog<string>();
   const safety = row.safetySnapshot;
   if (safety === null) return <NoSafety row={row} />;
@@ -32,7 +32,7 @@ export function SafetyPanel({ row }: { row: RestoreDetail }) {
       <PanelHeader title="Roll back" />
       <div className={layout.confirm}>
         <p className="t2">
-          Reset {datacenterLabel(row)} to {pointInTime(safety.takenAt, now)}, right before this{" "}
+          Reset {datacenterLabel(row)} to {pointInTime(safety.takenAt, times)}, right before this{" "}
           {row.returnOf === null ? "restore" : "rollback"}. Everything written since then is lost.
         </p>
         <SafetyCard safety={safety} />

@@ -7,7 +7,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, RestoreSample } from "#core/restore/full/contract.ts";
 import { type ChecksChart, chartHeight, chartWidth, checksChart } from "../_lib/checks-chart.ts";
 import { appliedAt } from "../_lib/step-phases.tsx";
@@ -15,10 +15,11 @@ import classes from "./restores.module.css";
 
 /** How leader, servers, index and service checks changed after the restore. */
 export function SincePanel({ row }: { row: RestoreDetail }) {
+  const times = useTimes();
   const first = row.samples[0];
   const last = row.samples.at(-1);
   if (first === undefined || last === undefined) return null;
-  const chart = checksChart(row.samples, appliedAt(row));
+  const chart = checksChart(row.samples, appliedAt(row), times);
   return (
     <Panel>
       <PanelHeader
@@ -92,8 +93,8 @@ function Chart({ chart, isLive, lastAt }: { chart: ChecksChart; isLive: boolean;
         )}
       </svg>
       <div className="row between t3 fs12">
-        <Utc at={chart.fromAt} />
-        {isLive ? <span>now</span> : <Utc at={lastAt} />}
+        <Time at={chart.fromAt} />
+        {isLive ? <span>now</span> : <Time at={lastAt} />}
       </div>
     </div>
   );

@@ -10,7 +10,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
-import { Ago, Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { appliedAt } from "../_lib/step-phases.tsx";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
@@ -19,8 +19,8 @@ import { cancelRestore } from "../actions.ts";
 
 /** Says first how the restore stands, and what that means for the data. */
 export function VerdictPanel({ row }: { row: RestoreDetail }) {
-  const now = useNow(60_000);
-  const words = verdictWords(row, now, useOutageAlert(row));
+  const times = useTimes();
+  const words = verdictWords(row, times, useOutageAlert(row));
   return (
     <Panel aria-label="Result">
       <div className={layout.verdict}>
@@ -46,7 +46,7 @@ function Side({ row }: { row: RestoreDetail }) {
   if (row.state === "interrupted") {
     return (
       <div className={layout.verdictSide}>
-        started <Utc at={row.startedAt} /> UTC
+        started <Time at={row.startedAt} />
       </div>
     );
   }
@@ -55,7 +55,7 @@ function Side({ row }: { row: RestoreDetail }) {
   return (
     <div className={layout.verdictSide}>
       {applied === null ? "Ended " : "Applied "}
-      <Utc at={applied ?? row.finishedAt} /> UTC
+      <Time at={applied ?? row.finishedAt} />
       {tookMs !== null && (
         <>
           <br />

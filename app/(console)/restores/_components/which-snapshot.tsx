@@ -6,7 +6,7 @@ import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 
@@ -19,7 +19,7 @@ type Props = {
 
 /** Says why the form doesn't have the latest snapshot, or that another one may be better. */
 export function WhichSnapshot({ dc, snapshot, hasNewServers, isTargetEmpty }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const choice = useQuery(datacenterPageQuery(dc)).data?.toRestore;
   if (!choice) return null;
   const { latest, complete } = choice;
@@ -41,7 +41,7 @@ export function WhichSnapshot({ dc, snapshot, hasNewServers, isTargetEmpty }: Pr
         </Button>
       }
     >
-      {choice.reason} The {name} one is from {pointInTime(other.takenAt, now)}, and has {other.countsText}.
+      {choice.reason} The {name} one is from {pointInTime(other.takenAt, times)}, and has {other.countsText}.
     </Note>
   );
 }

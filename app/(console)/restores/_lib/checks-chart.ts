@@ -1,6 +1,6 @@
 import { extent, linearScale, linePath, type Point, type Scale } from "#app/_ui/text/chart-math.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { utcTime } from "#app/_ui/text/format-time.ts";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { RestoreSample } from "#core/restore/full/contract.ts";
 
 export const chartWidth = 328;
@@ -25,7 +25,11 @@ export type ChecksChart = {
 };
 
 /** The passing checks since the restore; null with fewer than two samples. */
-export function checksChart(samples: readonly RestoreSample[], appliedAt: string | null): ChecksChart | null {
+export function checksChart(
+  samples: readonly RestoreSample[],
+  appliedAt: string | null,
+  times: Times,
+): ChecksChart | null {
   const known = samples.flatMap((sample) =>
     sample.checksPassing === null ? [] : [{ atMs: Date.parse(sample.at), value: sample.checksPassing }],
   );
@@ -47,7 +51,7 @@ export function checksChart(samples: readonly RestoreSample[], appliedAt: string
     appliedX,
     appliedText,
     fromAt: new Date(first.atMs).toISOString(),
-    text: chartText(last, low, total),
+    text: chartText(last, low, total, times),
   };
 }
 
@@ -78,10 +82,10 @@ function valueRange(points: readonly Point[], total: number | null): [number, nu
   return [low === top ? low - 1 : low, top];
 }
 
-function chartText(last: Point, low: Point, total: number | null): string {
+function chartText(last: Point, low: Point, total: number | null, times: Times): string {
   const of = total === null ? "" : ` of ${formatNumber(total)}`;
   const now = `${formatNumber(last.value)}${of} service checks passing`;
   return low.value < last.value
-    ? `${now}, lowest ${formatNumber(low.value)} at ${utcTime(low.atMs)}`
+    ? `${now}, lowest ${formatNumber(low.value)} at ${times.exact(low.atMs)}`
     : `${now}, never lower since the restore`;
 }

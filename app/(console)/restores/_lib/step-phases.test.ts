@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { createTimes } from "#app/_ui/text/times.ts";
 import type { RestoreDetail, RestoreStepView } from "#core/restore/full/contract.ts";
 import { appliedAt, stepPhases } from "./step-phases.tsx";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
+const times = createTimes("UTC", now);
 const step = (
   name: RestoreStepView["step"],
   state: RestoreStepView["state"],
@@ -29,13 +31,13 @@ const row = (change: Partial<RestoreDetail>): RestoreDetail =>
     ...change,
   }) as RestoreDetail;
 const told = (detail: RestoreDetail) =>
-  stepPhases(detail, now).map((phase) => `${phase.key} ${phase.state} ${phase.when ?? ""}`.trim());
+  stepPhases(detail, times).map((phase) => `${phase.key} ${phase.state} ${phase.when ?? ""}`.trim());
 
 describe("the steps of a restore", () => {
   it("show completed steps, the progress of the current one, and the remaining steps", () => {
     const steps = [step("safety", "done", "03:17:53"), step("sent", "running", "03:17:54")];
     expect(told(row({ steps }))).toEqual([
-      "safety 0 done 03:17:53, took 9 s",
+      "safety 0 done 03:17:53 UTC, took 9 s",
       "sent 1 run 84.0 MB of 209.9 MB",
       "to come applied wait",
       "to come leader wait",
@@ -45,7 +47,9 @@ describe("the steps of a restore", () => {
   });
   it("promise nothing more once it has ended", () => {
     const steps = [step("safety", "failed", "03:17:53")];
-    expect(told(row({ state: "failed", phase: "done", steps }))).toEqual(["safety 0 bad 03:17:53, took 9 s"]);
+    expect(told(row({ state: "failed", phase: "done", steps }))).toEqual([
+      "safety 0 bad 03:17:53 UTC, took 9 s",
+    ]);
   });
   it("include the current monitoring, even without a recorded step", () => {
     const watching = row({

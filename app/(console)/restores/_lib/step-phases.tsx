@@ -14,7 +14,7 @@ import {
 import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
 import { type Phase, type PhaseState, ProgressBar } from "#app/_ui/status/phases.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
-import { utcTime } from "#app/_ui/text/format-time.ts";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { RestoreDetail, RestoreStep, RestoreStepView } from "#core/restore/full/contract.ts";
 
 const icons: Record<RestoreStep, Icon> = {
@@ -43,9 +43,9 @@ const expected: readonly [RestoreStep, string][] = [
 ];
 
 /** The steps of a restore with their progress. */
-export function stepPhases(row: RestoreDetail, now: number): Phase[] {
+export function stepPhases(row: RestoreDetail, times: Times): Phase[] {
   const steps = withWatch(row);
-  const told = steps.map((step, index) => toPhase(row, step, index, now));
+  const told = steps.map((step, index) => toPhase(row, step, index, times));
   return [...told, ...upcoming(row)];
 }
 
@@ -65,18 +65,18 @@ export function appliedAt(row: RestoreDetail): string | null {
   return own?.at ?? (row.consulStatus === 200 ? (sent?.at ?? null) : null);
 }
 
-function toPhase(row: RestoreDetail, step: RestoreStepView, index: number, now: number): Phase {
+function toPhase(row: RestoreDetail, step: RestoreStepView, index: number, times: Times): Phase {
   const running = step.state === "running";
   return {
     key: `${step.step} ${index}`,
     what: step.title,
     state: stateOf(step),
     icon: icons[step.step],
-    when: running ? runningWhen(row, step, now) : whenOf(step),
+    when: running ? runningWhen(row, step, times) : whenOf(step, times),
     more: (
       <>
         {step.text}
-        {running && <StepBar row={row} step={step} now={now} />}
+        {running && <StepBar row={row} step={step} now={times.now} />}
       </>
     ),
   };
@@ -97,21 +97,21 @@ function stateOf(step: RestoreStepView): PhaseState {
   }
 }
 
-/** `03:17:53, took 9 s` */
-function whenOf(step: RestoreStepView): string {
+/** `03:17:53 CEST, took 9 s` */
+function whenOf(step: RestoreStepView, times: Times): string {
   const took = step.tookMs === null ? "" : `, took ${formatDuration(step.tookMs)}`;
-  return `${utcTime(step.at)}${took}`;
+  return `${times.exact(step.at)}${took}`;
 }
 
-function runningWhen(row: RestoreDetail, step: RestoreStepView, now: number): string {
+function runningWhen(row: RestoreDetail, step: RestoreStepView, times: Times): string {
   if (step.step === "sent" && row.bytesTotal > 0) {
     return `${formatBytes(row.bytesSent)} of ${formatBytes(row.bytesTotal)}`;
   }
   if (step.step === "watch" && row.watchUntil !== null) {
-    const { wholeMs, goneMs } = watchTimes(row, row.watchUntil, step, now);
+    const { wholeMs, goneMs } = watchTimes(row, row.watchUntil, step, times.now);
     return `${formatDuration(goneMs)} of ${formatDuration(wholeMs)}`;
   }
-  return utcTime(step.at);
+  return times.exact(step.at);
 }
 
 /** Monitoring starts at the end of the restore. Elapsed time is in whole seconds, so that the text doesn't flicker. */

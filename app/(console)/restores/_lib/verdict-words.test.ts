@@ -2,11 +2,13 @@ import { describe, expect, it } from "vitest";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { jobWords, timeLeft } from "#app/_ui/restores/job-words.ts";
 import { restoreState, stageOf } from "#app/_ui/restores/restore-words.ts";
+import { createTimes } from "#app/_ui/text/times.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { restorePhases, restoreStates } from "#core/restore/full/contract.ts";
 import { type VerdictFacts, verdictWords } from "./verdict-words.ts";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
+const times = createTimes("UTC", now);
 const safety = {
   id: "s-9",
   takenAt: "2026-07-23T03:17:53Z",
@@ -37,7 +39,7 @@ const base: VerdictFacts = {
   openRepairs: null,
 };
 const say = (change: Partial<VerdictFacts>) => {
-  const { title, meaning } = verdictWords({ ...base, ...change }, now);
+  const { title, meaning } = verdictWords({ ...base, ...change }, times);
   return `${title}. ${meaning}`;
 };
 const approval = { state: "waiting" as const, at: null, mayApprove: false, whyNot: null, byName: null };
@@ -45,27 +47,27 @@ const approval = { state: "waiting" as const, at: null, mayApprove: false, whyNo
 const table: [Partial<VerdictFacts>, string][] = [
   [
     { state: "waiting", phase: "waiting", approval: { ...approval, expiresAt: "2026-07-23T04:10:02Z" } },
-    "The restore of dc1 is waiting for approval. Nothing has been sent to Consul. The request expires at 04:10:02.",
+    "The restore of dc1 is waiting for approval. Nothing has been sent to Consul. The request expires at 04:10:02 UTC.",
   ],
   [
     { phase: "checking" },
-    "Restoring dc1 to 00:02:11. Checking the archive and the target. Nothing has been sent to Consul yet.",
+    "Restoring dc1 to 00:02:11 UTC. Checking the archive and the target. Nothing has been sent to Consul yet.",
   ],
   [
     { phase: "safety" },
-    "Restoring dc1 to 00:02:11. Taking the safety snapshot. Nothing has been sent to Consul yet.",
+    "Restoring dc1 to 00:02:11 UTC. Taking the safety snapshot. Nothing has been sent to Consul yet.",
   ],
   [
     { phase: "sending", cancellable: true },
-    "Restoring dc1 to 00:02:11. The archive is about to be sent. Nothing has been sent to Consul yet.",
+    "Restoring dc1 to 00:02:11 UTC. The archive is about to be sent. Nothing has been sent to Consul yet.",
   ],
   [
     { phase: "sending", bytesSent: 5 },
-    "Restoring dc1 to 00:02:11. Sending the archive to Consul. The restore can't be cancelled any more.",
+    "Restoring dc1 to 00:02:11 UTC. Sending the archive to Consul. The restore can't be cancelled any more.",
   ],
   [
     { phase: "applying" },
-    "Restoring dc1 to 00:02:11. Consul has received the archive and is applying it. Reads may fail until it finishes.",
+    "Restoring dc1 to 00:02:11 UTC. Consul has received the archive and is applying it. Reads may fail until it finishes.",
   ],
   [
     { phase: "comparing" },
@@ -77,11 +79,11 @@ const table: [Partial<VerdictFacts>, string][] = [
   ],
   [
     { state: "succeeded", phase: "done", verdict: "snapshot", againstSnapshot: equal },
-    "dc1 was restored to 00:02:11. The data matches the snapshot.",
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot.",
   ],
   [
     { state: "succeeded", phase: "watching", verdict: "snapshot", watchUntil: "2026-07-23T03:28:20Z" },
-    "dc1 was restored to 00:02:11. The data matches the snapshot. Monitoring until 03:28:20, so you can still roll back cleanly if a problem shows up.",
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. Monitoring until 03:28:20 UTC, so you can still roll back cleanly if a problem shows up.",
   ],
   [
     {
@@ -91,7 +93,7 @@ const table: [Partial<VerdictFacts>, string][] = [
       watch: "unsettled",
       againstSnapshot: { ...equal, isExact: false, writtenSince: 12, moved: 1 },
     },
-    "dc1 was restored to 00:02:11. The data matches the snapshot, except for 12 records written since and 1 record updated by agents. The leader or the servers are not stable yet.",
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot, except for 12 records written since and 1 record updated by agents. The leader or the servers are not stable yet.",
   ],
   [
     {
@@ -100,11 +102,11 @@ const table: [Partial<VerdictFacts>, string][] = [
       verdict: "snapshot",
       againstSnapshot: { ...equal, isExact: false, migrated: 12, lost: 1 },
     },
-    "dc1 was restored to 00:02:11. The data matches the snapshot, except for 12 records migrated by Consul. 1 record lost data that this Consul version drops in every restore.",
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot, except for 12 records migrated by Consul. 1 record lost data that this Consul version drops in every restore.",
   ],
   [
     { state: "succeeded", phase: "done", verdict: "both" },
-    "dc1 was restored to 00:02:11. The data matches the snapshot. The data was the same before the restore.",
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. The data was the same before the restore.",
   ],
   [{ state: "refused", phase: "done" }, "Consul rejected the archive. No data in dc1 was replaced."],
   [
@@ -125,15 +127,15 @@ const table: [Partial<VerdictFacts>, string][] = [
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "neither" },
-    "dc1 doesn't have the data from 00:02:11. Its data matches neither the snapshot nor the state before the restore. Stop writes to dc1, review the differences below, then roll back to the safety snapshot or restore again.",
+    "dc1 doesn't have the data from 00:02:11 UTC. Its data matches neither the snapshot nor the state before the restore. Stop writes to dc1, review the differences below, then roll back to the safety snapshot or restore again.",
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "neither", safetySnapshot: null },
-    "dc1 doesn't have the data from 00:02:11. Its data doesn't match the snapshot. Stop writes to dc1, review the differences below, then restore again.",
+    "dc1 doesn't have the data from 00:02:11 UTC. Its data doesn't match the snapshot. Stop writes to dc1, review the differences below, then restore again.",
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "snapshot" },
-    "dc1 seems to have the data from 00:02:11. A comparison found all data from the snapshot, plus data that looks newer. Consul's response was lost and there is no safety snapshot, so it is unknown whether that data was there before.",
+    "dc1 seems to have the data from 00:02:11 UTC. A comparison found all data from the snapshot, plus data that looks newer. Consul's response was lost and there is no safety snapshot, so it is unknown whether that data was there before.",
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "safety" },
@@ -173,7 +175,7 @@ describe("the verdict of a restore", () => {
     for (const state of restoreStates) {
       for (const phase of restorePhases) {
         for (const verdict of ["snapshot", "safety", "both", "neither", null] as const) {
-          const words = verdictWords({ ...base, state, phase, verdict }, now);
+          const words = verdictWords({ ...base, state, phase, verdict }, times);
           expect(words.title.includes("was restored to"), `${state} ${phase} ${verdict}`).toBe(
             state === "succeeded",
           );
@@ -187,16 +189,16 @@ describe("the verdict of a restore", () => {
     const outage = { from: "2026-07-23T03:18:20Z", until: null, problem: "No cluster leader" };
     const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
     const trouble = { ...dc, title: "dc1 in prod has no leader." } as AlertView;
-    const down = verdictWords({ ...watched, outages: [outage] }, now, trouble);
+    const down = verdictWords({ ...watched, outages: [outage] }, times, trouble);
     expect(down).toMatchObject({ tone: "bad", title: "dc1 has no leader" });
-    expect(down.meaning).toContain("dc1 was restored to 00:02:11. The data matches the snapshot.");
-    expect(down.meaning).toContain("dc1 has been down since 03:18:20 (No cluster leader).");
+    expect(down.meaning).toContain("dc1 was restored to 00:02:11 UTC. The data matches the snapshot.");
+    expect(down.meaning).toContain("dc1 has been down since 03:18:20 UTC (No cluster leader).");
     const after = verdictWords(
       { ...watched, phase: "done", outages: [{ ...outage, until: "2026-07-23T03:19:05Z" }] },
-      now,
+      times,
     );
     expect(after.tone).toBe("good");
-    expect(after.meaning).toContain("dc1 was down from 03:18:20 to 03:19:05 (No cluster leader).");
+    expect(after.meaning).toContain("dc1 was down from 03:18:20 UTC to 03:19:05 UTC (No cluster leader).");
   });
   it("never says that nothing was replaced while that is not known", () => {
     for (const verdict of ["snapshot", "safety", "both", "neither", null] as const) {
@@ -247,19 +249,19 @@ describe("a restore whose data is right", () => {
     [{ staleNodes: 3, sameAddressNodes: 3 }, "3 nodes have old IDs"],
     [{ isTokenRejected: true }, "snapshots fail"],
   ])("isn't green with %j", (open, words) => {
-    const shown = verdictWords({ ...restored, openRepairs: { ...none, ...open } }, now);
-    expect(shown).toMatchObject({ tone: "warn", title: `dc1 was restored to 00:02:11, but ${words}` });
+    const shown = verdictWords({ ...restored, openRepairs: { ...none, ...open } }, times);
+    expect(shown).toMatchObject({ tone: "warn", title: `dc1 was restored to 00:02:11 UTC, but ${words}` });
   });
 });
 
 it("a rollback is called a rollback", () => {
   const titles = (["running", "interrupted", "succeeded", "failed", "cancelled"] as const).map(
-    (state) => verdictWords({ ...base, state, returnOf: "r-1" }, now).title,
+    (state) => verdictWords({ ...base, state, returnOf: "r-1" }, times).title,
   );
   expect(titles).toEqual([
-    "Rolling back dc1 to 00:02:11",
+    "Rolling back dc1 to 00:02:11 UTC",
     "The rollback of dc1 was interrupted",
-    "dc1 was rolled back to 00:02:11",
+    "dc1 was rolled back to 00:02:11 UTC",
     "The rollback of dc1 failed",
     "The rollback of dc1 was cancelled",
   ]);

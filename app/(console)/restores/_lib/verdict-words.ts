@@ -3,7 +3,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
-import { utcTime } from "#app/_ui/text/format-time.ts";
+import type { Times } from "#app/_ui/text/times.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
@@ -34,9 +34,13 @@ type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: strin
  * The first sentence on the page of a restore, and what it means for the data.
  * @param trouble the alert if the monitored datacenter is down
  */
-export function verdictWords(row: VerdictFacts, now: number, trouble: AlertView | null = null): VerdictWords {
+export function verdictWords(
+  row: VerdictFacts,
+  times: Times,
+  trouble: AlertView | null = null,
+): VerdictWords {
   const { name, tone } = restoreState(row.state);
-  const { title, meaning } = sentences(row, now);
+  const { title, meaning } = sentences(row, times);
   // Monitoring stopped before the datacenter was available again.
   const isLeftDown = trouble === null && row.state === "succeeded" && row.outages.at(-1)?.until === null;
   const open = trouble === null ? openText(row) : null;
@@ -63,27 +67,27 @@ const wordsOf = ({ returnOf }: VerdictFacts) => (returnOf === null ? restoreWord
 
 type Sentences = { title: string; meaning: string };
 
-function sentences(row: VerdictFacts, now: number): Sentences {
+function sentences(row: VerdictFacts, times: Times): Sentences {
   const dc = datacenterLabel(row);
   const { noun, done } = wordsOf(row);
   switch (row.state) {
     case "waiting":
-      return { title: `The restore of ${dc} is waiting for approval`, meaning: waitingMeaning(row) };
+      return { title: `The restore of ${dc} is waiting for approval`, meaning: waitingMeaning(row, times) };
     case "running":
-      return runningWords(row, now);
+      return runningWords(row, times);
     case "interrupted":
       return interruptedWords(row);
     case "succeeded":
       return {
-        title: `${dc} was ${done} to ${pointInTime(row.snapshotTakenAt, now)}`,
-        meaning: succeededMeaning(row),
+        title: `${dc} was ${done} to ${pointInTime(row.snapshotTakenAt, times)}`,
+        meaning: succeededMeaning(row, times),
       };
     case "refused":
       return { title: "Consul rejected the archive", meaning: `No data in ${dc} was replaced.` };
     case "failed":
       return { title: `The ${noun} of ${dc} failed`, meaning: failedMeaning(row) };
     case "unknown":
-      return unknownWords(row, now);
+      return unknownWords(row, times);
     case "cancelled":
       return { title: `The ${noun} of ${dc} was cancelled`, meaning: nothingSent(dc) };
     case "declined":
@@ -103,16 +107,16 @@ function declinedMeaning(row: VerdictFacts): string {
   return `${by ? `Declined by ${by}. ` : ""}${nothingSent(datacenterLabel(row))}`;
 }
 
-function waitingMeaning(row: VerdictFacts): string {
+function waitingMeaning(row: VerdictFacts, times: Times): string {
   const until = row.approval?.expiresAt ?? null;
-  return `Nothing has been sent to Consul.${until === null ? "" : ` The request expires at ${utcTime(until)}.`}`;
+  return `Nothing has been sent to Consul.${until === null ? "" : ` The request expires at ${times.exact(until)}.`}`;
 }
 
 /** While the restore runs, mentions only completed steps. */
-function runningWords(row: VerdictFacts, now: number): Sentences {
+function runningWords(row: VerdictFacts, times: Times): Sentences {
   const dc = datacenterLabel(row);
   const { noun, doing } = wordsOf(row);
-  const title = `${doing} ${dc} to ${pointInTime(row.snapshotTakenAt, now)}`;
+  const title = `${doing} ${dc} to ${pointInTime(row.snapshotTakenAt, times)}`;
   switch (row.phase) {
     case "waiting":
     case "checking":
@@ -156,29 +160,29 @@ function interruptedWords(row: VerdictFacts): Sentences {
   };
 }
 
-function succeededMeaning(row: VerdictFacts): string {
+function succeededMeaning(row: VerdictFacts, times: Times): string {
   const parts = [contentsWords(row)];
   if (row.verdict === "both") parts.push(`The data was the same before the ${wordsOf(row).noun}.`);
-  if (row.outages.length > 0) parts.push(outageWords(row));
+  if (row.outages.length > 0) parts.push(outageWords(row, times));
   else if (row.watch === "unsettled") parts.push("The leader or the servers are not stable yet.");
   if (isWatched(row)) {
-    const until = row.watchUntil === null ? "" : ` until ${utcTime(row.watchUntil)}`;
+    const until = row.watchUntil === null ? "" : ` until ${times.exact(row.watchUntil)}`;
     parts.push(`Monitoring${until}, so you can still roll back cleanly if a problem shows up.`);
   }
   return parts.join(" ");
 }
 
 /** An outage stays in the summary after its end. */
-function outageWords(row: VerdictFacts): string {
+function outageWords(row: VerdictFacts, times: Times): string {
   const last = row.outages.at(-1);
   if (last === undefined) return "";
   const dc = datacenterLabel(row);
   const { from, until, problem } = last;
   const why = `(${problem.replace(/\.$/, "")})`;
-  if (until === null && isWatched(row)) return `${dc} has been down since ${utcTime(from)} ${why}.`;
-  const times = row.outages.length === 1 ? "" : ` ${row.outages.length} times, last`;
-  const end = until === null ? "until monitoring ended" : `to ${utcTime(until)}`;
-  return `${dc} was down${times} from ${utcTime(from)} ${end} ${why}.`;
+  if (until === null && isWatched(row)) return `${dc} has been down since ${times.exact(from)} ${why}.`;
+  const often = row.outages.length === 1 ? "" : ` ${row.outages.length} times, last`;
+  const end = until === null ? "until monitoring ended" : `to ${times.exact(until)}`;
+  return `${dc} was down${often} from ${times.exact(from)} ${end} ${why}.`;
 }
 
 /** Agents and users have written since the restore, so differences are expected. */
@@ -208,9 +212,9 @@ function failedMeaning(row: VerdictFacts): string {
   return row.bytesSent === 0 ? nothingSent(dc) : `No data in ${dc} was replaced.`;
 }
 
-function unknownWords(row: VerdictFacts, now: number): Sentences {
+function unknownWords(row: VerdictFacts, times: Times): Sentences {
   const dc = datacenterLabel(row);
-  const point = pointInTime(row.snapshotTakenAt, now);
+  const point = pointInTime(row.snapshotTakenAt, times);
   const back =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
   switch (row.verdict) {

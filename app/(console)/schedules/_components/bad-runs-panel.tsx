@@ -6,7 +6,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { RecentRuns } from "#core/backup/schedules/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { runState } from "../_lib/run-words.ts";
@@ -53,6 +53,7 @@ export function BadRunsPanel() {
 }
 
 function Line({ run }: { run: RecentRuns["bad"][number] }) {
+  const times = useTimes();
   const { clusterId, datacenter, snapshotId, dueAt, text, runs, state } = run;
   const { name, word } = runState(state);
   const href =
@@ -65,7 +66,7 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
       <StateText state={name} word={word} className={css.state ?? ""} />
       <div className="grow">
         <div>
-          <b className="med">{datacenterLabel(run)}</b> <Utc at={dueAt} as="short" />
+          <b className="med">{datacenterLabel(run)}</b> <Time at={dueAt} as="short" />
         </div>
         <small>{[text ?? "", often].filter((one) => one !== "").join(" ")}</small>
       </div>
@@ -73,7 +74,7 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
         className="link"
         href={href}
         prefetch={false}
-        aria-label={`Open the run of ${datacenterLabel(run)}, ${dueAt.slice(0, 16).replace("T", " ")}`}
+        aria-label={`Open the run of ${datacenterLabel(run)}, ${times.short(dueAt)}`}
       >
         Open
       </Link>

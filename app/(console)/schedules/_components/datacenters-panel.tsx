@@ -10,7 +10,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
-import { Until, Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
 import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
@@ -104,7 +104,6 @@ function Timing({ dc, schedule }: Row) {
     );
   }
   const whose = schedule.datacenter === null ? `schedule of ${dc?.clusterName}` : "own schedule";
-  const zone = schedule.timeZone === "UTC" ? "" : ` ${schedule.timeZone}`;
   return (
     <>
       <Link
@@ -115,8 +114,7 @@ function Timing({ dc, schedule }: Row) {
         }
         prefetch={false}
       >
-        {repeatWords(schedule.cron, schedule.words)}
-        {zone}
+        {repeatWords(schedule.cron, schedule.words)} {schedule.timeZone}
       </Link>
       <small>{dc === null ? "applies to no datacenter yet" : whose}</small>
     </>
@@ -124,8 +122,8 @@ function Timing({ dc, schedule }: Row) {
 }
 
 function Strip({ dc }: RowProps) {
-  const now = useNow(86_400_000);
-  const cells = runCells(useRecent(dc)?.runs ?? [], now);
+  const times = useTimes();
+  const cells = runCells(useRecent(dc)?.runs ?? [], times);
   if (cells.length === 0) return null;
   return (
     <OutcomeStrip cells={cells} label={`${datacenterLabel(dc)}, last ${countOf(cells.length, "run")}`} />
@@ -149,7 +147,7 @@ function Latest({ dc }: RowProps) {
         <>
           <span className="sr-only">{word} </span>
           <span className="tn">
-            <Utc at={lastRun.dueAt} as="short" />
+            <Time at={lastRun.dueAt} as="short" />
           </span>
         </>
       }
@@ -179,7 +177,7 @@ function Next({ dc: { nextAt }, schedule }: RowProps) {
   return (
     <>
       <b className="med tn">
-        <Utc at={nextAt} as="short" />
+        <Time at={nextAt} as="short" />
       </b>
       <small>
         <Until at={nextAt} />
@@ -199,7 +197,7 @@ function Kept({ dc }: { dc: ScheduledDatacenter }) {
       <small>
         {kept.isOn ? (
           <>
-            {formatBytes(kept.keptBytes)}, back to <Utc at={kept.oldestAt} as="short" />
+            {formatBytes(kept.keptBytes)}, back to <Time at={kept.oldestAt} as="short" />
           </>
         ) : (
           "all of them, no rules"

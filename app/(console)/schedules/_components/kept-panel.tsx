@@ -10,7 +10,7 @@ import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { KeptList } from "#core/backup/retention/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { keptQuery } from "../queries.ts";
@@ -28,11 +28,11 @@ const columns: Column<KeptList["rows"][number]>[] = [
     cell: ({ id, takenAt, isInHistory }) =>
       isInHistory ? (
         <Link href={`/snapshots/${id}`} prefetch={false} data-opens>
-          <Utc at={takenAt} as="short" />
+          <Time at={takenAt} as="short" />
         </Link>
       ) : (
         <span>
-          <Utc at={takenAt} as="short" /> <span className="t2">(only a copy)</span>
+          <Time at={takenAt} as="short" /> <span className="t2">(only a copy)</span>
         </span>
       ),
   },

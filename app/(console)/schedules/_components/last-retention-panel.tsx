@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -37,7 +37,7 @@ function Last({ run: { at, deleted, freedBytes, kept, text } }: { run: Run }) {
   return (
     <>
       <span className="tn">
-        <Utc at={at} as="short" />
+        <Time at={at} as="short" />
       </span>
       <span>
         {deleted === 0

@@ -10,7 +10,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { Until, Utc } from "#app/_ui/text/time.tsx";
+import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
 import { usePin } from "#app/(console)/snapshots/index.ts";
 import type { Outlook } from "#core/backup/retention/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -63,6 +63,7 @@ export function NextDeletionsPanel() {
 }
 
 function Line({ row }: { row: Going }) {
+  const times = useTimes();
   const { snapshotId: id, takenAt, archiveBytes, at, why, held, clusterName, datacenter } = row;
   const pin = usePin();
   return (
@@ -73,7 +74,7 @@ function Line({ row }: { row: Going }) {
         ) : (
           <>
             <b className="med tn">
-              <Utc at={at} as="short" />
+              <Time at={at} as="short" />
             </b>
             <small>
               <Until at={at} />
@@ -83,7 +84,7 @@ function Line({ row }: { row: Going }) {
       </div>
       <div className="grow">
         <Link href={`/snapshots/${id}`} prefetch={false}>
-          <b className="med">{datacenterLabel(row)}</b> <Utc at={takenAt} as="short" />
+          <b className="med">{datacenterLabel(row)}</b> <Time at={takenAt} as="short" />
         </Link>{" "}
         <span className="t3">{formatBytes(archiveBytes)}</span>
         <small>{held ?? why}</small>
@@ -93,7 +94,7 @@ function Line({ row }: { row: Going }) {
         scopes={[row]}
         size="xs"
         leftSection={<IconPin size={14} aria-hidden />}
-        aria-label={`Keep the snapshot of ${datacenterLabel(row)} from ${takenAt.slice(0, 16).replace("T", " ")}`}
+        aria-label={`Keep the snapshot of ${datacenterLabel(row)} from ${times.short(takenAt)}`}
         onClick={() => pin.mutate({ row: { id, clusterName, datacenter, takenAt }, pinned: true })}
       >
         Keep

@@ -5,7 +5,7 @@ import { useMay } from "#app/_client/viewer.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { Ago, Utc } from "#app/_ui/text/time.tsx";
+import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { approveChange, declineChange } from "../actions.ts";
 import { approvalsQuery } from "../queries.ts";
@@ -57,7 +57,7 @@ export function PendingApproval({
         }
       >
         Waiting for approval. Requested <Ago at={at} suffix=" ago" />, expires{" "}
-        <Utc at={expiresAt} as="short" />.
+        <Time at={expiresAt} as="short" />.
       </Note>
       {end.isError && <ErrorNote title="Could not complete the request." error={end.error} />}
     </div>

@@ -3,7 +3,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { datacenterColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
-import { Ago, Utc } from "#app/_ui/text/time.tsx";
+import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { ScheduleRun, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { runState } from "../_lib/run-words.ts";
@@ -31,7 +31,7 @@ const columns: readonly Column<ScheduleRun>[] = [
     phone: "side",
     cell: ({ dueAt }) => (
       <>
-        <Utc at={dueAt} as="short" /> <Ago at={dueAt} className="t3" />
+        <Time at={dueAt} as="short" /> <Ago at={dueAt} className="t3" />
       </>
     ),
   },

@@ -1,7 +1,7 @@
 import type { DayOutcome, StripCell } from "#app/_ui/status/outcome-strip.tsx";
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
-import { utcDay, utcMinute } from "#app/_ui/text/format-time.ts";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { RunMark } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 
@@ -33,10 +33,10 @@ const outcomes: Record<RunState, DayOutcome> = {
 const cellsMost = 30;
 
 /** Draws one cell for each scheduled run. */
-export function runCells(runs: readonly RunMark[], now: number): StripCell[] {
+export function runCells(runs: readonly RunMark[], { short }: Times): StripCell[] {
   const cells = runs.flatMap(({ dueAt, state, times }) => {
     const spoken = runState(state).word;
-    const cell = { outcome: outcomes[state], title: `${utcDay(dueAt, now)} ${utcMinute(dueAt)}`, spoken };
+    const cell = { outcome: outcomes[state], title: short(dueAt), spoken };
     const text = times === 1 ? spoken.toLowerCase() : `${spoken.toLowerCase()}, ${times} runs in a row`;
     return Array.from({ length: Math.min(times, cellsMost) }, (_, index) => ({
       ...cell,

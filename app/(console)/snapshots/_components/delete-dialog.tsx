@@ -9,7 +9,8 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { totalBytes } from "../_lib/snapshot-words.ts";
@@ -32,7 +33,7 @@ type Props = { rows: readonly Row[]; onClose: () => void; onDeleted: () => void 
 
 /** Lists the snapshots to delete and says first that pinned ones stay. */
 export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const going = rows.filter((row) => !row.pinned);
   const staying = rows.length - going.length;
   const remove = useAction(async () => {
@@ -40,7 +41,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
     for (const { id } of going) await unwrapped(deleteSnapshot({ id }));
     return { ok: true, data: null };
   }, onDeleted);
-  const sentence = `Delete ${whatWords(going, now)}`;
+  const sentence = `Delete ${whatWords(going, times)}`;
   return (
     <ActionDialog
       opened
@@ -56,7 +57,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
       <p>{archiveWords(going)} Audit log entries are kept. This can't be undone.</p>
       <ul className={`lines ${classes.list}`} aria-label="Snapshots to delete">
         {rows.map((row) => (
-          <Item key={row.id} row={row} now={now} />
+          <Item key={row.id} row={row} />
         ))}
       </ul>
       {staying > 0 && (
@@ -75,13 +76,14 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   );
 }
 
-function Item({ row, now }: { row: Row; now: number }) {
+function Item({ row }: { row: Row }) {
+  const times = useTimes();
   const size = row.archiveBytes === null ? "no archive" : formatBytes(row.archiveBytes);
   return (
     <li data-stays={row.pinned || undefined}>
       <StateText state={snapshotState(row)} />
       <span className="grow">
-        <span className="med">{exactName(row, now)}</span>
+        <span className="med">{exactName(row, times)}</span>
         {row.note !== "" && <span className="t3"> {row.note}</span>}
       </span>
       <span className="t3 fs12 tn nowrap">{row.pinned ? "pinned, kept" : size}</span>
@@ -90,9 +92,9 @@ function Item({ row, now }: { row: Row; now: number }) {
 }
 
 /** `dc1 00:02:11`, or the count unless it is exactly one. */
-function whatWords(going: readonly Row[], now: number): string {
+function whatWords(going: readonly Row[], times: Times): string {
   const [only] = going;
-  return only && going.length === 1 ? exactName(only, now) : countOf(going.length, "snapshot");
+  return only && going.length === 1 ? exactName(only, times) : countOf(going.length, "snapshot");
 }
 
 function archiveWords(going: readonly Row[]): string {

@@ -2,8 +2,8 @@
 
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { ErrorManualLink } from "#app/_ui/controls/manual-link.tsx";
-import { utcTime } from "#app/_ui/text/format-time.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { utcTime } from "#core/kernel/time-words.ts";
 import classes from "./take/take.module.css";
 
 /** The unchanged request and response, for copying into a ticket. */

@@ -12,7 +12,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { Way, Ways } from "#app/_ui/restores/ways.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import { titleOf } from "../_lib/title-of.ts";
@@ -36,7 +36,7 @@ export function RestoreWays({ id }: { id: string }) {
 }
 
 function Choices({ row }: { row: SnapshotDetail }) {
-  const title = titleOf(row, useNow(86_400_000));
+  const title = titleOf(row, useTimes());
   const href = `/snapshots/${row.id}`;
   const button = { permission: "restore.run", scopes: [row], reason: whyNotRestorable(row), w: 176 } as const;
   const noDatacenter =

@@ -1,7 +1,8 @@
+import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 export type DayGroup = {
-  /** The UTC day, `2026-07-23`. */
+  /** The day in the page's zone, `2026-07-23`. */
   day: string;
   rows: SnapshotRow[];
   taken: number;
@@ -14,14 +15,15 @@ export type DayGroup = {
   cut: boolean;
 };
 
-/** Groups rows by UTC day, newest first. */
+/** Groups rows by day, newest first. */
 export function groupByDay(
   rows: readonly SnapshotRow[],
   edges: { newer: boolean; older: boolean },
+  times: Times,
 ): DayGroup[] {
   const groups: DayGroup[] = [];
   for (const row of rows) {
-    const day = row.takenAt.slice(0, 10);
+    const day = times.dayKey(row.takenAt);
     let group = groups.at(-1);
     if (group?.day !== day) {
       group = { day, rows: [], taken: 0, stale: 0, failed: 0, lost: 0, running: 0, cut: false };

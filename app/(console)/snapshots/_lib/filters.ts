@@ -1,4 +1,5 @@
 import { fieldParam, flagParam, oneOf, textParam } from "#app/_client/url-params.ts";
+import { rangeInput } from "#app/_ui/text/time-range.ts";
 import type { ListInput } from "#core/backup/snapshots/contract.ts";
 import { snapshotSources } from "#core/backup/snapshots/names.ts";
 import { parseRange } from "./range.ts";
@@ -40,8 +41,7 @@ export function toListInput(filters: HistoryFilters, nowMs: number): ListInput {
     ...(filters.state === null ? {} : { state: filters.state }),
     ...(filters.source === null ? {} : { source: filters.source }),
     ...(filters.pinned === true ? { pinned: true } : {}),
-    ...(range === null ? {} : { from: new Date(range.fromMs).toISOString() }),
-    ...(range === null || range.toMs === null ? {} : { to: new Date(range.toMs).toISOString() }),
+    ...rangeInput(range),
     ...(filters.cursor === null ? {} : { cursor: filters.cursor }),
     limit: rowsPerPage,
   };

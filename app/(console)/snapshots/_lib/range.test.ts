@@ -1,14 +1,12 @@
 import { expect, it } from "vitest";
-import { lastDayMs } from "#app/_ui/text/time-range.ts";
 import { parseRange } from "./range.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
-const day = 86_400_000;
 
-it("a preset begins at a UTC midnight, so that its key stays the same all day", () => {
+it("a preset begins at a full hour, so that its key stays the same for an hour", () => {
   const morning = parseRange("14d", now);
-  expect(morning).toEqual({ fromMs: Date.parse("2026-07-09T00:00:00Z"), toMs: null });
-  expect(parseRange("14d", now + 20 * 3_600_000)).toEqual(morning);
+  expect(morning).toEqual({ fromMs: Date.parse("2026-07-09T03:00:00Z"), toMs: null });
+  expect(parseRange("14d", now + 20 * 60_000)).toEqual(morning);
 });
 
 it("two days are read whole, the last one included", () => {
@@ -17,7 +15,6 @@ it("two days are read whole, the last one included", () => {
     fromMs: Date.parse("2026-07-09T00:00:00Z"),
     toMs: Date.parse("2026-07-11T00:00:00Z"),
   });
-  expect(range && lastDayMs(range)).toBe(Date.parse("2026-07-11T00:00:00Z") - day);
 });
 
 it("an invalid range means any time", () => {

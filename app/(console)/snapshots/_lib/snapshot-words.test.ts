@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { isContactLoud, progressShare } from "#app/_client/snapshot-facts.ts";
+import { createTimes } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { dayWords, groupByDay } from "./day-groups.ts";
 import { bytesWords, contactWords, leftWords, selectionWords } from "./snapshot-words.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
+const times = createTimes("UTC", now);
 
 function row(takenAt: string, change: Partial<SnapshotRow> = {}): SnapshotRow {
   return {
@@ -45,10 +47,10 @@ describe("the selection", () => {
     const first = row("2026-07-23T00:02:11Z");
     const second = row("2026-07-23T02:32:04Z");
     const other = row("2026-07-22T23:22:06Z", { datacenter: "eu-west" });
-    expect(selectionWords([first], now)).toBe("dc1 00:02, 200.0 MB");
-    expect(selectionWords([second, first], now)).toBe("dc1 00:02 and dc1 02:32, 2 h 29 min apart");
-    expect(selectionWords([first, second, other], now)).toBe("2 of dc1, 1 of eu-west, 600.0 MB");
-    expect(selectionWords([first, other], now)).toContain("eu-west 22 Jul 23:22");
+    expect(selectionWords([first], times)).toBe("dc1 00:02 UTC, 200.0 MB");
+    expect(selectionWords([second, first], times)).toBe("dc1 00:02 UTC and dc1 02:32 UTC, 2 h 29 min apart");
+    expect(selectionWords([first, second, other], times)).toBe("2 of dc1, 1 of eu-west, 600.0 MB");
+    expect(selectionWords([first, other], times)).toContain("eu-west 22 Jul 23:22 UTC");
   });
 });
 

@@ -1,11 +1,11 @@
-import { utcTitle } from "#app/_ui/text/format-time.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
-/** `dc1, Thu 23 Jul 00:02:11`: the title of a snapshot's page. */
+/** `dc1, Thu 23 Jul 00:02:11 CEST`: the title of a snapshot's page. */
 export function titleOf(
   row: Pick<SnapshotRow, "clusterName" | "datacenter" | "takenAt">,
-  now: number,
+  times: Times,
 ): string {
-  return `${datacenterOf(row)}, ${utcTitle(row.takenAt, now).replace(/ UTC$/, "")}`;
+  return `${datacenterOf(row)}, ${times.title(row.takenAt)}`;
 }

@@ -5,6 +5,7 @@ import { unwrapped } from "#app/_client/action-result.ts";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { toast } from "#app/_ui/status/toast.ts";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { createDownloadTicket, pinSnapshot } from "../actions.ts";
 
@@ -28,12 +29,13 @@ type PinInput = { row: Target; pinned: boolean; undo?: boolean };
 
 /** Works without a confirmation, because the message offers to undo it. */
 export function usePin() {
+  const times = useTimes();
   const client = useQueryClient();
   const mutation = useMutation({
     mutationFn: ({ row, pinned }: PinInput) => unwrapped(pinSnapshot({ id: row.id, pinned })),
     onSuccess: (_done, { row, pinned, undo }) => {
       void client.invalidateQueries({ queryKey: ["snapshots"] });
-      const title = `${pinned ? "Pinned" : "Unpinned"} ${exactName(row, Date.now())}`;
+      const title = `${pinned ? "Pinned" : "Unpinned"} ${exactName(row, times)}`;
       const onUndo = () => mutation.mutate({ row, pinned: !pinned, undo: true });
       toast({
         tone: "good",

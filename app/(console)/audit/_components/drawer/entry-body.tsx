@@ -8,8 +8,8 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { inSentence } from "#app/_ui/text/format.ts";
-import { utcTime, utcTitle } from "#app/_ui/text/format-time.ts";
-import { Ago, useNow } from "#app/_ui/text/time.tsx";
+import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { editText } from "#core/platform/audit/names.ts";
 import { clientWords } from "../../_lib/client-words.ts";
@@ -51,7 +51,7 @@ export function EntryBody({ detail, onOpen }: Props) {
 
 /** Who did what, when, and with which outcome. */
 function Headline({ detail }: { detail: AuditEntryDetail }) {
-  const now = useNow(60_000);
+  const times = useTimes();
   return (
     <div className={css.sentence}>
       <span className={css.avatar} aria-hidden>
@@ -62,7 +62,8 @@ function Headline({ detail }: { detail: AuditEntryDetail }) {
           <Sentence parts={detail.sentence} />
         </div>
         <div className="t3 fs12">
-          <time dateTime={detail.at}>{exactTime(detail.at, now)}</time>, <Ago at={detail.at} suffix=" ago" />
+          <time dateTime={detail.at}>{exactTime(detail.at, times)}</time>,{" "}
+          <Ago at={detail.at} suffix=" ago" />
         </div>
       </div>
       <StateBadge state={detail.outcome} />
@@ -70,11 +71,10 @@ function Headline({ detail }: { detail: AuditEntryDetail }) {
   );
 }
 
-/** `Thu 23 Jul 02:58:13.204 UTC` */
-function exactTime(at: string, now: number): string {
-  const second = utcTime(at);
+/** `Thu 23 Jul 02:58:13.204 CEST` */
+function exactTime(at: string, times: Times): string {
   const ms = String(new Date(at).getUTCMilliseconds()).padStart(3, "0");
-  return utcTitle(at, now).replace(second, `${second}.${ms}`);
+  return times.title(at).replace(/:\d\d:\d\d/, `$&.${ms}`);
 }
 
 function factsOf(detail: AuditEntryDetail): Fact[] {

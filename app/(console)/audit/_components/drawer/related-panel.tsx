@@ -3,7 +3,7 @@
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { EntryLink } from "../entry-link.tsx";
 import { Sentence } from "../sentence.tsx";
@@ -22,7 +22,7 @@ export function RelatedPanel({ detail, onOpen }: Props) {
             <EntryLink entry={row.entry} onOpen={onOpen} className="tn">
               {formatNumber(row.entry)}
             </EntryLink>
-            <Utc at={row.at} className="t2" />
+            <Time at={row.at} className="t2" />
             <span className={css.words}>
               <Sentence parts={row.sentence} />
             </span>

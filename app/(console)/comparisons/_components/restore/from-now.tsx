@@ -3,7 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { utcTime } from "#app/_ui/text/format-time.ts";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { comparisonQuery } from "../../queries.ts";
@@ -37,7 +37,7 @@ export function DifferencesFromNow({
   return (
     <>
       <p className={css.note}>
-        Compared with {dc.datacenter} at {utcTime(data.startedAt)}.{" "}
+        Compared with {dc.datacenter} at <Time at={data.startedAt} />.{" "}
         <Link className={css.link} href={`/comparisons?a=${data.a.snapshotId}&b=live&id=${id}`}>
           Show the values
         </Link>

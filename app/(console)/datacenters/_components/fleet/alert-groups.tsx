@@ -8,8 +8,8 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { StateIcon, StateText } from "#app/_ui/status/state-text.tsx";
-import { ShortTimes } from "#app/_ui/text/short-times.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
 import { topicHref } from "#core/kernel/manual.ts";
 import { keyOf } from "#core/kernel/permission.ts";
@@ -53,10 +53,10 @@ function Group({ group }: { group: AlertGroup }) {
       <StateText state={severity} className={css.severity ?? ""} />
       <p className={css.words}>
         <b className="med">
-          <ShortTimes text={title} />
+          <LocalTimes text={title} />
         </b>{" "}
         <span className="t3">
-          <ShortTimes text={detail} />
+          <LocalTimes text={detail} />
         </span>{" "}
         {alerts[0] !== undefined && (
           <ManualLink href={topicHref("alert", alerts[0].condition)} about={title} />
@@ -72,7 +72,7 @@ function Group({ group }: { group: AlertGroup }) {
         )}
       </div>
       <span className={css.since}>
-        since <Utc at={since} as="short" />
+        since <Time at={since} as="short" />
       </span>
       <div className={css.act}>
         <ConditionAct alert={{ clusterId: null, datacenter: null, ...only, action }} />
@@ -97,10 +97,10 @@ function Members({ group: { datacenters, alerts, action } }: { group: AlertGroup
             {alert !== undefined && <StateIcon state={alert.severity} size={14} label={alert.severity} />}
             <p className="grow">
               <Link className="link" href={datacenterHref(dc)}>
-                {alert === undefined ? datacenterLabel(dc) : <ShortTimes text={shortTitle(alert)} />}
+                {alert === undefined ? datacenterLabel(dc) : <LocalTimes text={shortTitle(alert)} />}
               </Link>{" "}
               <span className="t3">
-                <ShortTimes text={alert?.detail ?? ""} />
+                <LocalTimes text={alert?.detail ?? ""} />
               </span>
             </p>
             {alert !== undefined && action === null && <ConditionAct alert={alert} />}

@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
@@ -21,7 +22,11 @@ export function Fleet({ list, demo, isOld }: Props) {
   return (
     <>
       {/* An old verdict may no longer be true, so it isn't green. */}
-      <VerdictHead tone={isOld && tone === "good" ? "neutral" : tone} headline={headline} sentence={sentence}>
+      <VerdictHead
+        tone={isOld && tone === "good" ? "neutral" : tone}
+        headline={<LocalTimes text={headline} />}
+        sentence={sentence}
+      >
         {list.silencedAlerts > 0 && (
           <Button component={Link} href="/alerts" variant="ghost" leftSection={<IconBellOff aria-hidden />}>
             {countOf(list.silencedAlerts, "silenced alert")}

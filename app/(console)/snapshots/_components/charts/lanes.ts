@@ -2,21 +2,19 @@ import type { Point } from "#app/_ui/text/chart-math.ts";
 import type { SnapshotCharts } from "#core/backup/snapshots/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 
+export type Span = { fromMs: number; toMs: number };
+
 export type Lane = {
   key: string;
   name: string;
   points: Point[];
-  raft: Point[];
   /** The last of each UTC day. */
   staleAt: number[];
   failedAt: number[];
 };
 
 /** The lanes of a time range, without datacenters that have no snapshot in it. */
-export function toLanes(
-  datacenters: SnapshotCharts["charted"],
-  span: { fromMs: number; toMs: number },
-): Lane[] {
+export function toLanes(datacenters: SnapshotCharts["charted"], span: Span): Lane[] {
   const inside = (ms: number): boolean => ms >= span.fromMs && ms <= span.toMs;
   return datacenters
     .map((one) => {
@@ -30,9 +28,6 @@ export function toLanes(
         key: keyOf(one),
         name: one.datacenter,
         points: sizes.map((size) => ({ atMs: size.atMs, value: size.archiveBytes })),
-        raft: sizes.flatMap((size) =>
-          size.raftIndex === null ? [] : [{ atMs: size.atMs, value: size.raftIndex }],
-        ),
         staleAt: times("staleAt"),
         failedAt: times("failedAt"),
       };

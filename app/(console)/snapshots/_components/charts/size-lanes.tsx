@@ -11,27 +11,35 @@ import {
   timeTicks,
 } from "#app/_ui/text/chart-math.ts";
 import { formatBytes, formatBytesChange } from "#app/_ui/text/format.ts";
-import { utcDate, utcMinute } from "#app/_ui/text/format-time.ts";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { dayMs } from "#core/kernel/durations.ts";
 import classes from "./charts.module.css";
-import type { Lane } from "./lanes.ts";
-import { plotHeight, type Span, TimeAxis, Tip, ticksFitting } from "./plot.tsx";
+import type { Lane, Span } from "./lanes.ts";
 
-/** Shared by the lanes: with three, each gets 30 px. */
-const lanesHeight = 90;
-const top = 4;
-const left = 76;
-const right = 76;
+const plotHeight = 64;
+/** Shared by up to three lanes. */
+const lanesHeight = 45;
+const tickWidth = 110;
+const top = 3;
+const left = 84;
+const right = 132;
 const seriesClasses = [classes.s0, classes.s1, classes.s2];
 
 type Props = { lanes: Lane[]; span: Span; width: number };
 
 /** Archive sizes, one lane per datacenter, each with its own scale. */
 export function SizeLanes({ lanes, span, width }: Props) {
+  const times = useTimes();
   const [hover, setHover] = useState<{ lane: Lane; point: Point } | null>(null);
   const x = linearScale([span.fromMs, span.toMs], [left, width - right]);
   const laneHeight = lanesHeight / Math.max(1, lanes.length);
   const bottom = top + lanesHeight;
-  const ticks = timeTicks(span.fromMs, span.toMs, ticksFitting(width - left - right));
+  const ticks = timeTicks(
+    span.fromMs,
+    span.toMs,
+    Math.max(2, (width - left - right) / tickWidth),
+    times.zone,
+  );
 
   function onMove(event: PointerEvent<SVGSVGElement>) {
     const box = event.currentTarget.getBoundingClientRect();
@@ -52,9 +60,13 @@ export function SizeLanes({ lanes, span, width }: Props) {
         onPointerLeave={() => setHover(null)}
       >
         {ticks.at.map((at) => (
-          <path key={at} className={classes.grid} d={`M${x(at).toFixed(1)} ${top}V${bottom}`} />
+          <g key={at}>
+            <path className={classes.grid} d={`M${x(at).toFixed(1)} ${top}V${bottom}`} />
+            <text x={x(at).toFixed(1)} y={bottom + 12} textAnchor="middle">
+              {ticks.stepMs < dayMs ? times.short(at) : times.date(at)}
+            </text>
+          </g>
         ))}
-        <TimeAxis ticks={ticks.at} stepMs={ticks.stepMs} span={span} x={x} y={bottom + 15} />
         {lanes.map((lane, i) => (
           <LaneLine
             key={lane.key}
@@ -67,22 +79,22 @@ export function SizeLanes({ lanes, span, width }: Props) {
           />
         ))}
       </svg>
-      {hover && <PointTip {...hover} leftPx={x(hover.point.atMs)} width={width} nowMs={span.toMs} />}
+      {hover && <PointTip {...hover} leftPx={x(hover.point.atMs)} width={width} />}
     </>
   );
 }
 
-type TipProps = { lane: Lane; point: Point; leftPx: number; width: number; nowMs: number };
+type TipProps = { lane: Lane; point: Point; leftPx: number; width: number };
 
-function PointTip({ lane, point, leftPx, width, nowMs }: TipProps) {
+/** The tooltip at the pointer. It changes sides to stay inside the chart. */
+function PointTip({ lane, point, leftPx, width }: TipProps) {
+  const side = leftPx > width / 2 ? { right: width - leftPx + 12 } : { left: leftPx + 12 };
   return (
-    <Tip leftPx={leftPx} width={width}>
+    <div className={classes.tip} style={side} aria-hidden>
       {lane.name} {formatBytes(point.value)}
       <br />
-      <span>
-        {utcDate(point.atMs, nowMs)} {utcMinute(point.atMs)}
-      </span>
-    </Tip>
+      <Time at={point.atMs} as="short" className="t3" />
+    </div>
   );
 }
 
@@ -98,7 +110,7 @@ type LaneProps = {
 function LaneLine({ lane, order, laneHeight, x, width, hover }: LaneProps) {
   const y0 = top + order * laneHeight;
   const middle = y0 + laneHeight / 2;
-  const y = linearScale(laneDomain(lane), [y0 + laneHeight - 6, y0 + 5]);
+  const y = linearScale(laneDomain(lane), [y0 + laneHeight - 3, y0 + 3]);
   const first = lane.points[0];
   const last = lane.points.at(-1);
   const near = (ms: number): number => {
@@ -107,7 +119,6 @@ function LaneLine({ lane, order, laneHeight, x, width, hover }: LaneProps) {
   };
   return (
     <g className={seriesClasses[order % seriesClasses.length]}>
-      {order > 0 && <path className={classes.rule} d={`M16 ${y0}H${width - 16}`} />}
       <text className={classes.label} x={16} y={middle + 4}>
         {shorten(lane.name)}
         <title>{lane.name}</title>
@@ -125,11 +136,11 @@ function LaneLine({ lane, order, laneHeight, x, width, hover }: LaneProps) {
       {hover && <circle className={classes.dot} cx={x(hover.atMs)} cy={y(hover.value)} r={4} />}
       {first && last && (
         <>
-          <text className={classes.label} x={width - right + 10} y={middle - 1}>
+          <text className={classes.label} x={width - right + 10} y={middle + 4}>
             {formatBytes(last.value)}
           </text>
           {lane.points.length > 1 && (
-            <text x={width - right + 10} y={middle + 11}>
+            <text x={width - 4} y={middle + 4} textAnchor="end">
               {formatBytesChange(last.value - first.value, { of: last.value })}
             </text>
           )}

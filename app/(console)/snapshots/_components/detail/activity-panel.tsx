@@ -9,8 +9,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote, errorText } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { utcDay, utcDayKey } from "#app/_ui/text/format-time.ts";
-import { Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 import { activityQuery } from "../../queries.ts";
@@ -75,18 +74,16 @@ function Unreadable({ error, onRetry }: { error: Error; onRetry: () => void }) {
   );
 }
 
-/** Shows only the time for events of today, and a heading for every other day. */
+/** The events below the heading of their day. */
 function Events({ events, id }: { events: readonly ActivityEvent[]; id: string }) {
-  const now = useNow(60_000);
-  const today = utcDayKey(now);
+  const times = useTimes();
   return (
     <ol className={classes.events}>
       {events.map((event, index) => {
-        const day = utcDayKey(event.at);
-        const newDay = day !== (index === 0 ? today : utcDayKey(events[index - 1]?.at));
+        const newDay = times.dayKey(event.at) !== times.dayKey(events[index - 1]?.at);
         return (
           <Fragment key={event.entry}>
-            {newDay && <li className={classes.day}>{day === today ? "Today" : utcDay(event.at, now)}</li>}
+            {newDay && <li className={classes.day}>{times.dayHeading(event.at)}</li>}
             <Event event={event} id={id} />
           </Fragment>
         );
@@ -103,7 +100,7 @@ function Event({ event, id }: { event: ActivityEvent; id: string }) {
       <span className={classes.mark} data-tone={tone}>
         <Picture size={14} aria-hidden />
       </span>
-      <Utc at={event.at} as="time" className="t2" />
+      <Time at={event.at} as="time" className="t2" />
       <span className={classes.words}>
         <b className={loud ? `med c-${tone}` : `med ${classes.done}`}>{words}</b>
         {about !== null && ` ${about}`} {event.outcome === "denied" ? "to" : "by"} {event.actorName}

@@ -9,7 +9,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { PathChange, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { changeWords } from "#core/inspect/changes/names.ts";
@@ -29,7 +29,7 @@ export function ChangesPanel({ id }: { id: string }) {
           : {
               sub: (
                 <>
-                  since <Utc at={before.takenAt} />
+                  since <Time at={before.takenAt} />
                 </>
               ),
               actions: (

@@ -7,7 +7,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 
@@ -32,7 +32,7 @@ export function ChecksumsPanel({ row }: { row: SnapshotDetail }) {
               word={
                 <>
                   {row.checkedAt === null ? "verified" : "fully verified"}{" "}
-                  <Utc at={row.checkedAt ?? row.verifiedAt} />
+                  <Time at={row.checkedAt ?? row.verifiedAt} />
                 </>
               }
             />

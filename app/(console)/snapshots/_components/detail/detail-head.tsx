@@ -15,7 +15,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
-import { Utc, useNow } from "#app/_ui/text/time.tsx";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { titleOf } from "../../_lib/title-of.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
@@ -26,11 +26,11 @@ import { NoteField } from "./note-field.tsx";
 type Props = { row: SnapshotDetail; onDelete: () => void };
 
 export function DetailHead({ row, onDelete }: Props) {
-  const now = useNow(86_400_000);
+  const times = useTimes();
   return (
     <div className={classes.head}>
       <div className={classes.titleRow}>
-        <h1>{titleOf(row, now)}</h1>
+        <h1>{titleOf(row, times)}</h1>
         <StateBadge state={snapshotState(row)} size="lg" />
         {row.pinned && (
           <span className={classes.pinned}>
@@ -64,7 +64,7 @@ function Stays({ row: { id, pinned, pinnedUntil } }: { row: SnapshotDetail }) {
   if (pinnedUntil === null) return "Pinned snapshots can't be deleted";
   return (
     <>
-      Pinned until <Utc at={pinnedUntil} />
+      Pinned until <Time at={pinnedUntil} />
     </>
   );
 }

@@ -18,8 +18,8 @@ import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
-import { utcTitle } from "#app/_ui/text/format-time.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import { Inside, OpenTable, useContentsUrl } from "#app/(console)/_contents/index.ts";
 import { DrillPanel } from "#app/(console)/drills/index.ts";
 import { Tray } from "#app/(console)/recoveries/index.ts";
@@ -49,6 +49,7 @@ const DeleteDialog = lazy(() =>
 );
 
 export function Detail({ id }: { id: string }) {
+  const times = useTimes();
   const router = useRouter();
   const [deleting, setDeleting] = useState(false);
   // No requests while the snapshot is being deleted: they would return 404.
@@ -61,7 +62,7 @@ export function Detail({ id }: { id: string }) {
     ...(row?.datacenter
       ? [{ label: datacenterOf(row), href: `/snapshots?datacenter=${encodeURIComponent(row.datacenter)}` }]
       : []),
-    row === undefined ? { label: id, mono: true } : { label: utcTitle(row.takenAt, Date.now()) },
+    row === undefined ? { label: id, mono: true } : { label: times.title(row.takenAt) },
   ];
   return (
     <>

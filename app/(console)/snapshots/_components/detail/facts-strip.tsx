@@ -9,7 +9,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { Age } from "#app/_ui/text/age.tsx";
 import { formatBytes, formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
-import { Ago, Utc } from "#app/_ui/text/time.tsx";
+import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
 import classes from "./detail.module.css";
@@ -20,7 +20,7 @@ export function FactsStrip({ row }: { row: SnapshotDetail }) {
     <Panel aria-label="Details">
       <dl className={classes.strip}>
         <Fact label="Taken" value={<Age at={row.takenAt} suffix=" ago" />}>
-          <Utc at={row.takenAt} /> UTC
+          <Time at={row.takenAt} />
         </Fact>
         <Fact label="Raft index" value={formatNumber(row.raftIndex ?? row.meta?.index)}>
           {row.meta === null ? "" : `term ${formatNumber(row.meta.term)}`}
@@ -68,7 +68,7 @@ function Proof({ row: { drill, restored } }: { row: SnapshotDetail }) {
     return (
       <Fact label={label} value={<StateText state="pass" word="Restored" />}>
         <Link className="link" href={`/restores/${restored.id}`}>
-          <Utc at={restored.at} />
+          <Time at={restored.at} />
         </Link>
       </Fact>
     );
@@ -82,7 +82,7 @@ function Proof({ row: { drill, restored } }: { row: SnapshotDetail }) {
     );
   return (
     <Fact label={label} value={<StateText {...drillMarks[drill.state]} />}>
-      <Utc at={drill.at} />, in {formatDuration(drill.ms)}
+      <Time at={drill.at} />, in {formatDuration(drill.ms)}
     </Fact>
   );
 }

@@ -5,7 +5,8 @@ import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
-import { utcTime } from "#app/_ui/text/format-time.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { headerValue } from "../../_lib/headers.ts";
 import classes from "./detail.module.css";
@@ -16,13 +17,14 @@ const isOfFreshness = (name: string): boolean => /^x-consul-(?:index|knownleader
 
 /** How current the archive is: the index, whether a leader was known, and the last contact with it. */
 export function FreshnessPanel({ row }: Props) {
+  const times = useTimes();
   const headers = row.responseHeaders.filter(([name]) => isOfFreshness(name));
   if (row.mode === "file" || headers.length === 0) return null;
   return (
     <Panel>
       <PanelHeader title="Freshness" actions={<FreshBadge row={row} />} />
       <Headers headers={headers} />
-      {isKept(row) && <PanelFooter>{freshnessWords(row)}</PanelFooter>}
+      {isKept(row) && <PanelFooter>{freshnessWords(row, times)}</PanelFooter>}
     </Panel>
   );
 }
@@ -57,8 +59,8 @@ function FreshBadge({ row }: { row: SnapshotDetail }) {
 }
 
 /** Says in one sentence which data may be missing. */
-function freshnessWords(row: SnapshotDetail): string {
-  const time = utcTime(row.takenAt);
+function freshnessWords(row: SnapshotDetail, times: Times): string {
+  const time = times.exact(row.takenAt);
   if (row.mode === "consistent")
     return `Taken from the leader. Includes everything committed before ${time}.`;
   if (row.knownLeader === false) {

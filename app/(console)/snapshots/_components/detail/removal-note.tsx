@@ -6,7 +6,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { utcShort } from "#app/_ui/text/format-time.ts";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 
@@ -35,7 +35,7 @@ export function RemovalNote({ row }: { row: SnapshotDetail }) {
       {isFull ? "This is the last snapshot that has them." : "This snapshot lacks them. "}
       {!isFull && removal.lastFull !== null && (
         <Link className="link" href={`/snapshots/${removal.lastFull.id}`}>
-          The one from {utcShort(removal.lastFull.takenAt, Date.now())} UTC is the last that has them.
+          The one from <Time at={removal.lastFull.takenAt} as="short" /> is the last that has them.
         </Link>
       )}
     </Note>

@@ -5,7 +5,7 @@ import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 
@@ -38,7 +38,7 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
       },
     row.meta?.createdAt != null && {
       label: "Created by Consul",
-      value: <Utc at={row.meta.createdAt} />,
+      value: <Time at={row.meta.createdAt} />,
     },
     row.requestId !== null && { label: "Request ID", value: withCopy(row.requestId, "Copy request ID") },
     { label: "Correlation ID", value: withCopy(row.correlationId, "Copy correlation ID") },

@@ -5,7 +5,7 @@ import { IconDownload, IconGitCompare, IconPinned, IconTrash } from "@tabler/ico
 import { isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import { compareHref, compareReason } from "../../_lib/compare-link.ts";
 import { selectionWords } from "../../_lib/snapshot-words.ts";
 import classes from "./bulk-bar.module.css";
@@ -14,7 +14,7 @@ import type { Selection } from "./use-selection.ts";
 
 /** Shows the number of selected rows and the actions for them, without moving the list. */
 export function BulkBar({ selection, acts }: { selection: Selection; acts: RowActs }) {
-  const now = useNow(60_000);
+  const times = useTimes();
   const { rows } = selection;
   const [only] = rows;
   if (only === undefined) return null;
@@ -25,7 +25,7 @@ export function BulkBar({ selection, acts }: { selection: Selection; acts: RowAc
       <b className="med nowrap" role="status">
         {formatNumber(rows.length)} selected
       </b>
-      <span className="t2 trunc">{selectionWords(rows, now)}</span>
+      <span className="t2 trunc">{selectionWords(rows, times)}</span>
       <span className="grow" />
       <GuardedButton
         permission="snapshot.read"

@@ -16,9 +16,8 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
 import { formatBytes, formatBytesChange, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
-import { utcTitle } from "#app/_ui/text/format-time.ts";
 import { datacenterOf, sourceOf } from "#app/_ui/text/snapshot-name.ts";
-import { Ago, Utc } from "#app/_ui/text/time.tsx";
+import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { contactWords } from "../../_lib/snapshot-words.ts";
@@ -90,8 +89,8 @@ function stateDetail(row: SnapshotRow): ReactNode {
 }
 
 function TakenCell({ row }: { row: SnapshotRow }) {
-  const now = Date.parse(row.takenAt);
-  const name = `Open snapshot of ${datacenterOf(row)}, ${utcTitle(row.takenAt, now)}`;
+  const times = useTimes();
+  const name = `Open snapshot of ${datacenterOf(row)}, ${times.title(row.takenAt)}`;
   return (
     <>
       <Link
@@ -101,7 +100,7 @@ function TakenCell({ row }: { row: SnapshotRow }) {
         aria-label={name}
         data-opens
       >
-        <Utc at={row.takenAt} as="time" />
+        <Time at={row.takenAt} as="time" />
       </Link>
       <Ago at={row.takenAt} className={`t3 ${classes.age}`} />
     </>
@@ -144,5 +143,5 @@ function verifiedOf(row: SnapshotRow): ReactNode {
   if (isMissing(row)) return null;
   if (row.state === "corrupt") return <StateText state="failed" word="mismatch" />;
   if (row.verifiedAt === null) return null;
-  return <StateText state="verified" word={<Utc at={row.verifiedAt} as="time" />} />;
+  return <StateText state="verified" word={<Time at={row.verifiedAt} as="short" />} />;
 }

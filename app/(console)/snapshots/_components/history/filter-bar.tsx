@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import { FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import bar from "#app/_ui/controls/filter-bar.module.css";
+import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -11,12 +12,12 @@ import type { DatacenterSummary } from "#core/backup/snapshots/contract.ts";
 import { snapshotSources } from "#core/backup/snapshots/names.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { type HistoryFilters, isFiltered, noFilters } from "../../_lib/filters.ts";
+import { parseRange, rangePresets } from "../../_lib/range.ts";
 import { filterStates } from "../../_lib/vocabulary.ts";
 import type { ColumnChoices } from "./columns.ts";
 import { ColumnsMenu } from "./columns-menu.tsx";
 import classes from "./filters.module.css";
 import { SearchField } from "./search-field.tsx";
-import { TakenChip } from "./taken-chip.tsx";
 
 type NamedDatacenter = Pick<DatacenterSummary, "clusterId" | "clusterName" | "datacenter">;
 
@@ -57,7 +58,14 @@ export function FilterBar({ filters, onChange, datacenters, total, nowMs, choice
         options={sourceOptions}
         onChange={(value) => onChange({ source: snapshotSources.find((source) => source === value) ?? null })}
       />
-      <TakenChip value={filters.taken} nowMs={nowMs} onChange={(taken) => onChange({ taken })} />
+      <RangeChip
+        label="Taken"
+        title="Time range"
+        value={filters.taken}
+        range={parseRange(filters.taken, nowMs)}
+        presets={rangePresets}
+        onChange={(taken) => onChange({ taken })}
+      />
       <ToggleChip
         label="Pinned"
         on={filters.pinned === true}

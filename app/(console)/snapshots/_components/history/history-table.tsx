@@ -6,8 +6,8 @@ import { useWidth } from "#app/_client/use-width.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { utcDayHeading } from "#app/_ui/text/format-time.ts";
-import { useNow } from "#app/_ui/text/time.tsx";
+import { useTimes } from "#app/_ui/text/time.tsx";
+import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { dayWords, groupByDay } from "../../_lib/day-groups.ts";
 import { cellContent } from "./cells.tsx";
@@ -35,14 +35,14 @@ const assumedWidth = 1_198;
 export function HistoryTable({ rows, edges, choices, selection, acts, wide, stale }: Props) {
   const ref = useRef<HTMLDivElement>(null);
   const width = useWidth(ref);
-  const now = useNow(60_000);
+  const times = useTimes();
   const shown = wide ? visibleColumns(choices, width || assumedWidth) : columns;
-  const groups = groupByDay(rows, edges).map((group) => ({
+  const groups = groupByDay(rows, edges, times).map((group) => ({
     key: group.day,
     rows: group.rows,
     head: (
       <>
-        <b>{utcDayHeading(`${group.day}T00:00:00Z`, now)}</b>
+        <b>{times.dayHeading(group.rows[0]?.takenAt)}</b>
         {dayWords(group)}
       </>
     ),
@@ -54,8 +54,8 @@ export function HistoryTable({ rows, edges, choices, selection, acts, wide, stal
         className={classes.table}
         stale={stale}
         columns={[
-          selectColumn(rows, selection),
-          ...shown.map((column) => toColumn(column, shown)),
+          selectColumn(rows, selection, times),
+          ...shown.map((column) => toColumn(column, shown, times)),
           pinColumn,
         ]}
         groups={groups}
@@ -70,13 +70,14 @@ export function HistoryTable({ rows, edges, choices, selection, acts, wide, stal
 function toColumn(
   { key, label, numeric = false, phone }: HistoryColumn,
   shown: readonly HistoryColumn[],
+  times: Times,
 ): Column<SnapshotRow> {
   const wideAt = (row: SnapshotRow) => {
     const wide = wideCell(row);
     return wide?.keys.includes(key) ? wide : null;
   };
   return {
-    head: label,
+    head: key === "taken" ? `${label} (${times.city})` : label,
     numeric,
     phone,
     sorted: key === "taken" ? "descending" : undefined,
@@ -85,7 +86,7 @@ function toColumn(
   };
 }
 
-function selectColumn(rows: readonly SnapshotRow[], selection: Selection): Column<SnapshotRow> {
+function selectColumn(rows: readonly SnapshotRow[], selection: Selection, times: Times): Column<SnapshotRow> {
   const all = rows.length > 0 && rows.every((row) => selection.has(row.id));
   const some = rows.some((row) => selection.has(row.id));
   return {
@@ -102,7 +103,7 @@ function selectColumn(rows: readonly SnapshotRow[], selection: Selection): Colum
     phone: "hidden",
     cell: (row) => (
       <PlainCheckbox
-        label={`Select snapshot of ${row.datacenter ?? "unknown datacenter"} taken ${row.takenAt.slice(11, 19)}`}
+        label={`Select snapshot of ${row.datacenter ?? "unknown datacenter"} taken ${times.exact(row.takenAt)}`}
         checked={selection.has(row.id)}
         onToggle={(event) => selection.toggle(row, event.shiftKey)}
       />

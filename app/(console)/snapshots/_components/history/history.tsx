@@ -13,7 +13,7 @@ import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { hourMs } from "#core/kernel/durations.ts";
 import { filterParams, type HistoryFilters, isFiltered, noFilters, toListInput } from "../../_lib/filters.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { LateCharts } from "../charts/late-charts.tsx";
@@ -41,9 +41,8 @@ const noRows: SnapshotRow[] = [];
 export function History() {
   const [filters, setFilters] = useUrlState(filterParams);
   const wide = useWide();
-  // The day is enough: ranges begin at midnight, and a key that changes each second would never be cached.
-  const today = useNow(dayMs);
-  const input = useMemo(() => toListInput(filters, today), [filters, today]);
+  const nowMs = useNow(hourMs);
+  const input = useMemo(() => toListInput(filters, nowMs), [filters, nowMs]);
   const list = useQuery(snapshotListQuery(input));
   const empty = list.data?.total === 0 && !isFiltered(filters);
 
@@ -68,7 +67,7 @@ export function History() {
           <EmptyHistory />
         </LazyContent>
       ) : (
-        <Rows list={list} filters={filters} wide={wide} today={today} onChange={change} />
+        <Rows list={list} filters={filters} wide={wide} nowMs={nowMs} onChange={change} />
       )}
       {!wide && <TakeBar />}
       <TakeHost />
@@ -81,15 +80,15 @@ type RowsProps = {
   list: UseQueryResult<SnapshotPage>;
   filters: HistoryFilters;
   wide: boolean;
-  today: number;
+  nowMs: number;
   onChange: (next: Partial<HistoryFilters>) => void;
 };
 
-function Rows({ list, filters, wide, today, onChange }: RowsProps) {
+function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
   const router = useRouter();
   const [choices, setChoices] = useStored("snapkeep.history.columns", readChoices);
   const [doomed, setDoomed] = useState<readonly SnapshotRow[]>([]);
-  const charts = useQuery(snapshotChartsQuery(toListInput(filters, today))).data;
+  const charts = useQuery(snapshotChartsQuery(toListInput(filters, nowMs))).data;
   const selection = useSelection(list.data?.rows ?? noRows);
   const acts = useRowActs(setDoomed);
   const open = useCallback((row: SnapshotRow) => router.push(`/snapshots/${row.id}`), [router]);
@@ -101,7 +100,7 @@ function Rows({ list, filters, wide, today, onChange }: RowsProps) {
         onChange={onChange}
         datacenters={charts?.datacenters ?? []}
         total={list.data?.total ?? null}
-        nowMs={today}
+        nowMs={nowMs}
         choices={choices}
         onChoices={setChoices}
       />

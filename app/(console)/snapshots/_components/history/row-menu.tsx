@@ -13,6 +13,7 @@ import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_clie
 import { type Permission, useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Scope } from "#core/kernel/permission.ts";
 
@@ -29,6 +30,7 @@ type Props = { row: SnapshotRow; acts: RowActs };
 
 /** The actions of one row. Disabled ones stay visible with the reason. */
 export function RowMenu({ row, acts }: Props) {
+  const times = useTimes();
   const why = useReasons(row);
   const actions: MenuAction[] = [
     { label: "Open", icon: IconFolderOpen, href: `/snapshots/${row.id}` },
@@ -60,7 +62,7 @@ export function RowMenu({ row, acts }: Props) {
     },
   ];
   return (
-    <ActionMenu label={`Actions for ${datacenterOf(row)} ${row.takenAt.slice(11, 19)}`} actions={actions} />
+    <ActionMenu label={`Actions for ${datacenterOf(row)} ${times.exact(row.takenAt)}`} actions={actions} />
   );
 }
 

@@ -13,7 +13,7 @@ import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
-import { utcTime } from "#app/_ui/text/format-time.ts";
+import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ServerAnswer, ServerAnswers } from "#core/platform/clusters/contract.ts";
 import { closeTake, showTakeProgress } from "../../_lib/take-store.ts";
@@ -167,6 +167,7 @@ function useful(answers: ServerAnswers | undefined, picked: string | null): Serv
 
 /** Compares the possible stale snapshot with the last good one. */
 function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotRow | null | undefined }) {
+  const times = useTimes();
   const ahead =
     lastGood?.raftIndex == null || server.index === null ? null : server.index - lastGood.raftIndex;
   const contact =
@@ -176,7 +177,7 @@ function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotR
   return (
     <Note tone="warn" icon={IconHourglassLow} title={worthTitle(lastGood, ahead)}>
       {lastGood != null && ahead !== null && ahead > 0
-        ? `It has ${formatNumber(ahead)} more raft entries than the ${utcTime(lastGood.takenAt)} snapshot. `
+        ? `It has ${formatNumber(ahead)} more raft entries than the ${times.exact(lastGood.takenAt)} snapshot. `
         : ""}
       Nothing can be committed without a leader, so little can be missing.{contact} The snapshot is kept and
       marked Stale.

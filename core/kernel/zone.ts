@@ -1,4 +1,4 @@
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs } from "./durations.ts";
 
 /** The clocks of a time zone, as ms since 1970 by their faces. */
 export type Zone = { toLocal: (utc: number) => number; toUtc: (local: number) => number };
@@ -57,16 +57,22 @@ function readZone(timeZone: string): Zone {
   };
 }
 
-/** When a month begins. Months are counted from January of the year 0. */
-export const monthBegin = (month: number): number => Date.UTC(Math.floor(month / 12), month % 12);
+/** When the clocks show a time, in order: twice in the hour that they repeat, and never in the one that they skip. */
+export function momentsOf(zone: Zone, local: number): number[] {
+  const candidates = [local - dayMs, local + dayMs].map((near) => local - (zone.toLocal(near) - near));
+  return [...new Set(candidates)].filter((at) => zone.toLocal(at) === local);
+}
 
-let lastMonth = { month: 0, from: 0, until: 0 };
+/** When a day starts. In some zones, the clocks skip midnight. */
+export const startOfDay = (zone: Zone, midnight: number): number =>
+  momentsOf(zone, midnight)[0] ?? (momentsOf(zone, midnight - 1)[0] ?? midnight) + 1;
 
-/** Caches the latest month, because a date takes a third of a plan's time, and the next snapshot is usually in it. */
-export function monthOf(local: number): number {
-  if (local >= lastMonth.from && local < lastMonth.until) return lastMonth.month;
-  const date = new Date(local);
-  const month = date.getUTCFullYear() * 12 + date.getUTCMonth();
-  lastMonth = { month, from: monthBegin(month), until: monthBegin(month + 1) };
-  return month;
+/** The usual spelling of a zone, or UTC if it is missing or unknown. */
+export function usableZone(timeZone: string | undefined): string {
+  if (timeZone === undefined || timeZone === "UTC") return "UTC";
+  try {
+    return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+  } catch {
+    return "UTC";
+  }
 }

@@ -1,0 +1,27 @@
+import { expect, it } from "vitest";
+import { markUtc, toLocalTimes } from "./server-times.ts";
+import { createTimes } from "./times.ts";
+
+const writtenAt = Date.parse("2026-10-27T23:59:00Z");
+// It is after midnight in UTC.
+const newYork = createTimes("America/New_York", writtenAt + 120_000);
+
+it.each([
+  ["dc1 can be restored to 23:07 UTC", "dc1 can be restored to 19:07 EDT"],
+  ["since 2026-01-05 02:00 UTC.", "since 4 Jan 21:00 EST."],
+  ["of 31 Dec 2025 12:00 UTC has", "of 31 Dec 2025 07:00 EST has"],
+  ["of Thu 23 Jul 12:32 UTC.", "of 23 Jul 08:32 EDT."],
+  ["Removed between 26 Oct 14:02:01 and 14:02:09", "Removed between 26 Oct 10:02:01 EDT and 10:02:09 EDT"],
+  ["Next: dc1 at 28 Oct 00:07, dc2 at 23:59.", "Next: dc1 at 20:07 EDT, dc2 at 19:59 EDT."],
+])("%j becomes %j", (text, shown) => {
+  expect(toLocalTimes(markUtc(text), newYork, writtenAt)).toBe(shown);
+});
+
+it.each(["at 10.0.3.11:8300", "at 20:01::1", "of Wed 23 Jul 12:32 UTC", "at 99:99 UTC", "at 14:00 UTC+2"])(
+  "%j stays as it is",
+  (text) => expect(toLocalTimes(markUtc(text), newYork, writtenAt)).toBe(text),
+);
+
+it("a stored time without its day stays in UTC", () => {
+  expect(toLocalTimes("The 13:07 UTC snapshot", newYork, null)).toBe("The 13:07 UTC snapshot");
+});

@@ -1,0 +1,40 @@
+// The server's sentences also go to the API and to notifications, so their times are UTC. Pages convert them.
+import { months, utcDayKey } from "#core/kernel/time-words.ts";
+import { type Times, weekdays } from "./times.ts";
+
+const date = String.raw`(\d\d?) (${months.join("|")}) (?:(\d{4}) )?`;
+const clock = String.raw`(\d\d:\d\d(?::\d\d)?)`;
+const markedTime = new RegExp(
+  String.raw`\b(?:(\d{4}-\d\d-\d\d) |(?:(${weekdays.join("|")}) )?${date})?${clock} UTC(?![\w+-])`,
+  "g",
+);
+const bareTime = new RegExp(
+  String.raw`\b(?:since|at|of|to|between|and) (?:${date})?${clock}(?=[.,]?(?:$| (?!UTC)))`,
+  "g",
+);
+
+/** Adds the zone where the server leaves it out. Not for what users wrote, whose zone is unknown. */
+export const markUtc = (text: string): string => text.replace(bareTime, "$& UTC");
+
+/**
+ * Writes the UTC times of a text in the page's zone.
+ * @param writtenAt completes times without a day or year. If it is null, those stay in UTC.
+ */
+export function toLocalTimes(text: string, times: Times, writtenAt: number | null): string {
+  return text.replace(markedTime, (whole: string, ...parts: (string | undefined)[]) => {
+    const [isoDay, weekday, day, month, year, time = ""] = parts;
+    const dayKey = isoDay ?? (writtenAt === null ? "" : dayKeyOf(day, month, year, writtenAt));
+    const at = new Date(`${dayKey}T${time}Z`);
+    const isOtherYear = weekday !== undefined && weekday !== weekdays[at.getUTCDay()];
+    if (Number.isNaN(at.getTime()) || isOtherYear) return whole;
+    return (time.length > "00:00".length ? times.exact : times.short)(at.getTime());
+  });
+}
+
+type Part = string | undefined;
+
+function dayKeyOf(day: Part, month: Part, year: Part, writtenAt: number): string {
+  if (month === undefined) return utcDayKey(writtenAt);
+  const fullYear = Number(year ?? new Date(writtenAt).getUTCFullYear());
+  return utcDayKey(Date.UTC(fullYear, months.indexOf(month), Number(day)));
+}

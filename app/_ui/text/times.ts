@@ -1,0 +1,93 @@
+import { dayMs } from "#core/kernel/durations.ts";
+import {
+  type Moment,
+  toDate,
+  unknownText,
+  utcDate,
+  utcDayKey,
+  utcMinute,
+  utcShort,
+  utcTime,
+} from "#core/kernel/time-words.ts";
+import { createZone, momentsOf } from "#core/kernel/zone.ts";
+
+export const weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
+
+/** Writes times in one zone. Dates have a year only if it isn't the current one. */
+export type Times = ReturnType<typeof createTimes>;
+
+export function createTimes(timeZone: string, now: number) {
+  const zone = createZone(timeZone);
+  const today = zone.toLocal(now);
+  /** `local` is the time on the zone's clocks, which the functions for UTC can write. */
+  const form =
+    (write: (local: number, atMs: number) => string) =>
+    (at: Moment): string => {
+      const atMs = toDate(at)?.getTime();
+      return atMs === undefined ? unknownText : write(zone.toLocal(atMs), atMs);
+    };
+  const zoneName = form((local, at) => nameOf(timeZone, at, local - at));
+  const day = form((local) => `${weekdays[new Date(local).getUTCDay()]} ${utcDate(local, today)}`);
+  const withoutZone = (write: (local: number) => string) =>
+    form((local, at) =>
+      momentsOf(zone, local).length > 1 ? `${write(local)} ${zoneName(at)}` : write(local),
+    );
+  return {
+    timeZone,
+    zone,
+    now,
+    /** `Berlin`, for the heading of a list, whose times can be from summer and winter. */
+    city: timeZone.replace(/^(?!Etc).*\//, "").replaceAll("_", " "),
+    /** `CEST` */
+    zoneName,
+    /** `02:32 CEST`, or `22 Jul 23:32 CEST` on another day. */
+    short: form((local, at) => `${utcShort(local, today)} ${zoneName(at)}`),
+    /** The same with seconds. */
+    exact: form((local, at) => `${utcShort(local, today, utcTime)} ${zoneName(at)}`),
+    /** `Thu 23 Jul 02:32:04 CEST` */
+    title: form((local, at) => `${day(at)} ${utcTime(local)} ${zoneName(at)}`),
+    /** `02:32:04`, below a heading that names the zone. Only the hour that the clocks repeat names it, too. */
+    time: withoutZone(utcTime),
+    /** The same without seconds. */
+    minute: withoutZone(utcMinute),
+    /** `23 Jul` */
+    date: form((local) => utcDate(local, today)),
+    /** `Thu 23 Jul` */
+    day,
+    /** `2026-07-23` */
+    dayKey: form(utcDayKey),
+    /** `Today, Thu 23 Jul (CEST)`, or `Sun 25 Oct (CEST, then CET)`: the heading of a day's rows. */
+    dayHeading: form((local, at) => {
+      const midnight = Math.floor(local / dayMs) * dayMs;
+      const ends = [midnight, midnight + dayMs - 1].flatMap((end) => momentsOf(zone, end));
+      const names = [...new Set(ends.map(zoneName))].join(", then ");
+      return `${utcDayKey(local) === utcDayKey(today) ? "Today, " : ""}${day(at)} (${names})`;
+    }),
+  };
+}
+
+const knownNames = new Map<string, string>();
+
+/** The usual abbreviation in Europe and North America, and otherwise the offset: `UTC+5:30`. */
+function nameOf(timeZone: string, atMs: number, offsetMs: number): string {
+  if (offsetMs === 0) return timeZone === "UTC" ? "UTC" : "GMT";
+  const key = `${timeZone} ${offsetMs}`;
+  const name = knownNames.get(key) ?? abbreviationOf(timeZone, atMs) ?? offsetName(offsetMs);
+  knownNames.set(key, name);
+  return name;
+}
+
+function abbreviationOf(timeZone: string, atMs: number): string | undefined {
+  const locale = timeZone.startsWith("America/") ? "en-US" : "en-GB";
+  return /[A-Z]{3,4}$/.exec(new Date(atMs).toLocaleString(locale, { timeZone, timeZoneName: "short" }))?.[0];
+}
+
+function offsetName(offsetMs: number): string {
+  return `UTC${offsetMs < 0 ? "-" : "+"}${utcMinute(Math.abs(offsetMs)).replace(/^0|:00$/g, "")}`;
+}
+
+/** Milliseconds from `at` to `now`; null for an unknown time. */
+export function ageMs(at: Moment, now: number): number | null {
+  const date = toDate(at);
+  return date === null ? null : now - date.getTime();
+}
