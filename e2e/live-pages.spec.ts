@@ -58,3 +58,33 @@ test("a page that loses the stream loads its data again, without a new compariso
   const { events } = await stored<Activity>(page, `/api/v1/snapshots/${b}/custody`);
   expect(events.filter(({ action }) => action === "snapshot.compare")).toHaveLength(1);
 });
+
+test("a page says once that it is out of date while it is offline or Snapkeep hangs, and isn't green", async ({
+  page,
+}) => {
+  await take(page, { datacenter: "dc1" });
+  // The browser logs the failed requests.
+  page.removeAllListeners("console");
+  await page.clock.install();
+  const told = page.waitForResponse("**/stream/changes?*");
+  await page.goto("/snapshots");
+  await told;
+  const banner = page.getByRole("status").filter({ hasText: "This page may be out of date." });
+  const goodColor = () => page.evaluate(() => getComputedStyle(document.body).getPropertyValue("--good"));
+  const green = await goodColor();
+
+  await page.context().setOffline(true);
+  await expect(banner).toContainText("This device is offline.");
+  expect(await goodColor()).not.toBe(green);
+  await page.context().setOffline(false);
+  await expect(banner).toHaveCount(0);
+
+  await page.route("**/api/v1/**", () => undefined);
+  await expect(async () => {
+    await page.clock.fastForward(31_000);
+    await expect(banner).toContainText("Snapkeep doesn't respond.", { timeout: 500 });
+  }).toPass();
+  await page.unrouteAll();
+  await expect(banner).toHaveCount(0);
+  expect(await goodColor()).toBe(green);
+});

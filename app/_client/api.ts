@@ -22,6 +22,13 @@ export class ApiError extends Error {
   }
 }
 
+/** The object doesn't exist, or the user may no longer see it. */
+export const isGone = (error: unknown): boolean => error instanceof ApiError && error.status === 404;
+
+let answeredMs = Date.now();
+/** When Snapkeep last sent data, at first with the page. Unlike a monotonic clock, the date counts a laptop's sleep. */
+export const lastAnswerMs = (): number => answeredMs;
+
 type Problem = Partial<{
   code: PublicError["code"];
   detail: string;
@@ -53,9 +60,20 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
     if (response.status === 401) endSession();
     else if (sessionEnded.get()) sessionEnded.set(false);
   }
-  if (response.ok) return (await response.json()) as T;
-  throw await toApiError(response);
+  if (!response.ok) throw await toApiError(response);
+  const answer = (await response.json()) as T;
+  answeredMs = Date.now();
+  return answer;
 }
+
+const sessionCheckMs = 10_000;
+
+/** The smallest request that needs Snapkeep, its database and a session. @returns its failure, or null. */
+export const checkSession = (): Promise<ApiError | null> =>
+  getJson("/api/v1/session", { signal: AbortSignal.timeout(sessionCheckMs) }).then(
+    () => null,
+    (error: unknown) => (error instanceof ApiError ? error : unreachable()),
+  );
 
 /** Proxies limit addresses to 8 KB, but a key can have a longer name. Longer queries are sent as a body. */
 function toRequest(path: string): { url: string } & RequestInit {
@@ -70,7 +88,7 @@ const addressCharsMax = 4_000;
 function unreachable(): ApiError {
   return new ApiError({
     code: "internal",
-    message: "Can't connect to Snapkeep. Showing the last known data.",
+    message: navigator.onLine ? "Snapkeep doesn't respond." : "This device is offline.",
     retryable: true,
     requestId: "",
   });

@@ -36,6 +36,9 @@ export function createQueryClient(): QueryClient {
         // Data from the server-rendered page is valid until the server reports a change.
         staleTime: () => pollInterval(freshMs),
         refetchOnWindowFocus: true,
+        // By default, the library pauses without an error while the browser says that it is offline.
+        networkMode: "always",
+        refetchOnReconnect: true,
         retry: (failures, error) => failures < 2 && (!(error instanceof ApiError) || error.retryable),
         retryDelay: (attempt) => Math.min(1_000 * 2 ** attempt, 8_000),
       },

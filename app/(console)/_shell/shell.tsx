@@ -12,6 +12,7 @@ import { SessionEnd } from "./session-end.tsx";
 import css from "./shell.module.css";
 import { Shortcuts } from "./shortcuts.tsx";
 import { SideBar } from "./side-bar.tsx";
+import { StaleBanner } from "./stale-banner.tsx";
 import { TopBar } from "./top-bar.tsx";
 import { useReturnToLink } from "./use-return-to-link.ts";
 
@@ -42,6 +43,7 @@ export function Shell({ children }: { children: ReactNode }) {
         <SideBar />
         <div className={css.main}>
           <TopBar />
+          <StaleBanner />
           <main id="page" className={css.page} tabIndex={-1}>
             {children}
           </main>

@@ -4,7 +4,6 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import type { ComponentProps, ReactNode } from "react";
 import { ErrorPanel } from "../status/error-panel.tsx";
 import { SkeletonPanels } from "../status/skeleton-rows.tsx";
-import { StaleBanner } from "../status/stale-banner.tsx";
 
 type Props<Page> = {
   list: UseQueryResult<Page>;
@@ -24,7 +23,6 @@ export function ListFrame<Page>({ list, failed, goesOn, shape = aList, children 
   const page = list.data;
   return (
     <>
-      {list.isError && page !== undefined && <StaleBanner error={list.error} at={list.dataUpdatedAt} />}
       {list.isError && page === undefined && (
         <ErrorPanel title={failed} error={list.error} onRetry={() => void list.refetch()}>
           {goesOn}

@@ -1,5 +1,5 @@
 import { Button } from "@mantine/core";
-import { ApiError } from "#app/_client/api.ts";
+import { isGone } from "#app/_client/api.ts";
 import { Link } from "../controls/link.tsx";
 import { ErrorPanel } from "./error-panel.tsx";
 
@@ -18,19 +18,18 @@ type Props = {
 
 /** Replaces the page of an item that doesn't exist or couldn't be loaded. */
 export function LoadError({ what, id, error, onRetry, list, gone, goesOn }: Props) {
-  const isGone = error instanceof ApiError && error.status === 404;
   return (
     <ErrorPanel
-      title={isGone ? `No ${what} with ID ${id}` : `Could not load the ${what}`}
+      title={isGone(error) ? `No ${what} with ID ${id}` : `Could not load the ${what}`}
       error={error}
-      {...(isGone ? {} : { onRetry })}
+      {...(isGone(error) ? {} : { onRetry })}
       actions={
         <Button size="xs" component={Link} href={list.href}>
           {list.words}
         </Button>
       }
     >
-      {isGone ? gone : goesOn}
+      {isGone(error) ? gone : goesOn}
     </ErrorPanel>
   );
 }

@@ -9,7 +9,6 @@ import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
-import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { noFilters } from "../_lib/filters.ts";
@@ -50,7 +49,6 @@ function AuditLog() {
   return (
     <>
       <AuditHead url={url} />
-      {list.isError && page !== undefined && <StaleBanner error={list.error} at={list.dataUpdatedAt} />}
       <FilterBar url={url} page={page} />
       {list.isError && page === undefined ? (
         <ErrorPanel

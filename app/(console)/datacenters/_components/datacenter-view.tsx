@@ -1,9 +1,9 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
+import { isGone } from "#app/_client/api.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { SilenceButton, SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
@@ -23,7 +23,7 @@ import { VerdictHead } from "./verdict-head.tsx";
 export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | null }) {
   const { data: page, error, dataUpdatedAt, refetch } = useQuery(datacenterPageQuery(dc));
   useChecks(dc, page !== undefined);
-  if (page === undefined)
+  if (page === undefined || isGone(error))
     return <NotLoaded title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
   const { verdict } = page;
   return (
@@ -31,10 +31,8 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
       <Crumbs
         items={[{ label: "Overview", href: "/" }, { label: `${page.datacenter} in ${page.clusterName}` }]}
       />
-      {error !== null && <StaleBanner error={error} at={dataUpdatedAt} />}
       <VerdictHead
-        // An old verdict may no longer be true, so it isn't green.
-        tone={error !== null && verdict.tone === "good" ? "neutral" : verdict.tone}
+        tone={verdict.tone}
         headline={<PhraseText phrase={verdict.headlineParts} />}
         sentence={verdict.sentence}
       >

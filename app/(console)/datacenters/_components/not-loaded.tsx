@@ -1,5 +1,5 @@
 import { Button } from "@mantine/core";
-import { ApiError } from "#app/_client/api.ts";
+import { isGone } from "#app/_client/api.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
@@ -23,7 +23,6 @@ export function NotLoaded({ title, error, onRetry }: Props) {
       </>
     );
   }
-  const isGone = error instanceof ApiError && error.status === 404;
   const snapshots = (
     <Button size="xs" component={Link} href="/snapshots">
       All snapshots
@@ -33,10 +32,12 @@ export function NotLoaded({ title, error, onRetry }: Props) {
     <>
       <PageHead title={title} />
       <ErrorPanel
-        title={isGone ? `Snapkeep knows no datacenter ${title} in this cluster` : "Could not load this page"}
+        title={
+          isGone(error) ? `Snapkeep knows no datacenter ${title} in this cluster` : "Could not load this page"
+        }
         error={error}
         actions={snapshots}
-        {...(isGone ? {} : { onRetry })}
+        {...(isGone(error) ? {} : { onRetry })}
       >
         This doesn't affect stored archives or running jobs.
       </ErrorPanel>

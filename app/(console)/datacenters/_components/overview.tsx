@@ -6,7 +6,6 @@ import { verdictsQuery } from "#app/_client/verdict-queries.ts";
 import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
-import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { onlyDatacenter } from "../_lib/only-datacenter.ts";
 import { NotLoaded } from "./not-loaded.tsx";
@@ -32,13 +31,8 @@ export function Overview({ demo }: { demo: string | null }) {
   const waiting = <NotLoaded title="Overview" error={null} onRetry={refetch} />;
   return (
     <WrittenAt value={dataUpdatedAt}>
-      {only === null && error !== null && <StaleBanner error={error} at={dataUpdatedAt} />}
       <LazyContent fallback={waiting}>
-        {only === null ? (
-          <Fleet list={list} demo={demo} isOld={error !== null} />
-        ) : (
-          <DatacenterView dc={only} demo={demo} />
-        )}
+        {only === null ? <Fleet list={list} demo={demo} /> : <DatacenterView dc={only} demo={demo} />}
       </LazyContent>
     </WrittenAt>
   );

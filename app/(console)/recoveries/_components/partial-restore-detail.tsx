@@ -2,6 +2,7 @@
 
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
+import { isGone } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -11,7 +12,6 @@ import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
-import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { OnePartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
@@ -34,7 +34,7 @@ import { UndoPanel } from "./undo-panel.tsx";
 /** A partial restore: the plan, its result, and how to undo it. */
 export function PartialRestoreDetail({ id }: { id: string }) {
   const query = useQuery(partialRestoreQuery(id));
-  const row = query.data;
+  const row = isGone(query.error) ? undefined : query.data;
   return (
     <>
       <Crumbs
@@ -57,12 +57,7 @@ export function PartialRestoreDetail({ id }: { id: string }) {
         />
       )}
       {row === undefined && !query.isError && <RestoreWaiting />}
-      {row !== undefined && (
-        <>
-          {query.isError && <StaleBanner error={query.error} at={query.dataUpdatedAt} />}
-          <Detail row={row} />
-        </>
-      )}
+      {row !== undefined && <Detail row={row} />}
     </>
   );
 }

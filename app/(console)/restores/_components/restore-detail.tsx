@@ -1,6 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
+import { isGone } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -12,7 +13,6 @@ import { restoreStages, stageOf } from "#app/_ui/restores/restore-words.ts";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
-import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import { useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
@@ -40,7 +40,7 @@ import { VerdictPanel } from "./verdict-panel.tsx";
 /** A restore in progress or after its end. All state is on the server, so the page can be reloaded. */
 export function RestoreDetail({ id }: { id: string }) {
   const query = useQuery(restoreDetailQuery(id));
-  const row = query.data;
+  const row = isGone(query.error) ? undefined : query.data;
   return (
     <>
       <Crumbs
@@ -69,7 +69,6 @@ export function RestoreDetail({ id }: { id: string }) {
             title={`${row.returnOf === null ? "Restore" : "Roll back"} ${datacenterLabel(row)}`}
             actions={<Stepper steps={restoreStages} active={stageOf(row)} />}
           />
-          {query.isError && <StaleBanner error={query.error} at={query.dataUpdatedAt} />}
           <Body row={row} />
         </>
       )}

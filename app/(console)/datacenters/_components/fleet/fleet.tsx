@@ -13,20 +13,15 @@ import { VerdictHead } from "../verdict-head.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
 import { FleetTable } from "./fleet-table.tsx";
 
-type Props = { list: VerdictList; demo: string | null; isOld: boolean };
+type Props = { list: VerdictList; demo: string | null };
 
 /** One verdict for several datacenters, the alerts by cause, and a table with the five facts. */
-export function Fleet({ list, demo, isOld }: Props) {
+export function Fleet({ list, demo }: Props) {
   const { tone, headline, sentence } = list.summary;
   const demoDc = list.datacenters.find(({ datacenter }) => datacenter === demoDatacenter);
   return (
     <>
-      {/* An old verdict may no longer be true, so it isn't green. */}
-      <VerdictHead
-        tone={isOld && tone === "good" ? "neutral" : tone}
-        headline={<LocalTimes text={headline} />}
-        sentence={sentence}
-      >
+      <VerdictHead tone={tone} headline={<LocalTimes text={headline} />} sentence={sentence}>
         {list.silencedAlerts > 0 && (
           <Button component={Link} href="/alerts" variant="ghost" leftSection={<IconBellOff aria-hidden />}>
             {countOf(list.silencedAlerts, "silenced alert")}

@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IsRestoringProvider, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useState } from "react";
-import { ApiError } from "#app/_client/api.ts";
+import { isGone } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { isInProgress, isKept, isRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
@@ -17,7 +17,6 @@ import { LoadWhenVisible } from "#app/_ui/layout/load-when-visible.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { Inside, OpenTable, useContentsUrl } from "#app/(console)/_contents/index.ts";
@@ -73,7 +72,6 @@ export function Detail({ id }: { id: string }) {
       {row === undefined && !query.isError && <DetailWaiting />}
       {row !== undefined && !isGone(query.error) && (
         <IsRestoringProvider value={deleting}>
-          {query.isError && <StaleBanner error={query.error} at={query.dataUpdatedAt} />}
           <DetailHead row={row} onDelete={() => setDeleting(true)} />
           {hasNotes && (
             <LazyContent>
@@ -159,9 +157,6 @@ function Body({ row }: { row: SnapshotDetail }) {
     </>
   );
 }
-
-/** The snapshot was deleted, here or in another tab. */
-const isGone = (error: Error | null): boolean => error instanceof ApiError && error.status === 404;
 
 function Unreadable({ id, error, onRetry }: { id: string; error: Error; onRetry: () => void }) {
   const gone = isGone(error);

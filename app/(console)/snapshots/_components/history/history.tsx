@@ -10,7 +10,6 @@ import { useWide } from "#app/_client/use-wide.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
-import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { hourMs } from "#core/kernel/durations.ts";
@@ -56,7 +55,6 @@ export function History() {
     <>
       <HistoryHead page={list.data} wide={wide} quietTake={empty} />
       {!empty && <TroubleBar />}
-      {list.isError && list.data !== undefined && <StaleBanner error={list.error} at={list.dataUpdatedAt} />}
       {list.isError && list.data === undefined && (
         <ErrorPanel title="Could not load snapshots" error={list.error} onRetry={() => void list.refetch()}>
           This doesn't affect stored archives or running jobs.

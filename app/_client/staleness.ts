@@ -1,0 +1,66 @@
+import type { Query, QueryClient } from "@tanstack/react-query";
+import { ApiError, checkSession, lastAnswerMs } from "./api.ts";
+
+/** Why the page may be out of date, and when its data was last known to be current. */
+export type Staleness = { reason: string; sinceMs: number };
+
+/** After this time without an answer, the page asks for one. The stream of changes also beats while the database hangs. */
+const quietMs = 30_000;
+const roundMs = 5_000;
+
+/** Errors that say nothing about the data. Others, such as a missing object or Consul's errors, are news for their panel. */
+const refusals: readonly ApiError["code"][] = [
+  "internal",
+  "stopping",
+  "storage_failed",
+  "rate_limited",
+  "unauthenticated",
+  "forbidden",
+];
+
+const failedReloads = {
+  type: "active",
+  predicate: ({ state: { data, error } }: Query) =>
+    data !== undefined && error !== null && (!(error instanceof ApiError) || refusals.includes(error.code)),
+} as const;
+
+/** Reports every few seconds whether the page is out of date, and loads its data again as soon as that works. */
+export function watchStaleness(client: QueryClient, report: (found: Staleness | null) => void): () => void {
+  let silence: Staleness | null = null;
+  let isChecking = false;
+
+  async function check(): Promise<void> {
+    const sinceMs = lastAnswerMs();
+    const error = await checkSession();
+    // Requests from the time of the silence may never end, so this replaces them.
+    if (error === null && silence !== null) void client.invalidateQueries();
+    else if (error === null) void client.refetchQueries(failedReloads, { cancelRefetch: false });
+    silence = error === null ? null : { reason: error.message, sinceMs };
+  }
+
+  function oldestFailure(): Staleness | null {
+    const failures = client
+      .getQueryCache()
+      .findAll(failedReloads)
+      .map(({ state }) => ({ reason: state.error?.message ?? "", sinceMs: state.dataUpdatedAt }));
+    return failures.sort((one, other) => one.sinceMs - other.sinceMs)[0] ?? null;
+  }
+
+  async function round(): Promise<void> {
+    if (isChecking || document.hidden) return;
+    isChecking = true;
+    const isQuiet = Math.abs(Date.now() - lastAnswerMs()) >= quietMs;
+    if (isQuiet || !navigator.onLine || silence !== null || oldestFailure() !== null) await check();
+    isChecking = false;
+    report(silence ?? oldestFailure());
+  }
+
+  const stop = new AbortController();
+  const timer = setInterval(() => void round(), roundMs);
+  for (const type of ["offline", "online", "visibilitychange"])
+    window.addEventListener(type, () => void round(), { signal: stop.signal });
+  return () => {
+    clearInterval(timer);
+    stop.abort();
+  };
+}
