@@ -1,5 +1,6 @@
 "use client";
-import { PasswordInput, Select, TextInput } from "@mantine/core";
+import { Select, TextInput } from "@mantine/core";
+import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { type ChannelKind, channelFields, pagerdutyUrl } from "#core/monitoring/channels/names.ts";
 import { fieldWords } from "../_lib/channel-words.ts";
 import css from "./alerts.module.css";
@@ -47,7 +48,7 @@ export function ConfigFields({ kind, typed, secrets, missing, onChange }: Props)
           );
         }
         const words = fieldWords[field];
-        const Input = words?.secret ? PasswordInput : TextInput;
+        const Input = words?.secret ? SecretInput : TextInput;
         const isPreset = kind === "pagerduty" && field === "url";
         return (
           <Input

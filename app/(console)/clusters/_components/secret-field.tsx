@@ -1,6 +1,7 @@
 "use client";
-import { Button, Input, PasswordInput } from "@mantine/core";
+import { Button, Input } from "@mantine/core";
 import { useId } from "react";
+import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import type { SecretDraft } from "./cluster-draft.ts";
 import css from "./cluster-form.module.css";
 
@@ -18,14 +19,12 @@ export function SecretField({ label, stored, value, onChange, error, placeholder
   const id = useId();
   if (value.act === "replace") {
     return (
-      <PasswordInput
+      <SecretInput
         label={label}
         value={value.value}
         error={error}
         description="Encrypted at rest with the instance key. Never shown again."
         placeholder={placeholder}
-        autoComplete="off"
-        spellCheck={false}
         visibilityToggleButtonProps={{ "aria-label": `Show ${label}`, tabIndex: 0 }}
         rightSectionWidth={stored ? 34 : undefined}
         onChange={(event) => onChange({ act: "replace", value: event.currentTarget.value })}

@@ -1,4 +1,5 @@
-import { PasswordInput, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
+import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
 import css from "./destinations.module.css";
 
@@ -55,7 +56,7 @@ export function LocationFields({ kind, typed, onChange, isSaved, isRare }: Props
   return (
     <div className={shown.length === 1 ? "stack" : css.two}>
       {shown.map(({ name, label, placeholder, secret }) => {
-        const Input = secret ? PasswordInput : TextInput;
+        const Input = secret ? SecretInput : TextInput;
         return (
           <Input
             key={name}

@@ -1,11 +1,12 @@
 "use client";
 
-import { Button, InputBase, PasswordInput } from "@mantine/core";
+import { Button, InputBase } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { useCan } from "#app/_client/viewer.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -92,20 +93,18 @@ function Fields({
         onChange={(event) => setAddresses(event.currentTarget.value)}
       />
       {hasMoved && hasTls && <ServerTlsFields datacenter={health.datacenter} tls={tls} onChange={setTls} />}
-      <PasswordInput
+      <SecretInput
         label="Bootstrap token"
         description="The SecretID that consul acl bootstrap prints. Without ACLs, leave it empty."
-        autoComplete="off"
         autoFocus={takesFocus && !startsAtAddresses}
         visibilityToggleButtonProps={{ "aria-label": "Show the token", tabIndex: 0 }}
         value={token}
         onChange={(event) => onToken(event.currentTarget.value)}
       />
       {hasMoved && cluster.hasHttpAuth && (
-        <PasswordInput
+        <SecretInput
           label="HTTP basic auth"
           description="Enter user:password again. The saved one is only sent to the old addresses."
-          autoComplete="off"
           visibilityToggleButtonProps={{ "aria-label": "Show the password", tabIndex: 0 }}
           value={httpAuth}
           onChange={(event) => setHttpAuth(event.currentTarget.value)}

@@ -1,9 +1,9 @@
 "use client";
 
-import { PasswordInput } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 
 type Props = {
@@ -42,10 +42,9 @@ type TokenProps = { description: string; value: string; onChange: (value: string
 
 export function OneTimeToken({ onChange, ...field }: TokenProps) {
   return (
-    <PasswordInput
+    <SecretInput
       {...field}
       label="ACL token"
-      autoComplete="off"
       visibilityToggleButtonProps={{ "aria-label": "Show ACL token", tabIndex: 0 }}
       onChange={(event) => onChange(event.currentTarget.value)}
     />

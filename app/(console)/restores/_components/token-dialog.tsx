@@ -1,9 +1,9 @@
 "use client";
 
-import { PasswordInput } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
+import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { TokenCheck } from "#core/restore/full/contract.ts";
@@ -29,10 +29,9 @@ export function TokenDialog({ preflightId, ...common }: Props) {
       failed="Could not check the token."
       blocked={token.trim() === "" ? "Enter a token" : null}
     >
-      <PasswordInput
+      <SecretInput
         label="ACL token"
         description="Snapkeep checks whether the snapshot contains this SecretID. The token is not stored or sent to Consul."
-        autoComplete="off"
         data-autofocus
         value={token}
         visibilityToggleButtonProps={{ "aria-label": "Show ACL token", tabIndex: 0 }}

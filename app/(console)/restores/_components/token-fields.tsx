@@ -1,6 +1,6 @@
 "use client";
 
-import { PasswordInput } from "@mantine/core";
+import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 
 export type Tokens = { token: string; tokenAfter: string };
 
@@ -9,20 +9,18 @@ type Props = Tokens & { onChange: (tokens: Tokens) => void };
 export function TokenFields({ token, tokenAfter, onChange }: Props) {
   return (
     <div className="stack" style={{ gap: 12 }}>
-      <PasswordInput
+      <SecretInput
         label="Token for this restore"
         description="Used instead of the cluster's saved token. Never stored. Run the preflight again to check it."
-        autoComplete="off"
         value={token}
         visibilityToggleButtonProps={{ "aria-label": "Show token for this restore", tabIndex: 0 }}
         onChange={(event) => onChange({ token: event.currentTarget.value, tokenAfter })}
         // The user just opened this dialog.
         autoFocus
       />
-      <PasswordInput
+      <SecretInput
         label="Token after the restore"
         description="A token that is in the snapshot, used to verify the result. Never stored. Defaults to the cluster's saved token."
-        autoComplete="off"
         value={tokenAfter}
         visibilityToggleButtonProps={{ "aria-label": "Show token after the restore", tabIndex: 0 }}
         onChange={(event) => onChange({ token, tokenAfter: event.currentTarget.value })}
