@@ -6,6 +6,7 @@ const texts=new Map();
 let clicked=null;
 const keepText=({target})=>{if(isText(target))texts.set(target,target.value)};
 const keepClick=e=>{if(isText(e.target)||e.target.closest("a[href]"))return;clicked=e.target;e.preventDefault();e.stopImmediatePropagation()};
+const keepSubmit=e=>{clicked=e.target.querySelector("[type=submit]");e.preventDefault();e.stopImmediatePropagation()};
 const type=(field,text)=>{
   field.value=text+" ";
   Object.getOwnPropertyDescriptor(Object.getPrototypeOf(field),"value").set.call(field,text);
@@ -13,9 +14,11 @@ const type=(field,text)=>{
 };
 addEventListener("input",keepText,true);
 addEventListener("click",keepClick,true);
+addEventListener("submit",keepSubmit,true);
 addEventListener("snapkeep:awake",()=>{
   removeEventListener("input",keepText,true);
   removeEventListener("click",keepClick,true);
+  removeEventListener("submit",keepSubmit,true);
   texts.forEach((text,field)=>field.isConnected&&type(field,text));
   if(clicked?.isConnected)clicked.dispatchEvent(new MouseEvent("click",{bubbles:true,cancelable:true}))
 },{once:true})

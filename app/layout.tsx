@@ -33,6 +33,8 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
   return (
     <html
       lang="en"
+      // A translator replaces the text nodes that React updates, so pages would crash or keep an old verdict.
+      translate="no"
       data-mantine-color-scheme="light"
       suppressHydrationWarning
       className={`${inter.variable} ${jetbrainsMono.variable}`}

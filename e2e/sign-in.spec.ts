@@ -202,3 +202,23 @@ test("an ended session keeps unsaved text, and continues after a sign-in in anot
   expect(errors).toEqual([]);
   await close();
 });
+
+test("a sign-in before the scripts have loaded keeps its input, and only the manual may be translated", async ({
+  browser,
+}) => {
+  const tab = await browser.newPage({ baseURL: snapkeep.baseUrl });
+  const slowLine = Promise.withResolvers<void>();
+  await tab.route("**/_next/**/*.js*", (route) => slowLine.promise.then(() => route.continue()));
+  await tab.goto("/sign-in", { waitUntil: "commit" });
+  await tab.getByLabel("Username").fill("early-bird");
+  await tab.getByLabel("Password", { exact: true }).fill("not the password");
+  await tab.keyboard.press("Enter");
+  slowLine.resolve();
+  await expect(tab.locator("form").getByRole("alert")).toContainText(/password/i);
+  await expect(tab.getByLabel("Username")).toHaveValue("early-bird");
+
+  await expect(tab.locator("h1")).toHaveJSProperty("translate", false);
+  await tab.goto("/manual");
+  await expect(tab.locator("h1")).toHaveJSProperty("translate", true);
+  await tab.close();
+});

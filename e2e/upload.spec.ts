@@ -57,3 +57,18 @@ for (const [what, spoil, reason] of wrong) {
     expect(after.total).toBe(before.total);
   });
 }
+
+test("an upload that ends with its session says so, and its page stays", async ({ page, world }) => {
+  // The browser logs the rejected requests.
+  page.removeAllListeners("console");
+  await page.route("**/stream/uploads/*", async (route) => {
+    await page.context().clearCookies();
+    await route.abort("connectionreset");
+  });
+  await choose(page, "late.snap", await fetchArchive(world.dc1));
+  await expect(page.getByRole("dialog").getByRole("alert")).toContainText(
+    /Your session has expired.*Nothing was stored/,
+  );
+  await expect(page.getByText("Sign in in a new tab")).toBeVisible();
+  await expect(page).toHaveURL(/\/snapshots$/);
+});

@@ -1,8 +1,15 @@
 "use client";
 import { createStore } from "./store.ts";
 
-/** True if the session has ended but the page stays open because of unsaved text. */
+/** True if the session has ended but the page stays open because of unsaved text or an upload. */
 export const sessionEnded = createStore(false);
+
+const reasonsToStay = [holdsText];
+
+/** Keeps the page open after the end of the session for as long as leaving it would lose something. */
+export function stayWhile(reason: () => boolean): void {
+  reasonsToStay.push(reason);
+}
 
 let typedInto: EventTarget | null = null;
 
@@ -21,11 +28,11 @@ function holdsText(): boolean {
 }
 
 /**
- * Opens the sign-in page, which leads back here. With unsaved text in a form, the page stays open and shows what to do.
+ * Opens the sign-in page, which leads back here. If that would lose something, the page stays open and shows what to do.
  */
 export function endSession(): void {
   if (window.location.pathname === "/sign-in") return;
-  if (holdsText()) {
+  if (reasonsToStay.some((applies) => applies())) {
     sessionEnded.set(true);
     return;
   }

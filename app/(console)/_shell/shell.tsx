@@ -2,6 +2,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
 import { type ReactNode, useEffect } from "react";
+import { Awake } from "#app/_client/awake.ts";
 import { followChanges, reloadMissedChanges } from "#app/_client/changes.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { noteDatacenters } from "#app/_client/datacenter-label.ts";
@@ -28,8 +29,6 @@ export function Shell({ children }: { children: ReactNode }) {
   const client = useQueryClient();
   const path = usePathname();
   useEffect(() => followChanges(client), [client]);
-  // See early-acts-script.tsx. Next only follows URL changes after the effects above have run.
-  useEffect(() => queueMicrotask(() => window.dispatchEvent(new Event("snapkeep:awake"))), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: with every page that has come.
   useEffect(() => reloadMissedChanges(client), [client, path]);
   useReturnToLink();
@@ -54,6 +53,7 @@ export function Shell({ children }: { children: ReactNode }) {
       <Shortcuts />
       <SessionEnd />
       <AfterUpgrade />
+      <Awake />
     </>
   );
 }

@@ -15,7 +15,7 @@ type Props = {
 /** A page of the manual between the list of all pages and its own headings. */
 export function ManualFrame({ href, page, chapters }: Props) {
   return (
-    <div className={css.frame}>
+    <div className={css.frame} translate="yes">
       <header className={css.top}>
         <a href="/manual" className={css.brand}>
           <BrandMark />

@@ -34,11 +34,12 @@ const params = { show: textParam };
 export function ItemsPanel({ row }: { row: PartialRestore }) {
   const [{ show: asked }, setParams] = useUrlState(params);
   const show = asked !== null && isShow(asked) ? asked : null;
+  const total = countWrites(row.counts) + row.counts.unchanged;
   return (
     <Panel aria-label="Plan">
-      <PanelHeader title="Plan" sub={countOfSelected(row, countWrites(row.counts) + row.counts.unchanged)} />
+      <PanelHeader title="Plan" sub={countOfSelected(row, total)} />
       <Filters filters={filtersOf(row.counts)} chosen={show} onChoose={(next) => setParams({ show: next })} />
-      <Items id={row.id} show={show} />
+      <Items id={row.id} show={show} hasItems={total > 0} />
     </Panel>
   );
 }
@@ -77,11 +78,16 @@ function Filters({ filters, chosen, onChoose }: FiltersProps) {
   );
 }
 
-function Items({ id, show }: { id: string; show: Show | null }) {
-  const query = useInfiniteQuery(partialRestoreItemsQuery(id, show ?? ""));
+function Items({ id, show, hasItems }: { id: string; show: Show | null; hasItems: boolean }) {
+  const query = useInfiniteQuery({
+    ...partialRestoreItemsQuery(id, show ?? ""),
+    // A page that was opened during the planning came with an empty list.
+    refetchOnMount: ({ state }) => (hasItems && state.data?.pages[0]?.rows.length === 0 ? "always" : true),
+  });
   const rows = (query.data?.pages ?? []).flatMap((page) => page.rows);
-  if (query.isPending) return <SkeletonList rows={8} />;
-  if (query.data === undefined) {
+  const isMissing = query.data === undefined || (hasItems && rows.length === 0);
+  if (query.isPending || (isMissing && query.isFetching)) return <SkeletonList rows={8} />;
+  if (isMissing && query.isError) {
     return (
       <div className={classes.message}>
         <ErrorNote title="Could not load the plan." error={query.error}>

@@ -60,7 +60,7 @@ async function readAnswer(request: XMLHttpRequest): Promise<TransferResult> {
   const said = text("detail") ?? text("message") ?? text("title");
   return {
     kind: "refused",
-    message: said ?? proxyWords(request.status),
+    message: said === null ? proxyWords(request.status) : `${said} Nothing was stored.`,
     requestId: text("requestId") ?? request.getResponseHeader("x-request-id"),
   };
 }

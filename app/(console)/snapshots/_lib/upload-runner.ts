@@ -1,15 +1,20 @@
 import { unwrapped } from "#app/_client/action-result.ts";
 import { reportActivity } from "#app/_client/activity.ts";
-import { ApiError } from "#app/_client/api.ts";
+import { ApiError, checkSession } from "#app/_client/api.ts";
+import { sessionEnded, stayWhile } from "#app/_client/session-end.ts";
+import { toast } from "#app/_ui/status/toast.ts";
 import { beginUpload } from "../actions.ts";
 import { sendFile, type TransferResult } from "./transfer.ts";
-import { currentUploads, patchUpload, removeUpload, type UploadItem } from "./upload-store.ts";
+import { currentUploads, isUploadOpen, patchUpload, removeUpload, type UploadItem } from "./upload-store.ts";
 
 /** The origin of the archives, which the files don't contain, and a note for all of them. */
 export type UploadFacts = { clusterId: string | null; datacenter: string | null; note: string };
 
 let running = false;
 const aborts = new Map<string, AbortController>();
+
+// The sign-in page would end an upload without a word, or hide the result of one that the session didn't outlast.
+stayWhile(() => running || (sessionEnded.get() && currentUploads().length > 0));
 
 /** Removes a file from the list, or cancels its upload. Nothing of it is stored then. */
 export function dropUpload(key: string): void {
@@ -54,10 +59,22 @@ async function sendOne(item: UploadItem, facts: UploadFacts): Promise<void> {
     case "cancelled":
       return patchUpload(key, { phase: "cancelled" });
     case "refused":
-      return patchUpload(key, { phase: "refused", message: result.message, requestId: result.requestId });
+      return sayRefused(item, result);
     default:
       return result satisfies never;
   }
+}
+
+async function sayRefused(
+  { key, file }: UploadItem,
+  refused: Extract<TransferResult, { kind: "refused" }>,
+): Promise<void> {
+  // A browser that is still sending may report a rejection as a lost connection.
+  const isSignedOut = (await checkSession())?.status === 401;
+  const message = isSignedOut ? `Your session has expired. ${refused.message}` : refused.message;
+  patchUpload(key, { phase: "refused", message, requestId: refused.requestId });
+  if (!isUploadOpen())
+    toast({ tone: "bad", title: `Could not upload ${file.name}.`, message, autoClose: false });
 }
 
 function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Promise<TransferResult> {
@@ -67,7 +84,7 @@ function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Prom
     file,
     signal,
     onProgress: ({ sentBytes, bytesPerSecond }) => {
-      // The end of an idle session would leave the page, and with it the upload.
+      // The end of an idle session would stop the files that wait.
       reportActivity();
       patchUpload(key, { sentBytes, bytesPerSecond });
     },
@@ -78,7 +95,7 @@ function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Prom
 function refusal(error: unknown): TransferResult {
   return {
     kind: "refused",
-    message: error instanceof Error ? error.message : String(error),
+    message: `${error instanceof Error ? error.message : String(error)} Nothing was stored.`,
     requestId: error instanceof ApiError && error.requestId !== "" ? error.requestId : null,
   };
 }

@@ -80,6 +80,8 @@ export function currentUploads(): readonly UploadItem[] {
   return uploads.get().items;
 }
 
+export const isUploadOpen = (): boolean => uploads.get().opened;
+
 /** Removes a file that hasn't been sent yet. */
 export function removeUpload(key: string): void {
   uploads.set({ ...uploads.get(), items: uploads.get().items.filter((item) => item.key !== key) });

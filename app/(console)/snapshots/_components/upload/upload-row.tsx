@@ -123,7 +123,7 @@ function Below({ item }: { item: UploadItem }) {
     return (
       <div className={classes.reason} role="alert">
         <span>
-          {item.message} {item.phase === "refused" && "Nothing was stored."}
+          {item.message}
           {item.requestId !== null && <span className="mono t3"> {item.requestId}</span>}
         </span>
         {item.phase === "refused" && (

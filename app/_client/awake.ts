@@ -1,0 +1,8 @@
+"use client";
+import { useEffect } from "react";
+
+/** Tells early-acts-script.tsx that the page can take clicks. Next only follows URL changes after all effects have run. */
+export function Awake(): null {
+  useEffect(() => queueMicrotask(() => window.dispatchEvent(new Event("snapkeep:awake"))), []);
+  return null;
+}
