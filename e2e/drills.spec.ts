@@ -147,6 +147,7 @@ test("a schedule is set, refused where it makes no sense, changed and removed", 
 
   await panel.getByRole("button", { name: "Actions for the schedule of dc1" }).click();
   await page.getByRole("menuitem", { name: "Edit…" }).click();
+  await dialog.getByText("Custom", { exact: true }).click();
   await dialog.getByLabel("Cron expression").fill("0 4 31 2 *");
   await dialog.getByRole("button", { name: "Save" }).click();
   await expect(dialog).toContainText("never runs");

@@ -14,7 +14,8 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
   await page.getByRole("link", { name: "Add schedule" }).first().click();
   const next = page.getByRole("list", { name: "Next runs" });
   await page.getByText("Daily", { exact: true }).click();
-  await page.getByLabel("Cron expression").fill("30 4 * * *");
+  await expect(page.getByLabel("Cron expression")).toHaveCount(0);
+  await page.getByLabel("Time", { exact: true }).fill("04:30");
   await page.getByLabel("Time zone").fill("Asia/Kolkata");
   await expect(next.getByRole("listitem").first()).toContainText("23:00");
   await expect(next.getByRole("listitem").first()).toContainText("04:30 in Kolkata");
@@ -28,6 +29,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
     .getByRole("link", { name: /^Daily at|^Every 15/ })
     .first()
     .click();
+  await page.getByText("Custom", { exact: true }).click();
   await page.getByLabel("Cron expression").fill("0 4 31 2 *");
   await expect(page.getByText("never runs").first()).toBeVisible();
   await page.getByRole("button", { name: "Save" }).click();
@@ -41,6 +43,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
     .first()
     .click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
+  await expect(page.getByLabel("Time zone")).toHaveValue("Asia/Kolkata");
   await page.getByText("After one year without failed runs").click();
   await expect(page.getByText(/of 35,0\d\d taken per year/)).toBeVisible();
   await expect(page.getByText("Saving won't delete anything.")).toBeVisible();

@@ -2,7 +2,7 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import { oneOf, textParam } from "./url-params.ts";
 
 /** The parts of the form for a datacenter's schedule, retention and drills. */
-const settingsParts = ["schedule", "retention", "drill"] as const;
+export const settingsParts = ["schedule", "retention", "drill"] as const;
 export type SettingsPart = (typeof settingsParts)[number];
 
 /** `edit` opens the form at a part, and `add` also turns that part on. `id` names a schedule. */

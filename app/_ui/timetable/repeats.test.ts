@@ -34,3 +34,8 @@ it("each has its words, and any other keeps those of the server", () => {
     "On day 1",
   ]);
 });
+
+it("a new time keeps the day, and a new day keeps the time", () => {
+  expect(withRepeat("32 5 * * 7", "weekly", { hour: 0, minute: 5 })).toBe("5 0 * * 0");
+  expect(withRepeat("32 5 * * 1", "weekly", { weekday: 3 })).toBe("32 5 * * 3");
+});

@@ -10,11 +10,13 @@ export const repeats = {
   weekly: {
     label: "Weekly",
     fits: /^\d+ \d+ \* \* [0-7]$/,
-    toCron: ({ minute, hour }) => `${minute} ${hour} * * 1`,
+    toCron: ({ minute, hour, weekday }) => `${minute} ${hour} * * ${weekday}`,
   },
 } as const satisfies Record<string, Preset>;
 
-type Preset = { label: string; fits: RegExp; toCron: (time: { minute: number; hour: number }) => string };
+/** `weekday`: 0 is Sunday. */
+export type RepeatTime = { minute: number; hour: number; weekday: number };
+type Preset = { label: string; fits: RegExp; toCron: (time: RepeatTime) => string };
 export type Repeat = keyof typeof repeats;
 
 const fieldsOf = (cron: string): string[] => cron.trim().split(/\s+/);
@@ -26,26 +28,25 @@ export function repeatOf(cron: string): Repeat | null {
   return found === undefined ? null : (found[0] as Repeat);
 }
 
-export function withRepeat(cron: string, repeat: Repeat): string {
-  const [minute, hour] = fieldsOf(cron);
-  return repeats[repeat].toCron({ minute: numberIn(minute, 59, 0), hour: numberIn(hour, 23, 4) });
+/** The time of a cron expression, with usual values where it names no single one. */
+export function timeOf(cron: string): RepeatTime {
+  const [minute, hour, , , weekday] = fieldsOf(cron);
+  return {
+    minute: numberIn(minute, 59, 0),
+    hour: numberIn(hour, 23, 4),
+    weekday: numberIn(weekday, 7, 1) % 7,
+  };
 }
+
+export const withRepeat = (cron: string, repeat: Repeat, change: Partial<RepeatTime> = {}): string =>
+  repeats[repeat].toCron({ ...timeOf(cron), ...change });
 
 function numberIn(text: string | undefined, max: number, otherwise: number): number {
   const value = /^\d{1,2}$/.test(text ?? "") ? Number(text) : otherwise;
   return value <= max ? value : otherwise;
 }
 
-const weekdays = [
-  "Sundays",
-  "Mondays",
-  "Tuesdays",
-  "Wednesdays",
-  "Thursdays",
-  "Fridays",
-  "Saturdays",
-  "Sundays",
-];
+export const weekdays = ["Sundays", "Mondays", "Tuesdays", "Wednesdays", "Thursdays", "Fridays", "Saturdays"];
 
 /** Describes a common schedule briefly: `Hourly at :32`, `Mondays at 04:00`. @param otherwise the text for others */
 export function repeatWords(cron: string, otherwise: string): string {
@@ -61,7 +62,7 @@ export function repeatWords(cron: string, otherwise: string): string {
     case "daily":
       return `Daily at ${hour}:${minute}`;
     case "weekly":
-      return `${weekdays[Number(weekday)]} at ${hour}:${minute}`;
+      return `${weekdays[Number(weekday) % 7]} at ${hour}:${minute}`;
     default:
       return repeat satisfies never;
   }

@@ -1,16 +1,17 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { useId, useSyncExternalStore } from "react";
+import { useTimetable } from "#app/_client/use-timetable.ts";
 
 type Props = {
   value: string;
   onChange: (timeZone: string) => void;
   description: string;
-  error?: string | null;
 };
 
-/** Selects the time zone of a schedule. */
-export function TimeZoneField({ value, onChange, description, error = null }: Props) {
+/** Selects the time zone of schedules or retention rules, and lets the server check it. */
+export function TimeZoneField({ value, onChange, description }: Props) {
+  const problem = useTimetable({ cron: "@daily", timeZone: value })?.problem;
   const zones = useId();
   return (
     <>
@@ -18,7 +19,7 @@ export function TimeZoneField({ value, onChange, description, error = null }: Pr
         label="Time zone"
         description={description}
         value={value}
-        error={error}
+        error={problem?.field === "timeZone" ? problem.text : null}
         autoComplete="off"
         spellCheck={false}
         maxLength={100}

@@ -1,9 +1,9 @@
 "use client";
 import { SegmentedControl, TextInput } from "@mantine/core";
+import { useState } from "react";
 import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
-import { type Repeat, repeatOf, repeats, withRepeat } from "./repeats.ts";
-import { TimeZoneField } from "./time-zone-field.tsx";
-import css from "./timetable.module.css";
+import { RepeatTimeFields } from "./repeat-time-fields.tsx";
+import { type Repeat, repeatOf, repeats, timeOf, withRepeat } from "./repeats.ts";
 
 type Props = {
   value: Timetable;
@@ -12,44 +12,46 @@ type Props = {
   choices: readonly Repeat[];
 };
 
-/** Selects a common schedule or a cron expression, and the time zone. */
+/** Selects a common schedule with its time, or a cron expression. */
 export function TimetableFields({ value, onChange, choices }: Props) {
   const data = useTimetable(value);
-  const problem = data?.problem ?? null;
-  const errorOf = (field: keyof Timetable) => (problem?.field === field ? problem.text : null);
-  const isTyped = repeatOf(value.cron) === null;
+  // An expression can look like a common schedule while it is being typed.
+  const [isCustom, setCustom] = useState(false);
+  const repeat = isCustom ? undefined : choices.find((choice) => choice === repeatOf(value.cron));
+  const set = (cron: string, custom: boolean) => {
+    setCustom(custom);
+    onChange({ ...value, cron });
+  };
   return (
     <div className="stack" style={{ gap: 16 }}>
-      <SegmentedControl
+      <SegmentedControl<Repeat | "cron">
         aria-label="Repeat"
-        value={repeatOf(value.cron) ?? "cron"}
-        onChange={(repeat) =>
-          repeat !== "cron" && onChange({ ...value, cron: withRepeat(value.cron, repeat as Repeat) })
-        }
+        value={repeat ?? "cron"}
+        onChange={(next) => (next === "cron" ? setCustom(true) : set(withRepeat(value.cron, next), false))}
         data={[
-          ...choices.map((repeat) => ({ value: repeat as string, label: repeats[repeat].label })),
-          { value: "cron", label: "Custom", disabled: !isTyped },
+          ...choices.map((choice) => ({ value: choice, label: repeats[choice].label })),
+          { value: "cron", label: "Custom" },
         ]}
       />
-      <div className={css.fields}>
+      {repeat === undefined ? (
         <TextInput
           label="Cron expression"
           description={data?.words === "" ? "Minute, hour, day of month, month, day of week." : data?.words}
           value={value.cron}
-          error={errorOf("cron")}
+          error={data?.problem?.field === "cron" ? data.problem.text : null}
           autoComplete="off"
           spellCheck={false}
           maxLength={100}
           styles={{ input: { fontFamily: "var(--font-mono)" } }}
-          onChange={(event) => onChange({ ...value, cron: event.currentTarget.value })}
+          onChange={(event) => set(event.currentTarget.value, true)}
         />
-        <TimeZoneField
-          value={value.timeZone}
-          error={errorOf("timeZone")}
-          description="Runs are neither skipped nor repeated when daylight saving time changes."
-          onChange={(timeZone) => onChange({ ...value, timeZone })}
+      ) : (
+        <RepeatTimeFields
+          repeat={repeat}
+          value={timeOf(value.cron)}
+          onChange={(change) => set(withRepeat(value.cron, repeat, change), false)}
         />
-      </div>
+      )}
     </div>
   );
 }

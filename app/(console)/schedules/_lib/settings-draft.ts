@@ -61,3 +61,20 @@ export function changedParts(
     ...(isChanged("drill") && { drill: after.drill }),
   };
 }
+
+/** The time zone of these saved parts. Those that are off follow the others. null: they differ, or there is no part. */
+export function sharedZone(saved: SettingsDraft, parts: readonly SettingsPart[]): string | null {
+  const used = parts.filter((part) => saved[part].enabled);
+  const [first] = [...used, ...parts];
+  if (first === undefined) return null;
+  const { timeZone } = saved[first];
+  return used.every((part) => saved[part].timeZone === timeZone) ? timeZone : null;
+}
+
+export function withZone(
+  draft: SettingsDraft,
+  parts: readonly SettingsPart[],
+  timeZone: string,
+): SettingsDraft {
+  return { ...draft, ...Object.fromEntries(parts.map((part) => [part, { ...draft[part], timeZone }])) };
+}

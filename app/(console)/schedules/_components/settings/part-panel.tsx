@@ -1,17 +1,16 @@
 "use client";
 import type { ReactNode } from "react";
-import { type Permission, useCan } from "#app/_client/use-viewer.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { entryAt, type Target } from "../../_lib/settings-draft.ts";
 
 type Props = {
   title: string;
-  permission: Permission;
+  whyLocked: string | null;
   dc: Target;
   /** What the form saves to: `dc`, or its whole cluster. */
   target: Target;
-  entries: readonly (Target & { clusterName: string; fixed?: string | null })[];
+  entries: readonly (Target & { clusterName: string })[];
   /** Whether the user opened the form for this part. */
   isWanted: boolean;
   children: ReactNode;
@@ -20,12 +19,9 @@ type Props = {
 const scrollTo = (panel: HTMLElement | null): void => void panel?.scrollIntoView({ block: "center" });
 
 /** One part of the form. It says where its values come from, and why they can't be changed. */
-export function PartPanel({ title, permission, dc, target, entries, isWanted, children }: Props) {
-  const may = useCan(permission, target);
+export function PartPanel({ title, whyLocked, dc, target, entries, isWanted, children }: Props) {
   const shown = entryAt(entries, target);
   const isInherited = shown !== null && shown.datacenter !== target.datacenter;
-  const fixed = isInherited ? null : (shown?.fixed ?? null);
-  const whyLocked = may.allowed ? fixed : may.reason;
   return (
     <Panel aria-label={title} ref={isWanted ? scrollTo : undefined}>
       <PanelHeader

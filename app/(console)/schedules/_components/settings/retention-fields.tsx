@@ -1,7 +1,6 @@
 "use client";
 import { Switch } from "@mantine/core";
 import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
-import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import type { RetentionDraft } from "../../_lib/settings-draft.ts";
 
 type Props = { value: RetentionDraft; onChange: (value: RetentionDraft) => void };
@@ -26,11 +25,6 @@ export function RetentionFields({ value, onChange }: Props) {
             value={value}
             onChange={(changed) => onChange({ ...value, ...changed })}
             ageHint="Younger snapshots are always kept. For uploads, the time of the upload counts."
-          />
-          <TimeZoneField
-            value={value.timeZone}
-            description="Days, weeks and months begin in this time zone."
-            onChange={(timeZone) => onChange({ ...value, timeZone })}
           />
         </>
       )}

@@ -1,10 +1,11 @@
 "use client";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { SettingsPart } from "#app/_client/settings-url.ts";
+import { type SettingsPart, settingsParts } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import type { Retention } from "#core/backup/retention/contract.ts";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -14,10 +15,13 @@ import {
   changedParts,
   entryAt,
   type SettingsDraft,
+  sharedZone,
   type Target,
   toDraft,
+  withZone,
 } from "../../_lib/settings-draft.ts";
 import { useRetentionPreview } from "../../_lib/use-retention-preview.ts";
+import { useWhyLocked } from "../../_lib/use-why-locked.ts";
 import { DrillFields } from "./drill-fields.tsx";
 import { PartPanel } from "./part-panel.tsx";
 import { RetentionFields } from "./retention-fields.tsx";
@@ -46,6 +50,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
   const [dc, setDc] = useState<Target>({ clusterId: start.clusterId, datacenter: start.datacenter });
   const [isWhole, setWhole] = useState(mayEditCluster && (request.isWhole ?? isInherited));
   const [typed, setTyped] = useState<Partial<SettingsDraft>>({});
+  const [typedZone, setTypedZone] = useState<string | null>(null);
 
   const target = isWhole ? { ...dc, datacenter: null } : dc;
   const before = toDraft({
@@ -54,7 +59,16 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
     drill: entryAt(drills, dc),
   });
   const suggested = request.turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
-  const draft: SettingsDraft = { ...suggested, ...typed };
+  const whyLocked = {
+    schedule: useWhyLocked("schedule.manage", target, schedules),
+    retention: useWhyLocked("schedule.manage", target, retentions),
+    drill: useWhyLocked("drill.run", dc, drills),
+  };
+  const editable = settingsParts.filter((one) => whyLocked[one] === null);
+  const savedZone = sharedZone(before, editable);
+  const zone = savedZone === null ? null : (typedZone ?? savedZone);
+  const edited: SettingsDraft = { ...suggested, ...typed };
+  const draft = zone === null ? edited : withZone(edited, editable, zone);
   const changes = changedParts(before, draft, request.turnsOn ? part : null);
 
   const preview = useRetentionPreview(target, draft);
@@ -66,7 +80,16 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
     onSuccess: onClose,
     onSettled: () => void client.invalidateQueries(),
   });
-  const common = { permission: "schedule.manage", dc, target } as const;
+  const common = { dc, target };
+  const ownZone = (one: SettingsPart) =>
+    draft[one].enabled &&
+    draft[one].timeZone !== zone && (
+      <TimeZoneField
+        value={draft[one].timeZone}
+        description="It applies only to this part of the form."
+        onChange={(timeZone) => setTyped({ ...typed, [one]: { ...draft[one], timeZone } })}
+      />
+    );
   return (
     <ActionForm
       act={save}
@@ -83,18 +106,39 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
         onWhole={setWhole}
         onChoose={request.canChoose ? setDc : null}
       />
-      <PartPanel title="Schedule" {...common} entries={schedules} isWanted={false}>
+      {zone !== null && (
+        <TimeZoneField
+          value={zone}
+          description="It applies to the times below, and to the days that retention counts."
+          onChange={setTypedZone}
+        />
+      )}
+      <PartPanel
+        title="Schedule"
+        whyLocked={whyLocked.schedule}
+        {...common}
+        entries={schedules}
+        isWanted={false}
+      >
         <ScheduleFields
           value={draft.schedule}
           target={target}
           onChange={(schedule) => setTyped({ ...typed, schedule })}
         />
+        {ownZone("schedule")}
       </PartPanel>
-      <PartPanel title="Retention" {...common} entries={retentions} isWanted={part === "retention"}>
+      <PartPanel
+        title="Retention"
+        whyLocked={whyLocked.retention}
+        {...common}
+        entries={retentions}
+        isWanted={part === "retention"}
+      >
         <RetentionFields
           value={draft.retention}
           onChange={(retention) => setTyped({ ...typed, retention })}
         />
+        {ownZone("retention")}
         {draft.retention.enabled && preview.data !== undefined && (
           <RetentionPreviewChart preview={preview.data} isChanged={hasNewRules} />
         )}
@@ -103,13 +147,14 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       {dc.datacenter !== null && (
         <PartPanel
           title="Restore drills"
-          permission="drill.run"
+          whyLocked={whyLocked.drill}
           dc={dc}
           target={dc}
           entries={drills}
           isWanted={part === "drill"}
         >
           <DrillFields value={draft.drill} onChange={(drill) => setTyped({ ...typed, drill })} />
+          {ownZone("drill")}
         </PartPanel>
       )}
     </ActionForm>

@@ -1,0 +1,22 @@
+import { expect, it } from "vitest";
+import { settingsParts } from "#app/_client/settings-url.ts";
+import { changedParts, sharedZone, toDraft, withZone } from "./settings-draft.ts";
+
+const unsaved = toDraft({ schedule: null, retention: null, drill: null });
+const inBerlin = { ...unsaved, schedule: { ...unsaved.schedule, enabled: true, timeZone: "Europe/Berlin" } };
+const mixed = { ...inBerlin, drill: { ...unsaved.drill, enabled: true } };
+
+it("parts share a time zone unless those in use differ", () => {
+  expect([unsaved, inBerlin, mixed].map((saved) => sharedZone(saved, settingsParts))).toEqual([
+    "UTC",
+    "Europe/Berlin",
+    null,
+  ]);
+});
+
+it("the shared time zone saves no part that is unchanged, off or locked", () => {
+  expect(changedParts(inBerlin, withZone(inBerlin, settingsParts, "Europe/Berlin"), null)).toEqual({});
+  expect(changedParts(mixed, withZone(mixed, ["drill"], "Asia/Tokyo"), null)).toEqual({
+    drill: { ...mixed.drill, timeZone: "Asia/Tokyo" },
+  });
+});

@@ -1,0 +1,14 @@
+import { type Permission, useCan } from "#app/_client/use-viewer.ts";
+import { entryAt, type Target } from "./settings-draft.ts";
+
+/** Why the user can't change a part of the settings: a missing role, or the settings file. null: they can. */
+export function useWhyLocked(
+  permission: Permission,
+  target: Target,
+  entries: readonly (Target & { fixed?: string | null })[],
+): string | null {
+  const may = useCan(permission, target);
+  const shown = entryAt(entries, target);
+  if (!may.allowed) return may.reason;
+  return shown?.datacenter === target.datacenter ? (shown.fixed ?? null) : null;
+}

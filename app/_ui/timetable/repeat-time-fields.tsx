@@ -1,0 +1,58 @@
+"use client";
+import { Select, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { WholeNumber } from "../controls/whole-number.tsx";
+import { type Repeat, type RepeatTime, weekdays } from "./repeats.ts";
+import css from "./timetable.module.css";
+
+type Props = { value: RepeatTime; onChange: (change: Partial<RepeatTime>) => void };
+
+const days = weekdays.map((label, weekday) => ({ label, value: String(weekday) }));
+
+/** When a common schedule runs: its minute, its time, or its day and time. */
+export function RepeatTimeFields({ repeat, value, onChange }: Props & { repeat: Repeat }) {
+  if (repeat === "quarter") return null;
+  return (
+    <div className={css.fields}>
+      {repeat === "weekly" && (
+        <Select
+          label="Day"
+          data={days}
+          value={String(value.weekday)}
+          onChange={(day) => onChange({ weekday: Number(day) })}
+        />
+      )}
+      {repeat === "hourly" ? (
+        <WholeNumber
+          label="Minute of the hour"
+          min={0}
+          max={59}
+          clampBehavior="strict"
+          value={value.minute}
+          onChange={(minute) => onChange({ minute })}
+        />
+      ) : (
+        <TimeField value={value} onChange={onChange} />
+      )}
+    </div>
+  );
+}
+
+/** An incomplete time changes nothing, and the last complete one returns when the user leaves the field. */
+function TimeField({ value, onChange }: Props) {
+  const [isIncomplete, setIncomplete] = useState(false);
+  const text = [value.hour, value.minute].map((part) => String(part).padStart(2, "0")).join(":");
+  return (
+    <TextInput
+      type="time"
+      label="Time"
+      value={isIncomplete ? "" : text}
+      onBlur={() => setIncomplete(false)}
+      onChange={(event) => {
+        const [hour, minute] = event.currentTarget.value.split(":");
+        setIncomplete(minute === undefined);
+        if (minute !== undefined) onChange({ hour: Number(hour), minute: Number(minute) });
+      }}
+    />
+  );
+}
