@@ -43,7 +43,7 @@ test("a manual drill proves the archive, and the snapshot shows the proof", asyn
   const panel = page.getByRole("region", { name: "Restore drill" });
   await expect(panel).toContainText("This snapshot has never been fully restored or tested in a drill");
   await panel.getByRole("button", { name: "Run drill…" }).click();
-  const dialog = page.getByRole("dialog", { name: /^Run restore drill: dc1/ });
+  const dialog = page.getByRole("dialog", { name: /^Run drill: dc1/ });
   await expect(dialog.getByText(/^Found Consul \d+\.\d+\.\d+/)).toBeVisible();
   await dialog.getByRole("button", { name: "Run drill", exact: true }).click();
   await expect(dialog).toHaveCount(0);
@@ -82,7 +82,7 @@ test("an archive without a proof can be drilled from its preflight, which then s
 }) => {
   const id = await take(page, { datacenter: "dc1", note: "prove me first" });
   await page.goto(`/restores/new?snapshot=${id}`);
-  const prove = page.getByRole("button", { name: "Test the restore first" });
+  const prove = page.getByRole("button", { name: "Run drill" });
   const lines = page.getByRole("list", { name: "Passed checks" });
   await expect(prove).toBeEnabled();
   await expect(page.getByRole("button", { name: /^Restore dc1 to / })).toBeVisible();
@@ -112,18 +112,12 @@ test("an archive without a proof can be drilled from its preflight, which then s
   expect(rows).toMatchObject([{ state: "passed", trigger: "manual" }]);
 });
 
-test('"Run drill…" elsewhere opens the dialog, each time', async ({ page }) => {
-  const dialog = page.getByRole("dialog", { name: /^Run restore drill: dc1/ });
+test("the page of a snapshot offers a drill once, and a link opens its dialog", async ({ page }) => {
+  const dialog = page.getByRole("dialog", { name: /^Run drill: dc1/ });
   const id = await take(page, { datacenter: "dc1", note: "never drilled" });
-  await page.goto(`/snapshots/${id}`);
-  const link = page.getByRole("link", { name: "Run drill…" });
-  for (let time = 0; time < 2; time += 1) {
-    await link.click();
-    await dialog.getByRole("button", { name: "Cancel" }).click();
-    await expect(dialog).toHaveCount(0);
-  }
   await page.goto(`/snapshots/${id}#run-drill`);
-  await expect(dialog).toBeVisible();
+  await dialog.getByRole("button", { name: "Cancel" }).click();
+  await expect(page.getByText(/^Run drill/)).toHaveCount(1);
 });
 
 test("a schedule is set, refused where it makes no sense, changed and removed", async ({ page }) => {

@@ -80,6 +80,8 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await page.waitForURL(/preflight=p-/);
   await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await expect(page.getByRole("table", { name: "Impact" })).toContainText("Keys");
+  await expect(page.getByRole("row", { name: / 0 0 0$/ })).toHaveCount(0);
+  await expect(page.getByRole("switch", { name: /safety snapshot/ })).toHaveCount(0);
   await expect(page.getByRole("list", { name: "Keys that change" })).toContainText(key);
   const confirm = page.getByRole("button", { name: /^Restore dc1 to / });
   await page.getByLabel("Reason").fill("a key was deleted, CHG-4821");

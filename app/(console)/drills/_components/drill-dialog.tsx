@@ -23,7 +23,7 @@ export function DrillDialog({ row, ...common }: Props) {
   return (
     <ActionDialog
       {...common}
-      title={`Run restore drill: ${exactName(row, times)}`}
+      title={`Run drill: ${exactName(row, times)}`}
       act={start}
       verb="Run drill"
       failed="Could not start the drill."

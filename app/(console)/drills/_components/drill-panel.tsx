@@ -101,16 +101,12 @@ function useOpenedByAddress(canOpen: boolean, open: () => void) {
   const panel = useRef<HTMLElement>(null);
   const follow = useEffectEvent(() => {
     if (window.location.hash !== runDrillHash) return;
-    // Lets the same link work again.
+    // A reload must not open the dialog again.
     window.history.replaceState(window.history.state, "", "#drill");
     panel.current?.scrollIntoView();
     if (canOpen) open();
   });
-  useEffect(() => {
-    follow();
-    window.addEventListener("hashchange", follow);
-    return () => window.removeEventListener("hashchange", follow);
-  }, []);
+  useEffect(() => follow(), []);
   return panel;
 }
 

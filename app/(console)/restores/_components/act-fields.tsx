@@ -21,7 +21,7 @@ type SafetyProps = Change & {
 };
 
 /**
- * On unless no safety snapshot can be taken. To turn it off, the user gives a reason. A warning says first what would
+ * A switch only if no safety snapshot can be taken. To turn it off, the user gives a reason. A warning says first what would
  * be lost.
  */
 export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without }: SafetyProps) {
@@ -30,17 +30,24 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
     lastMs === null ? "" : formatDuration(lastMs),
   ].filter((part) => part !== "");
   const mayLeaveOut = without?.allowed ?? false;
+  const description = `A consistent, verified and pinned snapshot of the current state. ${like.length === 0 ? "" : `${like.join(", ")}. `}If it fails, the restore doesn't start.`;
+  // A user who turned it off can always turn it on again.
+  if (draft.safety && !mayLeaveOut)
+    return (
+      <div>
+        <b className="med">Snapkeep takes a safety snapshot first</b>
+        <p className="fs12 t3">{description}</p>
+      </div>
+    );
   return (
     <div className="stack" style={{ gap: 10 }}>
       <Switch
         label={<b className="med">Take a safety snapshot first</b>}
-        description={`A consistent, verified and pinned snapshot of the current state. ${like.length === 0 ? "" : `${like.join(", ")}. `}If it fails, the restore doesn't start${mayLeaveOut ? "." : ", and you can then choose to skip it."}`}
+        description={description}
         checked={draft.safety}
-        // A user who turned it off can always turn it on again.
-        disabled={draft.safety && !mayLeaveOut}
         onChange={(event) => onChange({ ...draft, safety: event.currentTarget.checked })}
       />
-      {draft.safety && mayLeaveOut && (
+      {draft.safety && (
         <Note tone="warn" title={without?.why ?? ""}>
           You can skip it if you give a reason.
         </Note>

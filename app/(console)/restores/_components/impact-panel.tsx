@@ -63,6 +63,7 @@ export function ImpactPanel({ preflight, name }: Props) {
         label="Impact"
         density="compact"
         narrow
+        empty={null}
         columns={columns}
         rows={rowsOf(impact, byType)}
         rowKey={({ key }) => key}
@@ -91,9 +92,10 @@ function NoImpact({ preflight, name }: Props) {
 type Row = { key: string; label: string; comesBack: number; reverts: number; disappears: number };
 
 function rowsOf(impact: Impact, byType: boolean): Row[] {
-  return byType
+  const rows = byType
     ? impact.kinds.map((kind) => ({ ...kind, key: `${kind.kind} ${kind.typeName}`, label: kindTitle(kind) }))
     : impact.groups.map((group) => ({ ...group, key: group.group, label: groupNames[group.group] }));
+  return rows.filter((row) => row.comesBack + row.reverts + row.disappears > 0);
 }
 
 const count = (head: string, of: "comesBack" | "reverts" | "disappears", tone: string): Column<Row> => ({

@@ -1,16 +1,14 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { IconFlask2, IconKey, IconRefresh } from "@tabler/icons-react";
+import { IconKey, IconRefresh } from "@tabler/icons-react";
 import { lazy } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/phases.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -78,7 +76,6 @@ export function PreflightPanel({ preflight, again, starting = false }: Props) {
           <Line
             key={line.name}
             line={line}
-            snapshotId={preflight.snapshot.id}
             again={running ? null : again}
             onToken={again === null ? null : () => dialog.open(preflight.id)}
           />
@@ -117,13 +114,7 @@ function FoldedChecks({ preflight, title, has }: FoldedProps) {
         {isShown && (
           <ul className={`lines ${classes.checks}`} aria-label={title}>
             {lines.map((line) => (
-              <Line
-                key={line.name}
-                line={line}
-                snapshotId={preflight.snapshot.id}
-                again={null}
-                onToken={null}
-              />
+              <Line key={line.name} line={line} again={null} onToken={null} />
             ))}
           </ul>
         )}
@@ -184,7 +175,6 @@ function Standing({ preflight }: { preflight: Preflight }) {
 
 type LineProps = {
   line: PreflightLine;
-  snapshotId: string;
   again: (() => void) | null;
   onToken: (() => void) | null;
 };
@@ -209,7 +199,7 @@ function Line({ line, ...acts }: LineProps) {
   );
 }
 
-function Act({ line, snapshotId, again, onToken }: LineProps) {
+function Act({ line, again, onToken }: LineProps) {
   const act = lineAct(line);
   switch (act) {
     case null:
@@ -224,17 +214,6 @@ function Act({ line, snapshotId, again, onToken }: LineProps) {
       return again === null ? null : (
         <Button size="xs" aria-label={`Run again: ${line.title}`} onClick={again}>
           Run again
-        </Button>
-      );
-    case "drill":
-      return (
-        <Button
-          size="xs"
-          component={Link}
-          href={`/snapshots/${snapshotId}${runDrillHash}`}
-          leftSection={<IconFlask2 size={14} aria-hidden />}
-        >
-          Run drill…
         </Button>
       );
     default:

@@ -75,7 +75,7 @@ export function RestoreButtons({
             href={`/snapshots/${facts.id}${runDrillHash}`}
             leftSection={<IconFlask2 aria-hidden />}
           >
-            Run drill first…
+            Run drill…
           </Button>
         )}
       </div>
@@ -95,10 +95,10 @@ function ProveFirst({ proof }: { proof: Proof }) {
         loading={proof.isStarting}
         onClick={proof.start}
       >
-        Test the restore first
+        Run drill
       </Button>
       <p className="fs12 t3">
-        Restores the snapshot into a temporary Consul server and shows the result here.
+        A drill restores the snapshot into a temporary Consul server and shows the result here.
       </p>
       {proof.error !== null && <ErrorNote title="Could not start the drill." error={proof.error} />}
     </>

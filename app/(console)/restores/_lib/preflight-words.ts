@@ -53,11 +53,10 @@ export function isOutdated(preflight: Pick<Preflight, "validUntil">, now: number
 }
 
 /** The action that helps with a warning or a block. */
-export function lineAct(line: PreflightLine): "check-token" | "run-again" | "drill" | null {
+export function lineAct(line: PreflightLine): "check-token" | "run-again" | null {
   if (!isStanding(line)) return null;
   if (line.name === "token" || line.name === "administrators") return "check-token";
-  if (line.result === "block") return "run-again";
-  return line.name === "drill" ? "drill" : null;
+  return line.result === "block" ? "run-again" : null;
 }
 
 export const groupNames: Record<ImpactGroup, string> = {

@@ -4,7 +4,6 @@ import type { ReactNode } from "react";
 import { isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { Age } from "#app/_ui/text/age.tsx";
 import { formatBytes, formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
@@ -75,9 +74,7 @@ function Proof({ row: { drill, restored } }: { row: SnapshotDetail }) {
   if (drill === null)
     return (
       <Fact label={label} value="Not yet">
-        <a className="link" href={runDrillHash}>
-          Run drill…
-        </a>
+        no drill or restore
       </Fact>
     );
   return (
