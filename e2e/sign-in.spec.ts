@@ -207,13 +207,16 @@ test("a sign-in before the scripts have loaded keeps its input, and only the man
   browser,
 }) => {
   const tab = await browser.newPage({ baseURL: snapkeep.baseUrl });
-  const slowLine = Promise.withResolvers<void>();
-  await tab.route("**/_next/**/*.js*", (route) => slowLine.promise.then(() => route.continue()));
+  let sendScripts = (): void => undefined;
+  const slowLine = new Promise<void>((resolve) => {
+    sendScripts = resolve;
+  });
+  await tab.route("**/_next/**/*.js*", (route) => slowLine.then(() => route.continue()));
   await tab.goto("/sign-in", { waitUntil: "commit" });
   await tab.getByLabel("Username").fill("early-bird");
   await tab.getByLabel("Password", { exact: true }).fill("not the password");
   await tab.keyboard.press("Enter");
-  slowLine.resolve();
+  sendScripts();
   await expect(tab.locator("form").getByRole("alert")).toContainText(/password/i);
   await expect(tab.getByLabel("Username")).toHaveValue("early-bird");
 
