@@ -84,6 +84,15 @@ it("shows a day of snapshots in a few rows, which unfold", async () => {
   expect((await ask({ cursor: folded.cursor ?? "" })).rows).toHaveLength(countIn([folded]));
 });
 
+it("folds the snapshots of one day in the reader's zone", async () => {
+  const timeZone = "Asia/Tokyo";
+  const { rows } = await ask({ since: "4d", timeZone });
+  const wholeDay = rows.find((row) => countIn([row]) === 6);
+  const unfolded = await ask({ cursor: wholeDay?.cursor ?? "" });
+  const days = unfolded.rows.map(({ at }) => new Date(at).toLocaleDateString("en", { timeZone }));
+  expect(days).toEqual(Array(6).fill(days[0]));
+});
+
 it.each([
   ["from the first day on", { limit: 30 }],
   ["as one period", { since: "53w", limit: 200 }],
