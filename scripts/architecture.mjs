@@ -1,10 +1,12 @@
-// Checks the imports in the given folders, and prints a line for each violation.
+// Checks the imports and CSS classes in the given folders, and prints a line for each violation.
 //
 // The rules for single imports are in .dependency-cruiser.cjs. The two rules for chains of imports are here:
 // dependency-cruiser searches for cycles once per import, and can only ignore types by reading all files again.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
 import { cruise } from "dependency-cruiser";
 import config from "../.dependency-cruiser.cjs";
+import { classesOf, findMissingClasses } from "./lib/missing-classes.mjs";
 import { findUncheckedJson } from "./lib/unchecked-json.mjs";
 
 const { forbidden, options } = /** @type {import("dependency-cruiser").IConfiguration} */ (config);
@@ -77,12 +79,27 @@ function uncheckedJson() {
     .flatMap((file) => findUncheckedJson(readFileSync(file, "utf8")).map((line) => `${file}:${line}`));
 }
 
+function missingClasses() {
+  const files = readdirSync("app", { recursive: true }).map((name) => `app/${name}`);
+  const read = (/** @type {string} */ file) => readFileSync(file, "utf8");
+  const globalSheets = files.filter((file) => /(?<!\.module)\.css$/.test(file));
+  const globalClasses = classesOf(globalSheets.map(read).join("\n"));
+  return files
+    .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
+    .flatMap((file) => {
+      const ofModule = (/** @type {string} */ name) =>
+        classesOf(read(name.startsWith("#") ? name.slice(1) : path.join(file, "..", name)));
+      return findMissingClasses(read(file), ofModule, globalClasses).map((name) => `${file} → ${name}`);
+    });
+}
+
 const linesOf = (rule, chains) => chains.filter(Boolean).map((chain) => `${rule}: ${chain.join(" → ")}`);
 const violations = [
   ...output.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`),
   ...linesOf("no-cycles", cycles()),
   ...linesOf("client-never-reaches-server", chainsFromClientToServer()),
   ...uncheckedJson().map((call) => `json-needs-a-schema: ${call} (see core/kernel/stored-json.ts)`),
+  ...missingClasses().map((use) => `css-class-exists: ${use}`),
 ];
 for (const line of violations) console.log(line);
 process.exitCode = violations.length === 0 ? 0 : 1;

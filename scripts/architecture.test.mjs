@@ -53,9 +53,12 @@ const files = {
   "app/default.tsx": '"use client";\nimport h, { type T } from "./helper.ts"; export const d: T = h;',
   "app/form.tsx": '"use client";\nimport { act } from "./actions.ts"; export const f = act;',
   "app/actions.ts": '"use server";\nimport { helper } from "./helper.ts"; export const act = helper;',
+  "app/panel.module.css": ".before { margin: 0; }",
+  "app/panel.ts": 'import css from "./panel.module.css"; export const p = css.renamed;',
 };
 
 const expected = [
+  "css-class-exists: app/panel.ts → css.renamed",
   "row-0-kernel: core/kernel/upward.ts → core/runtime/index.ts",
   "row-1-engine/consul: core/engine/consul/sibling.ts → core/engine/archive/index.ts",
   "surface-only: core/backup/snapshots/index.ts → core/engine/archive/inner.ts",

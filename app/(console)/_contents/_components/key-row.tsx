@@ -91,7 +91,7 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
         <KeyName text={nameOf(child)} isUtf8={child.path.isUtf8} />
       </span>
       {child.entry?.namespace !== undefined && (
-        <span className={`t3 fs12 ${css.position}`}>
+        <span className="t3 fs12 nowrap">
           <span className="from-768">{namespaceWords(child.entry)}</span>
           <span className="below-768">{`${child.entry.partition}/${child.entry.namespace}`}</span>
         </span>

@@ -50,7 +50,7 @@ function Group({ group }: { group: AlertGroup }) {
   const only = datacenters.length === 1 ? datacenters[0] : undefined;
   return (
     <li className={css.group}>
-      <StateText state={severity} className={css.severity ?? ""} />
+      <StateText state={severity} />
       <p className={css.words}>
         <b className="med">
           <LocalTimes text={title} />
