@@ -64,6 +64,7 @@ export function toAnswerFacts(
   const consulVersion = around?.consulVersion ?? inspection?.serverVersions.names[0] ?? null;
   return {
     leader: around?.leader ?? null,
+    leaderName: inspection?.servers.find(({ address }) => address === around?.leader)?.node ?? null,
     consulVersion,
     tokenAccessorId: around?.tokenAccessorId ?? null,
     ...loadProblemColumn(inspection, consulVersion),

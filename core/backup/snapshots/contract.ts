@@ -78,6 +78,8 @@ export const snapshotRow = z.object({
   byName: z.string(),
   raftIndex: z.number().nullable(),
   leader: z.string().nullable(),
+  /** The node name of the leader at that time. null if only its address is known. */
+  leaderName: z.string().nullable().optional(),
   knownLeader: z.boolean().nullable(),
   lastContactMs: z.number().nullable(),
   archiveBytes: z.number().nullable(),

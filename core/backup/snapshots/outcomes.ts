@@ -16,6 +16,7 @@ export type Outcomes = ReturnType<typeof createOutcomes>;
 /** Facts that aren't in the archive. */
 export type AnswerFacts = {
   leader: string | null;
+  leaderName?: string | null;
   consulVersion: string | null;
   /** The result of `loadProblemColumn`. */
   loadProblemJson: string | null;
