@@ -1,8 +1,8 @@
 "use client";
 
 import {
-  IconApi,
   IconCalendarTime,
+  IconKey,
   IconShieldCheck,
   type Icon as IconType,
   IconUpload,
@@ -32,7 +32,7 @@ import classes from "./history-table.module.css";
 const sourceIcons: Record<SnapshotSource, IconType> = {
   manual: IconUser,
   upload: IconUpload,
-  api: IconApi,
+  api: IconKey,
   schedule: IconCalendarTime,
   safety: IconShieldCheck,
 };
@@ -45,7 +45,11 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
     case "taken":
       return <TakenCell row={row} />;
     case "datacenter":
-      return datacenterColumn.cell(row);
+      return (
+        <span className={classes.datacenter} title={`${datacenterOf(row)} ${row.clusterName}`}>
+          {datacenterColumn.cell(row)}
+        </span>
+      );
     case "raftIndex":
       return row.raftIndex === null ? null : formatNumber(row.raftIndex);
     case "mode":
@@ -108,9 +112,14 @@ function TakenCell({ row }: { row: SnapshotRow }) {
 }
 
 /** What the responding server knew counts, even if another server has named a leader. */
-function leaderOf({ knownLeader, leader }: SnapshotRow): ReactNode {
+function leaderOf({ knownLeader, leader, leaderName }: SnapshotRow): ReactNode {
   if (knownLeader === false) return <StateBadge state="stale" word="No leader" />;
-  return leader === null ? null : <span className="mono">{leader}</span>;
+  if (leader === null) return null;
+  return (
+    <span className={classes.leader} title={leaderName ? `${leaderName} (${leader})` : leader}>
+      {leaderName || leader}
+    </span>
+  );
 }
 
 function contactOf(row: SnapshotRow): ReactNode {
@@ -125,16 +134,17 @@ function ChangeCell({ row }: { row: SnapshotRow }) {
   return <span className="t3 fs12">{formatBytesChange(row.changeBytes, { of: row.archiveBytes })}</span>;
 }
 
-/** A manual snapshot only needs its user, and a scheduled one has none. */
+/** The user or API token, or else how it was created. The tooltip has both. */
 function CreatorCell({ row }: { row: SnapshotRow }) {
   const Icon = sourceIcons[row.source];
+  const isNamed = row.source === "manual" || row.source === "api";
   return (
-    <span className={classes.source}>
+    <span
+      className={classes.source}
+      title={row.source === "schedule" ? undefined : `${sourceOf(row)}, by ${row.byName}`}
+    >
       <Icon size={14} aria-hidden />
-      <span className={classes.by}>
-        {row.source !== "manual" && sourceOf(row)}{" "}
-        {row.source !== "schedule" && <span className="t2">{row.byName}</span>}
-      </span>
+      <span className={classes.by}>{isNamed ? row.byName : sourceOf(row)}</span>
     </span>
   );
 }

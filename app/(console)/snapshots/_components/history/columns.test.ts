@@ -1,13 +1,20 @@
 import { expect, it } from "vitest";
-import { columns, visibleColumns } from "./columns.ts";
+import { visibleColumns } from "./columns.ts";
 
-const keysAt = (width: number) => visibleColumns({}, width).map(({ key }) => key);
+const labels = (...asked: Parameters<typeof visibleColumns>) =>
+  visibleColumns(...asked).map(({ label }) => label);
 
-it("the narrowest history has the leader and the last contact", () => {
-  expect(keysAt(1)).toEqual(expect.arrayContaining(["leader", "lastContact"]));
+it("staleness and the leader stay at any width, even if a browser has stored that they are hidden", () => {
+  expect(labels({ leader: false, lastContact: false }, 1)).toEqual([
+    "State",
+    "Taken",
+    "Datacenter",
+    "Staleness",
+    "Leader",
+  ]);
 });
 
-it("the growth is the first column to be hidden", () => {
-  const shown = keysAt(Math.max(...columns.map(({ from }) => from)) - 1);
-  expect(columns.filter(({ key }) => !shown.includes(key))).toMatchObject([{ label: "Growth" }]);
+it("the raft index is shown only on request, and then at any width", () => {
+  expect(labels({}, 3_000)).not.toContain("Raft index");
+  expect(labels({ raftIndex: true }, 1)).toContain("Raft index");
 });

@@ -1,29 +1,30 @@
 import type { PhoneSlot } from "#app/_ui/table/column.ts";
 
-/** The columns of the history in order. `from` is the minimum width of the table in px for the column. */
+/** The columns of the history in order. */
 export const columns = [
   { key: "state", label: "State", from: 0, fixed: true, phone: "value" },
   { key: "taken", label: "Taken", from: 0, fixed: true, phone: "side" },
   { key: "datacenter", label: "Datacenter", from: 0, fixed: true, phone: "title" },
-  { key: "raftIndex", label: "Raft index", from: 900, numeric: true, phone: "fact" },
-  { key: "mode", label: "Mode", from: 800, phone: "hidden" },
-  { key: "leader", label: "Leader", from: 0, phone: "fact" },
-  { key: "lastContact", label: "Last contact", from: 0, numeric: true, phone: "fact" },
-  { key: "size", label: "Size", from: 680, numeric: true, phone: "value" },
-  { key: "change", label: "Growth", from: 1_440, numeric: true, phone: "hidden" },
-  { key: "records", label: "Changes", from: 980, numeric: true, phone: "fact" },
-  { key: "verified", label: "Verified", from: 1_360, phone: "hidden" },
+  { key: "lastContact", label: "Staleness", from: 0, fixed: true, numeric: true, phone: "fact" },
+  { key: "leader", label: "Leader", from: 0, fixed: true, phone: "fact" },
+  { key: "mode", label: "Mode", from: null, phone: "hidden" },
+  { key: "raftIndex", label: "Raft index", from: null, numeric: true, phone: "hidden" },
+  { key: "size", label: "Size", from: 740, numeric: true, phone: "value" },
+  { key: "change", label: "Growth", from: null, numeric: true, phone: "hidden" },
+  { key: "records", label: "Changes", from: 1_100, numeric: true, phone: "fact" },
+  { key: "verified", label: "Verified", from: null, phone: "hidden" },
   { key: "by", label: "Created by", from: 860, phone: "value" },
-  { key: "note", label: "Note", from: 1_000, phone: "line" },
+  { key: "note", label: "Note", from: 980, phone: "line" },
 ] as const satisfies readonly ColumnSpec[];
 
 type ColumnSpec = {
   key: string;
   label: string;
-  from: number;
+  /** The minimum width of the table in px for the column. null: it is only shown if the user turns it on. */
+  from: number | null;
   phone: PhoneSlot;
   numeric?: boolean;
-  /** Can't be hidden, because it identifies the row. */
+  /** Can't be hidden, because it identifies the row or says how current its data is. */
   fixed?: boolean;
 };
 
@@ -34,7 +35,7 @@ export type Column = ColumnSpec & { key: ColumnKey };
 export type ColumnChoices = Partial<Record<ColumnKey, boolean>>;
 
 export function isChosen(column: Column, choices: ColumnChoices): boolean {
-  return column.fixed === true || (choices[column.key] ?? true);
+  return column.fixed === true || (choices[column.key] ?? column.from !== null);
 }
 
 /**
@@ -44,7 +45,7 @@ export function isChosen(column: Column, choices: ColumnChoices): boolean {
 export function visibleColumns(choices: ColumnChoices, width: number): Column[] {
   return columns.filter((column: Column) => {
     if (!isChosen(column, choices)) return false;
-    return choices[column.key] === true || width >= column.from;
+    return choices[column.key] === true || width >= (column.from ?? 0);
   });
 }
 

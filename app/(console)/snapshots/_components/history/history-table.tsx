@@ -79,6 +79,7 @@ function toColumn(
   return {
     head: key === "taken" ? `${label} (${times.city})` : label,
     numeric,
+    columnClass: key === "note" ? classes.rest : undefined,
     phone,
     sorted: key === "taken" ? "descending" : undefined,
     span: (row) => wideAt(row)?.keys.filter((one) => shown.some((column) => column.key === one)).length ?? 1,

@@ -9,7 +9,7 @@ import { phaseWords } from "../../_lib/snapshot-words.ts";
 import type { ColumnKey } from "./columns.ts";
 import classes from "./history-table.module.css";
 
-const progressKeys: readonly ColumnKey[] = [
+const valueKeys: readonly ColumnKey[] = [
   "raftIndex",
   "mode",
   "leader",
@@ -18,17 +18,16 @@ const progressKeys: readonly ColumnKey[] = [
   "change",
   "records",
 ];
-const failureKeys: readonly ColumnKey[] = ["mode", "leader", "lastContact", "size", "change", "records"];
 
 /** A row without values shows its progress or error in their place. */
 export function wideCell(row: SnapshotRow): { keys: readonly ColumnKey[]; content: ReactNode } | null {
-  if (isInProgress(row) && row.progress) return { keys: progressKeys, content: <ProgressCell row={row} /> };
+  if (isInProgress(row) && row.progress) return { keys: valueKeys, content: <ProgressCell row={row} /> };
   if (row.state === "failed" && row.failureText !== null) {
-    return { keys: failureKeys, content: <FailureCell text={row.failureText} tone="c-bad" /> };
+    return { keys: valueKeys, content: <FailureCell text={row.failureText} tone="c-bad" /> };
   }
   if (row.state === "cancelled") {
     return {
-      keys: failureKeys,
+      keys: valueKeys,
       content: <FailureCell text={row.failureText ?? "Nothing was stored"} tone="t3" />,
     };
   }
