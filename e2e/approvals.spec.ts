@@ -144,6 +144,7 @@ test("the pages of clusters, destinations and channels say that a weaker setting
     await page.goto(path);
     await page.getByRole("button", { name: `Actions for ${name}` }).click();
     await page.getByRole("menuitem", { name: turnedOff === null ? "Remove…" : "Edit…" }).click();
+    if (path === "/destinations") await dialog.getByText("Advanced").click();
     if (turnedOff !== null) await dialog.getByRole("switch", { name: turnedOff }).press("Space");
     await dialog.getByRole("button", { name: /^(Save|Remove night shift)/ }).click();
     await expect(page.getByText("Nothing has changed yet.")).toBeVisible();

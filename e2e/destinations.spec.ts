@@ -27,6 +27,7 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await page.getByRole("button", { name: "Add destination…" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("second disk");
+    await dialog.getByText("Advanced").click();
     await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill("relative");
     await dialog.getByRole("button", { name: "Save" }).click();
@@ -41,6 +42,9 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await expect.poll(() => refusal.evaluate(isUncovered)).toBe(true);
     await dialog.getByLabel("Folder").last().fill(path.join(folder, "not-mounted"));
     await dialog.getByRole("button", { name: "Save" }).click();
+    await dialog.getByLabel("Add it although the test failed").check();
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await expect(dialog).toHaveCount(0);
     await expect(
       page.getByText(/^Can't use this destination.*not-mounted doesn't exist\. Check that it is mounted\./),
     ).toBeVisible();
@@ -51,6 +55,7 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
 
     await page.getByRole("button", { name: "Add destination…" }).click();
     await dialog.getByLabel("Name").fill("second disk");
+    await dialog.getByText("Advanced").click();
     await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();
@@ -98,6 +103,7 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await page.goto("/destinations");
     await choose("Edit…");
     await expect(dialog.getByRole("textbox", { name: "Folder" })).toHaveValue(folder);
+    await dialog.getByText("Advanced").click();
     await dialog.getByText("By separate rules").click();
     await dialog.getByLabel("Monthly").fill("24");
     await dialog.getByLabel("Time zone").fill("Europe/Berlin");
@@ -134,9 +140,9 @@ test("after an upgrade, a form offers a reload and keeps its input, but stores n
   await dialog.getByText("S3 bucket").click();
   await dialog.getByLabel("Bucket", { exact: true }).fill("acme");
   await dialog.getByLabel("Secret key").fill("never-stored");
+  await dialog.getByText("Advanced").click();
   await dialog.getByRole("button", { name: "Datacenter" }).click();
   await page.getByRole("option", { name: /^dc1/ }).click();
-  await dialog.getByText("Advanced").click();
   await dialog.getByRole("switch", { name: /^Import snapshots/ }).click();
   // Each build has its own IDs for actions, so the page of an older one sends an unknown ID.
   await page.route(
@@ -176,6 +182,11 @@ test("a destination for one datacenter is encrypted before its first file, and g
     await page.getByRole("button", { name: "Add destination…" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("share");
+    await dialog.getByLabel("Folder").last().fill(path.join(folder, "mistyped"));
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await expect(dialog.getByRole("alert")).toContainText("mistyped doesn't exist");
+    expect(await saved()).toBeUndefined();
+    await dialog.getByText("Advanced").click();
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.locator("button[aria-haspopup=listbox]").click();
     await page.getByRole("option", { name: /dc1/ }).click();
@@ -218,6 +229,7 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
     await page.getByRole("button", { name: "Add destination…" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("backup disk");
+    await dialog.getByText("Advanced").click();
     await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();
@@ -276,6 +288,7 @@ test("snapshots that another instance may need wait for an administrator's decis
     await page.getByRole("button", { name: "Add destination…" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("old disk");
+    await dialog.getByText("Advanced").click();
     await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();

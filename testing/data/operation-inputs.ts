@@ -142,6 +142,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "copies.chooseDatabase": { id: "e-nothing", getsDatabase: true },
     "copies.beginKeys": { id: "e-nothing" },
     "copies.confirmKeys": { id: "e-nothing", recoveryKey: "x" },
+    "copies.tryDestination": { name: "second disk", config: { kind: "folder", path: "/mnt/nowhere" } },
     "copies.test": { id: "e-nothing" },
     "copies.list": {},
     "copies.coverage": {},

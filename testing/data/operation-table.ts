@@ -134,6 +134,7 @@ export const operationTable: Record<OperationName, Line> = {
   "copies.chooseDatabase": ["change", "destination.choose_database", administrator, "everywhere"],
   "copies.beginKeys": ["change", "destination.make_kit", administrator, "everywhere"],
   "copies.confirmKeys": ["change", "destination.encrypt", administrator, "everywhere"],
+  "copies.tryDestination": ["act", "destination.test", administrator, "everywhere", "answer"],
   "copies.test": ["act", "destination.test", administrator, "everywhere", "answer"],
   "copies.coverage": ["none", "copy.coverage", all, "somewhere"],
   "copies.retry": ["change", "destination.retry", administrator, "everywhere"],

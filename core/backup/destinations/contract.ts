@@ -45,6 +45,7 @@ export const saveDestinationInput = z.object({
     .optional(),
 });
 export type SaveDestinationInput = z.input<typeof saveDestinationInput>;
+export const tryDestinationInput = z.object({ name: saveDestinationInput.shape.name, config: driverConfig });
 export const destinationRef = z.object({ id: z.string().min(1).max(60) });
 export const copyOlderInput = destinationRef.extend({
   /** Copies only the latest good snapshot of each datacenter. */

@@ -42,6 +42,10 @@ export function createDrivers({
     const text = openIfFits(box, sealedKeys, keysContextOf(id));
     return text === null ? lostKeys : readKeys(text);
   };
+  async function connect(config: DriverConfig, signal: AbortSignal) {
+    const whole = await openDriver(config, { targets, signal });
+    return isRehearsal ? createReadOnlyDriver(whole, () => notInRehearsal("destinations")) : whole;
+  }
   return {
     configOf,
     keysOf,
@@ -70,11 +74,18 @@ export function createDrivers({
     encryptKeys: (id: string, keys: DestinationKeys): string =>
       box.encrypt(JSON.stringify(keys), keysContextOf(id)),
     encrypt: (id: string, config: DriverConfig): string => box.encrypt(JSON.stringify(config), contextOf(id)),
+    /** Opens a location that no destination has yet. */
+    async openUnsaved(config: DriverConfig, signal: AbortSignal): Promise<Driver> {
+      return deletion.guardDriver(await connect(config, signal), {
+        id: "",
+        sealedConfig: "",
+        sealedKeys: null,
+      });
+    },
     /** @param signal aborts all its operations. */
     async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
       const config = managed.withRenewed(destination.id, configOf(destination));
-      const whole = await openDriver(config, { targets, signal });
-      const driver = isRehearsal ? createReadOnlyDriver(whole, () => notInRehearsal("destinations")) : whole;
+      const driver = await connect(config, signal);
       const keys = keysOf(destination);
       const held = keys === null ? null : await driverKeysOf(keys);
       return deletion.guardDriver(held === null ? driver : createEncryptingDriver(driver, held), destination);

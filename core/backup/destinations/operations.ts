@@ -1,5 +1,7 @@
+import { z } from "zod";
 import { effect } from "#core/backup/retention/contract.ts";
 import { operation } from "#core/engine/db/index.ts";
+import { locationWords } from "#core/engine/storage/contract.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { readsForeignWords } from "#core/platform/access/contract.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
@@ -19,6 +21,7 @@ import {
   keepPreviewInput,
   recoveryKit,
   saveDestinationInput,
+  tryDestinationInput,
 } from "./contract.ts";
 import type { DestinationService } from "./service.ts";
 
@@ -217,6 +220,22 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       run: async (_, { id }) => {
         await copies.test(id);
         return { id };
+      },
+    }),
+    "copies.tryDestination": operation({
+      api: ["POST /destinations/test", "Test a destination without saving it"],
+      permission: "destination.manage",
+      uses: "answer",
+      input: tryDestinationInput,
+      output: z.object({}),
+      audit: "act",
+      signIn: "recent",
+      auditAction: "destination.test",
+      target: (_, { name }) => ({ ...own, label: name }),
+      detail: ({ config }) => locationWords(config),
+      run: async (_, { config }) => {
+        await copies.tryOut(config);
+        return {};
       },
     }),
     "copies.list": operation({

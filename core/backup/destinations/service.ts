@@ -3,6 +3,7 @@ import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { OldDatabase, RetentionService } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
@@ -22,6 +23,7 @@ import { createOwnRules } from "./expiry/own-rules.ts";
 import { createBringBack } from "./local-archives/bring-back.ts";
 import { badCopyStates, isForAll } from "./names.ts";
 import { onlyThereText } from "./ownership/move.ts";
+import { assertNoOverlap } from "./ownership/no-overlap.ts";
 import { createSave } from "./save.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 import { toCopy } from "./views.ts";
@@ -155,6 +157,13 @@ export function createDestinationService(deps: {
       } finally {
         driver.close();
       }
+    },
+
+    /** The same test for a location that isn't saved. */
+    async tryOut(config: DriverConfig): Promise<void> {
+      await assertNoOverlap(config, deps.archivesFolder);
+      const driver = await drivers.openUnsaved(config, AbortSignal.timeout(trialMs));
+      await tryDriver(deps.deletion, driver, { isEncrypted: false }).finally(() => driver.close());
     },
 
     /** @param isInFull include the destinations' own words. */

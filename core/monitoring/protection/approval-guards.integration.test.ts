@@ -115,6 +115,7 @@ const others: Record<string, readonly string[]> = {
   "They change no setting.": [
     "clusters.test",
     "copies.test",
+    "copies.tryDestination",
     "copies.retry",
     "alerts.test",
     "alerts.tryChannel",

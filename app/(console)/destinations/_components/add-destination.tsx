@@ -11,7 +11,7 @@ type Props = {
   suggestion?: DestinationSuggestion;
   opened: boolean;
   onClose: () => void;
-  /** Test it then, so that a folder that isn't mounted or a wrong key shows at once. */
+  /** Test it then: the form's own test was without encryption, and the user may have skipped it. */
   onAdded: (id: string) => void;
 };
 

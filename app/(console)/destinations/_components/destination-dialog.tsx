@@ -1,5 +1,5 @@
 "use client";
-import { SegmentedControl, Switch, TextInput } from "@mantine/core";
+import { Checkbox, SegmentedControl, Switch, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
@@ -10,7 +10,7 @@ import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import type { Destination, SaveDestinationInput } from "#core/backup/destinations/contract.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
-import { saveDestination } from "../actions.ts";
+import { saveDestination, tryDestination } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import { AddressingField } from "./addressing-field.tsx";
 import { AzureSignIn } from "./azure-sign-in.tsx";
@@ -19,7 +19,7 @@ import { type Keeping, KeepingFields } from "./keeping-fields.tsx";
 import { KeyPolicy } from "./key-policy.tsx";
 import { LocationFields, rareFieldNames } from "./location-fields.tsx";
 import { LockDate } from "./lock-date.tsx";
-import { LockFields } from "./lock-fields.tsx";
+import { isLocked, LockFields } from "./lock-fields.tsx";
 import { RemoveLocalField } from "./remove-local-field.tsx";
 
 export type DestinationSuggestion = Pick<Destination, "name" | "kind">;
@@ -53,8 +53,16 @@ const isKnown = (saved: Destination | null): saved is Destination =>
 function isAboutAdvanced(error: unknown): boolean {
   if (!(error instanceof ApiError)) return false;
   const field = error.field?.split(".").at(-1) ?? "";
-  const names = [...rareFieldNames, "addressingStyle", "giveUpDays", "adopts"];
-  return names.includes(field) || /certificate|CA file|KMS/.test(error.message);
+  const names = [
+    ...rareFieldNames,
+    "addressingStyle",
+    "giveUpDays",
+    "adopts",
+    "lockBy",
+    "lockDays",
+    "timeZone",
+  ];
+  return names.includes(field) || /certificate|CA file|KMS|Object Lock/.test(error.message);
 }
 
 export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded }: Props) {
@@ -72,7 +80,21 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
   const given = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
   const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
   const settings = { name, ...scope, ...keeping, giveUpDays, adopts, enabled };
-  const save = useAction(saveDestination, async (output) => {
+  // A user can insist after a failed test, for example on a disk that is mounted later, or on a key that only reads.
+  const [test, setTest] = useState<"due" | "failed" | "skipped">("due");
+  async function testAndSave(input: SaveDestinationInput) {
+    if (saved === null && input.config !== undefined && test !== "skipped") {
+      const tried = await tryDestination({ name, config: input.config });
+      setTest(
+        tried.ok || tried.error.field !== undefined || tried.error.code === "confirmation_required"
+          ? "due"
+          : "failed",
+      );
+      if (!tried.ok) return tried;
+    }
+    return saveDestination(input);
+  }
+  const save = useAction(testAndSave, async (output) => {
     const { id } = output;
     if (sayIfWaiting(output) || saved !== null) return onClose();
     const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
@@ -91,6 +113,10 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
   const location = { kind, typed, onChange: setTyped, isSaved: isKnown(saved) };
   const isUnusual =
     adopts ||
+    !enabled ||
+    dc !== null ||
+    keeping.rules !== null ||
+    isLocked(typed) ||
     giveUpDays !== null ||
     (typed.addressingStyle ?? "auto") !== "auto" ||
     rareFieldNames.some((field) => typed[field]);
@@ -103,7 +129,7 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
       act={{ isPending: save.isPending || save.isSuccess, error: save.error }}
       onAct={onSave}
       verb="Save"
-      failed="Could not save the destination."
+      failed={test === "failed" ? "Can't use this destination." : "Could not save the destination."}
       hint={
         encrypts || saved?.isSealed
           ? "Copies are encrypted."
@@ -132,38 +158,14 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
         ]}
       />
       <LocationFields {...location} isRare={false} />
-      {kind === "s3" && (
-        <LockFields typed={typed} onChange={setTyped} until={<LockDate rules={keeping.rules} dc={dc} />} />
-      )}
       {kind === "s3" && typed.bucket && <KeyPolicy typed={typed} />}
       {kind === "azure" && <AzureSignIn typed={typed} onChange={setTyped} />}
-      <DatacenterSelect
-        label="Datacenter"
-        value={dc}
-        onChange={setDc}
-        optional
-        description="Leave empty for all datacenters. The destination then also gets the backups of Snapkeep's database."
-      />
-      {saved === null && (
-        <Switch
-          label="Encrypt copies"
-          description="Next, you create a recovery kit. Nothing is written to the destination before that."
-          checked={encrypts}
-          onChange={(event) => setEncrypts(event.currentTarget.checked)}
-        />
-      )}
-      <KeepingFields
-        id={saved?.id ?? null}
-        value={keeping}
-        onChange={setKeeping}
-        isChanged={JSON.stringify(keeping) !== JSON.stringify(keepingOf(saved))}
-      />
-      <Switch
-        label={<b className="med">Enabled</b>}
-        checked={enabled}
-        onChange={(event) => setEnabled(event.currentTarget.checked)}
-      />
-      <Fold title="Advanced" look="section" mustOpen={isUnusual || isAboutAdvanced(save.error)}>
+      <Fold
+        title="Advanced"
+        look="section"
+        sub={`${kind === "s3" ? "Object Lock, " : ""}datacenter, retention and more`}
+        mustOpen={isUnusual || isAboutAdvanced(save.error)}
+      >
         <LocationFields {...location} isRare />
         {kind === "s3" && Boolean(typed.endpoint) && (
           <AddressingField
@@ -171,6 +173,35 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
             onChange={(addressingStyle) => setTyped({ ...typed, addressingStyle })}
           />
         )}
+        {kind === "s3" && (
+          <LockFields typed={typed} onChange={setTyped} until={<LockDate rules={keeping.rules} dc={dc} />} />
+        )}
+        <DatacenterSelect
+          label="Datacenter"
+          value={dc}
+          onChange={setDc}
+          optional
+          description="Leave empty for all datacenters. The destination then also gets the backups of Snapkeep's database."
+        />
+        {saved === null && (
+          <Switch
+            label="Encrypt copies"
+            description="Next, you create a recovery kit. Nothing is copied before that."
+            checked={encrypts}
+            onChange={(event) => setEncrypts(event.currentTarget.checked)}
+          />
+        )}
+        <KeepingFields
+          id={saved?.id ?? null}
+          value={keeping}
+          onChange={setKeeping}
+          isChanged={JSON.stringify(keeping) !== JSON.stringify(keepingOf(saved))}
+        />
+        <Switch
+          label={<b className="med">Enabled</b>}
+          checked={enabled}
+          onChange={(event) => setEnabled(event.currentTarget.checked)}
+        />
         <RemoveLocalField days={giveUpDays} onChange={setGiveUpDays} />
         <Switch
           label="Import snapshots found here"
@@ -179,6 +210,13 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
           onChange={(event) => setAdopts(event.currentTarget.checked)}
         />
       </Fold>
+      {test !== "due" && (
+        <Checkbox
+          label="Add it although the test failed"
+          checked={test === "skipped"}
+          onChange={(event) => setTest(event.currentTarget.checked ? "skipped" : "failed")}
+        />
+      )}
     </ActionDialog>
   );
 }

@@ -17,7 +17,7 @@ const fields: Record<DestinationKind, readonly Field[]> = {
     { name: "bucket", label: "Bucket", placeholder: "acme-consul" },
     { name: "region", label: "Region", placeholder: "us-east-1" },
     { name: "endpoint", label: "Endpoint (leave empty for AWS)", placeholder: "https://s3.example.com" },
-    { name: "prefix", label: "Prefix", placeholder: "snapkeep/" },
+    { name: "prefix", label: "Prefix", placeholder: "snapkeep/", rare: true },
     { name: "accessKeyId", label: "Access key", placeholder: "from the environment" },
     { name: "secretAccessKey", label: "Secret key", secret: true },
     { name: "sessionToken", label: "Session token (only for temporary keys)", secret: true, rare: true },
@@ -27,7 +27,7 @@ const fields: Record<DestinationKind, readonly Field[]> = {
   azure: [
     { name: "account", label: "Storage account", placeholder: "acmebackups" },
     { name: "container", label: "Container", placeholder: "consul" },
-    { name: "prefix", label: "Prefix", placeholder: "snapkeep/" },
+    { name: "prefix", label: "Prefix", placeholder: "snapkeep/", rare: true },
     { name: "key", label: "SAS token, account key or connection string", secret: true },
     caFile,
   ],
