@@ -13,7 +13,7 @@ import { loadProblemColumn } from "./load-problem.ts";
 import type { MountCheck } from "./mount-check.ts";
 import type { Outcomes } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
-import { snapshotLabel } from "./targets.ts";
+import { toSnapshotTarget } from "./targets.ts";
 
 export type CleanupReport = {
   kept: number;
@@ -131,13 +131,14 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   for (const act of began) await deps.audit.write(act, "ok", "finished after a restart");
   if (began.length > 0) return;
   // So far, the audit log only says that the deletion has failed.
-  const target = { id: row.id, label: snapshotLabel(row.datacenter, row.id) };
+  const target = toSnapshotTarget(row);
   const subject = systemSubject({ action: "snapshot.delete", by: "snapkeep", target });
   await deps.audit.write(subject, "ok", "finished after a failed attempt");
 }
 
-function subjectOf({ id, state, datacenter, correlationId }: SnapshotRecord): AuditSubject {
+function subjectOf(row: SnapshotRecord): AuditSubject {
+  const { state, correlationId } = row;
   const action = state === "uploading" ? "snapshot.upload" : "snapshot.take";
-  const target = { id, label: snapshotLabel(datacenter, id) };
+  const target = toSnapshotTarget(row);
   return systemSubject({ action, by: "restart", target, correlationId });
 }

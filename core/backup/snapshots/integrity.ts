@@ -13,7 +13,7 @@ import type { MountCheck } from "./mount-check.ts";
 import { isMissing, isRemoteOnly, keptStates, missingCode } from "./names.ts";
 import { goodStateOf } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
-import { snapshotLabel } from "./targets.ts";
+import { toSnapshotTarget } from "./targets.ts";
 import { readWhole } from "./verify-stored.ts";
 
 const failure = "archives could not be checked";
@@ -77,8 +77,8 @@ export function createIntegrity(deps: IntegrityDeps) {
       fault === null
         ? { state: goodStateOf(row), failureCode: null, failureText: null }
         : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
-    const { id, clusterId, datacenter } = row;
-    const target = { id, label: snapshotLabel(datacenter, id), scopes: [{ clusterId, datacenter }] };
+    const { id } = row;
+    const target = toSnapshotTarget(row);
     const text = fault?.text ?? "The archive is intact again.";
     if (fault === null) log.warn({ snapshotId: id }, "archive is intact again");
     else log.error({ snapshotId: id, text }, "archive is missing or damaged");

@@ -93,10 +93,10 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
 
   return {
     kept(row: SnapshotRecord, kept: Kept): JobEnd {
-      const { report, subject } = kept;
+      const { report } = kept;
       const size = bytesText(report.archiveBytes);
       return {
-        subject: { ...subject, target: { id: row.id, label: subject.target.label } },
+        subject: subjectOfKept(row, kept),
         outcome: "ok",
         text: goodStateOf(row) === "stale" ? `stale, ${size}` : size,
         row: (tx) => makeAvailable(row, kept, tx),
@@ -105,7 +105,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
 
     /** Creates the row for an archive that is already stored. */
     imported: (row: NewSnapshot, kept: Kept): JobEnd => ({
-      subject: kept.subject,
+      subject: subjectOfKept(row, kept),
       outcome: "ok",
       text: bytesText(kept.report.archiveBytes),
       row: async (tx) => makeAvailable(await store.create(row, tx), kept, tx),
@@ -158,4 +158,14 @@ export function goodStateOf(row: SnapshotRecord): "verified" | "stale" {
 function plausible(time: Date | null, nowMs: number): Date | null {
   if (time === null) return null;
   return time.getTime() > oldestPlausible && time.getTime() < nowMs + dayMs ? time : null;
+}
+
+/** The datacenter of an upload or import may only be known once its archive has been read. */
+function subjectOfKept(
+  row: Pick<NewSnapshot, "id" | "clusterId" | "datacenter">,
+  { subject, facts }: Kept,
+): AuditSubject {
+  const { id, clusterId = null } = row;
+  const datacenter = facts.datacenter ?? row.datacenter ?? null;
+  return { ...subject, target: { id, label: subject.target.label, scopes: [{ clusterId, datacenter }] } };
 }

@@ -5,10 +5,16 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 export const snapshotLabel = (datacenter: string | null, id: string): string =>
   `${datacenter ?? "archive"}, ${id}`;
 
+export const toSnapshotTarget = ({ id, clusterId, datacenter }: Scope & { id: string }) => ({
+  kind: "snapshot",
+  id,
+  label: snapshotLabel(datacenter, id),
+  scopes: [{ clusterId, datacenter }],
+});
+
 /** The target of an operation on a snapshot. */
 export async function snapshotTarget(snapshots: { scopeOf(id: string): Promise<Scope> }, id: string) {
-  const scope = await snapshots.scopeOf(id);
-  return { kind: "snapshot", id, label: snapshotLabel(scope.datacenter, id), scopes: [scope] };
+  return toSnapshotTarget({ id, ...(await snapshots.scopeOf(id)) });
 }
 
 /**

@@ -235,7 +235,8 @@ function shortened<Text extends string | null>(text: Text): Text | string {
 
 function common({ action, request, target, reason, correlationId, changes }: AuditSubject) {
   const { requestId, address, userAgent, door } = request;
-  const scope = target.scopes?.[0];
+  // One side of a comparison can be an upload without a cluster.
+  const scope = target.scopes?.find(({ clusterId }) => clusterId !== null) ?? target.scopes?.[0];
   return {
     address,
     userAgent,

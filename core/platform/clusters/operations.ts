@@ -104,7 +104,8 @@ export function createClusterOperations(deps: {
       }),
       run: async (context, input) => {
         const created = await clusters.create(input, context.tx);
-        context.subject.target = { ...context.subject.target, id: created.id };
+        const scopes = [{ clusterId: created.id, datacenter: null }];
+        context.subject.target = { ...context.subject.target, id: created.id, scopes };
         context.changed(null, toAudited(created));
         context.afterCommit(() => health.refreshAfterChange(created.id));
         return created;

@@ -63,17 +63,28 @@ export function createStreams(deps: {
     action: string,
     caller: TicketOwner,
     request: RequestContext,
-    id: string | null,
-    label: string,
+    target: Required<Pick<ActSubject["target"], "id" | "label" | "scopes">>,
     correlationId: string,
   ): ActSubject => ({
     action,
     caller,
     request,
-    target: { id, label },
+    target,
     reason: null,
     correlationId,
   });
+
+  /** Where the object of a ticket belongs, for the audit log. A rejection is also recorded if the object is gone. */
+  async function scopesOf(kind: TicketKind, id: string | null): Promise<Scope[]> {
+    if (id === null || kind === "audit-export") return [];
+    try {
+      if (kind !== "export") return [await snapshots.scopeOf(id)];
+      const { a, b } = comparisons.get(id);
+      return [a, b];
+    } catch {
+      return [];
+    }
+  }
 
   async function writeRefusal(about: ActSubject, error: unknown): Promise<void> {
     const { code, userMessage } = toAppError(error);
@@ -94,8 +105,8 @@ export function createStreams(deps: {
       if (!(error instanceof TicketRefused)) throw error;
       const words = refusalRows.words(request.address, error.why);
       const { objectId } = error;
-      const label = objectId ?? "a link";
-      const about = subject(actions[kind], caller, request, objectId, label, newCorrelationId());
+      const target = { id: objectId, label: objectId ?? "a link", scopes: await scopesOf(kind, objectId) };
+      const about = subject(actions[kind], caller, request, target, newCorrelationId());
       if (words !== null) await audit.write(about, "denied", words);
       throw error;
     }
@@ -118,8 +129,15 @@ export function createStreams(deps: {
      */
     async download(text: string, caller: TicketOwner, request: RequestContext, use: TicketUse) {
       const ticket = await redeem("download", text, caller, request, use);
+      const scopes = await scopesOf("download", ticket.objectId);
       const about = (label: string) =>
-        subject("snapshot.download", caller, request, ticket.objectId, label, ticket.correlationId);
+        subject(
+          "snapshot.download",
+          caller,
+          request,
+          { id: ticket.objectId, label, scopes },
+          ticket.correlationId,
+        );
       const open = async () => {
         assertStill(caller, "snapshot.download", [await snapshots.scopeOf(ticket.objectId)]);
         return snapshots.openArchive(ticket.objectId);
@@ -155,7 +173,8 @@ export function createStreams(deps: {
     /** The filtered audit entries in the requested format. @throws AppError `ticket_invalid`. */
     async exportAudit(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const ticket = await redeem("audit-export", text, caller, request);
-      const about = subject("audit.export", caller, request, null, "audit log", ticket.correlationId);
+      const target = { id: null, label: "audit log", scopes: [everywhere] };
+      const about = subject("audit.export", caller, request, target, ticket.correlationId);
       const { format, ...filter } = await stillTo(about, () => {
         assertStill(caller, "audit.read", [everywhere]);
         return storedExport.read(ticket.contextJson);
@@ -176,7 +195,8 @@ export function createStreams(deps: {
     /** The results of a comparison, as parts of one JSON text. @throws AppError `ticket_invalid` or `not_found`. */
     async exportDifferences(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const { objectId, correlationId } = await redeem("export", text, caller, request);
-      const about = subject("snapshot.exportDifferences", caller, request, objectId, objectId, correlationId);
+      const target = { id: objectId, label: objectId, scopes: await scopesOf("export", objectId) };
+      const about = subject("snapshot.exportDifferences", caller, request, target, correlationId);
       const { a, b, summary } = await stillTo(about, async () => {
         await comparisons.open(objectId);
         const found = comparisons.get(objectId);
@@ -207,7 +227,8 @@ export function createStreams(deps: {
       const ticket = await redeem("upload", text, caller, request);
       const context = storedUpload.read(ticket.contextJson);
       const id = ticket.objectId;
-      const about = subject("snapshot.upload", caller, request, id, context.fileName, ticket.correlationId);
+      const target = { id, label: context.fileName, scopes: [context] };
+      const about = subject("snapshot.upload", caller, request, target, ticket.correlationId);
       await stillTo(about, () => {
         assertStill(caller, "snapshot.upload", [context]);
         if (declaredBytes !== null && declaredBytes !== context.bytes)

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
+import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { evaluate, roles } from "#core/platform/access/contract.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
@@ -46,9 +46,11 @@ afterAll(async () => {
 const reached = () => new AppError({ code: "cancelled", userMessage: "It would run now." });
 
 const log = createLogger("silent");
+/** The subjects of the audit entries. */
+const written: ActSubject[] = [];
 const execute = createExecute({
   db: { prisma: null } as never,
-  audit: { write: async () => 0 } as never,
+  audit: { write: async (subject: ActSubject) => written.push(subject) } as never,
   log,
   logFailure: createFailureLog(log),
   limits: createLimits(),
@@ -164,6 +166,19 @@ describe("a role for one cluster", () => {
     },
   );
 });
+
+it.each(operationNames.filter((name) => operationTable[name][3] === "target"))(
+  "%s: its audit entries name the cluster, also if it is denied",
+  async (name) => {
+    written.length = 0;
+    const input = inputsFor(world.own, userId)[name];
+    await verdict(name, { ...userWith("viewer"), grants: [] }, input);
+    // The world has no request for approval and no copy, so these belong to no cluster.
+    const exists = (await verdict(name, userWith("administrator"), input)) === "runs";
+    const named = new Set(written.map(({ target }) => target.scopes?.[0]?.clusterId));
+    expect([...named]).toEqual([exists ? world.own.clusterId : undefined]);
+  },
+);
 
 describe("a role for all clusters", () => {
   it.each(operationNames)("%s: everywhere", async (name) => {
