@@ -61,6 +61,19 @@ test("the search finds the entries of one snapshot, and a filter by ID can be re
   await expect(page).not.toHaveURL(/correlation=/);
 });
 
+test("the words of an action and a cluster find entries, which show their cluster", async ({ page }) => {
+  const { clusters } = await stored<AuditFacets>(page, "/api/v1/audit/facets");
+  const name = clusters.find(({ id }) => id === "c-environment")?.name ?? "";
+  await page.goto(`/audit?q=took+${first}`);
+  await page.getByRole("button", { name: /^Cluster/ }).click();
+  await page.getByRole("menuitemradio", { name, exact: true }).click();
+  await expect(page).toHaveURL(/cluster=c-environment/);
+  await expect(rows(page).getByRole("cell", { name, exact: true })).toHaveCount(1);
+  await page.getByRole("button", { name: /^Action/ }).click();
+  await page.getByRole("menuitemradio", { name: /^All restores/ }).click();
+  await expect(page.getByRole("heading", { name: "No matching entries" })).toBeVisible();
+});
+
 test("days and spans narrow the time", async ({ page }) => {
   await page.goto("/audit");
   await expect(rows(page)).not.toHaveCount(0);

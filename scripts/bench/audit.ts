@@ -51,7 +51,8 @@ async function timed(work: () => unknown): Promise<number> {
 }
 
 const at = (share: number) => new Date(fromMs + share * entries * 30_000).toISOString();
-const some = plain.prepare(`SELECT "targetId", "requestId", "correlationId", "address" FROM "AuditEntry"
+const some =
+  plain.prepare(`SELECT "targetId", "requestId", "correlationId", "address", "clusterId" FROM "AuditEntry"
   WHERE "targetId" IS NOT NULL AND "address" <> 'local' AND "entry" > ? LIMIT 1`);
 const sample = some.get(Math.floor(entries / 2)) as Record<string, string>;
 
@@ -78,7 +79,10 @@ const filters: Record<string, AuditListInput> = {
   "text: common word": { q: "dc1" },
   "text: actor": { q: "ops-primary" },
   "text: detail": { q: "No cluster leader" },
+  "text: word of an action": { q: "downloaded" },
   "text: nothing": { q: "zzzz-nothing" },
+  cluster: { clusterId: sample.clusterId },
+  "text and cluster": { q: "downloaded", clusterId: sample.clusterId },
   "text and action": { q: "dc1", action: "snapshot.download" },
   "text and rare action": { q: "dc1", action: "restore.run" },
   "text and outcome": { q: "ops-second", outcome: "denied" },
@@ -97,6 +101,7 @@ function plainPage(filter: AuditListInput, page: number): number {
     add(`"action" LIKE ?`, filter.action.endsWith(".") ? `${filter.action}%` : filter.action);
   if (filter.outcome !== undefined) add(`"outcome" = ?`, filter.outcome);
   if (filter.actor !== undefined) add(`"actorName" = ?`, filter.actor);
+  if (filter.clusterId !== undefined) add(`"clusterId" = ?`, filter.clusterId);
   if (filter.targetId !== undefined) add(`"targetId" = ?`, filter.targetId);
   if (filter.correlationId !== undefined) add(`"correlationId" = ?`, filter.correlationId);
   if (filter.from !== undefined) add(`"at" >= ?`, filter.from.replace("Z", "+00:00"));

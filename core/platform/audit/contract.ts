@@ -62,16 +62,27 @@ export type Edit = z.infer<typeof edit>;
 /** An entry in words. They are neither stored nor hashed, and can differ between versions. */
 const inWords = { sentence: z.array(sentencePart), edits: z.array(edit) };
 
+/** A cluster with its current name, or with its ID if no name is known. */
+const auditCluster = z.object({ id: z.string(), name: z.string() });
+export type AuditCluster = z.infer<typeof auditCluster>;
+/** The cluster that an entry is about. Unlike `clusterId`, it is also set for outcomes of earlier versions. */
+const cluster = auditCluster.nullable();
+
 /** The filters in the URL. Empty means any. */
 export const auditFilter = z.object({
-  /** Matches a phrase in target, IDs, actor, address, request, reason or detail. The last word can be incomplete. */
+  /**
+   * Matches a phrase in target, IDs, actor, address, request, reason or detail, the words of actions, and the names of
+   * clusters. The last word can be incomplete.
+   */
   q: z.string().trim().max(200).optional(),
+  /** Also matches an outcome without a cluster if its intent has this one. */
+  clusterId: z.string().trim().max(60).optional(),
   /** The exact name. */
   actor: z.string().max(200).optional(),
   /** `person`: excludes actions of Snapkeep and programs. */
   actorKind: z.enum(actorKinds).optional(),
-  /** `snapshot.take`, or `snapshot.` for all actions with this prefix. */
-  action: z.string().max(60).optional(),
+  /** `snapshot.take`, or `snapshot.` for all actions with this prefix. Commas separate several. */
+  action: z.string().max(200).optional(),
   outcome: z.enum(auditOutcomes).optional(),
   /** ISO times; from inclusive, to exclusive. */
   from: z.iso.datetime().max(100).optional(),
@@ -94,6 +105,7 @@ export type AuditListInput = z.input<typeof auditListInput>;
 /** In a list, the first entry of an action refers to the last, so that one line can show both. */
 export const auditRow = auditEntry.extend({
   ...inWords,
+  cluster,
   /** The entry with the outcome of this action; null if there is none yet, and for all other entries. */
   endedBy: z.number().nullable(),
 });
@@ -116,6 +128,7 @@ export type AuditPage = z.infer<typeof auditPage>;
 export const auditEntryInput = z.object({ entry: entryNumber });
 export const auditEntryDetail = auditEntry.extend({
   ...inWords,
+  cluster,
   /** The hash before the first entry for entry 1; null if the entry has no hash yet. */
   previousHash: z.string().nullable(),
   /** null at the head of the chain. */
@@ -132,6 +145,8 @@ export type AuditEntryDetail = z.infer<typeof auditEntryDetail>;
 export const auditFacets = z.object({
   actors: z.array(z.string()),
   actions: z.array(z.string()),
+  /** Including removed ones. */
+  clusters: z.array(auditCluster),
   /** The time of the first entry, even if it is archived. null: there is none. */
   beginsAt: z.string().nullable(),
 });

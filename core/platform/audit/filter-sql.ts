@@ -17,7 +17,10 @@ export type Direction = "older" | "newer";
 /** @param actions all actions in the log, to find those with a prefix such as `snapshot.` */
 export function toConditions(filter: Filter, actions: readonly string[]): Condition[] {
   const action = filter.action ?? "";
-  const named = action.endsWith(".") ? actions.filter((one) => one.startsWith(action)) : [action];
+  const named = action
+    .split(",")
+    .map((one) => one.trim())
+    .flatMap((wanted) => (wanted.endsWith(".") ? actions.filter((one) => one.startsWith(wanted)) : [wanted]));
   const all: Condition[] = [
     { column: "correlationId", values: given(filter.correlationId) },
     { column: "targetId", values: given(filter.targetId) },
@@ -27,7 +30,7 @@ export function toConditions(filter: Filter, actions: readonly string[]): Condit
   ];
   const asked = all.filter((condition) => condition.values.length > 0);
   // An unknown prefix matches nothing, but it still has to count as a condition.
-  return action === "" ? asked : [{ column: "action", values: named }, ...asked];
+  return action === "" ? asked : [{ column: "action", values: [...new Set(named)] }, ...asked];
 }
 
 /** Conditions without an index, checked row by row. */
@@ -110,3 +113,11 @@ export function toWords(q: string): { words: string[]; isOpen: boolean } {
   const last = words.at(-1) ?? "";
   return { words, isOpen: last.length >= beginningCharsMin && q.endsWith(last) };
 }
+
+/** Normalizes a text as FTS5 does: lower case, and Latin letters without accents. */
+export const folded = (text: string): string =>
+  text
+    .normalize("NFD")
+    .replace(/(?<=\p{Script=Latin})\p{M}+/gu, "")
+    .normalize("NFC")
+    .toLowerCase();

@@ -4,6 +4,7 @@ export { editsOf } from "./edits.ts";
 export { exportName, exportTypes } from "./export.ts";
 export type { Receiver } from "./feeds.ts";
 export { createAuditOperations } from "./operations.ts";
+export { ofIntentSql, ownOrIntentSql } from "./row-sql.ts";
 export { parseChanges, toStoredTime } from "./rows.ts";
 export { sentenceText } from "./sentence.ts";
 export { type AuditDeps, type AuditService, type AuditSubject, createAuditService } from "./service.ts";

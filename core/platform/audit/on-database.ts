@@ -2,6 +2,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { CanonicalFields } from "./canonical.ts";
 import type { Direction, Filter, Sql } from "./filter-sql.ts";
 import type { Plan, Range } from "./page-sql.ts";
+import type { Term } from "./terms.ts";
 
 /** A row with the values that are written with it. */
 export type NewRow = {
@@ -22,11 +23,11 @@ export type OnDatabase = {
   /** Adds entries to the search table that were written in another way. @returns how many */
   fillSearch: (tx: Tx) => Promise<number>;
   /**
-   * Converts a filter's text to a query for the search table: with complete words and, if the last one can be
-   * incomplete, with an open end. It includes the other conditions as far as the table supports them, so that a
-   * frequent text and a rare outcome are combined there, not row by row. Matches are checked again in any case.
+   * Converts terms to a query for the search table. It includes the filter's outcome and actor, so that a frequent text
+   * and a rare outcome are combined there, not row by row. Those are checked again in any case.
+   * @param isOpen whether the last word of the last term can be incomplete
    */
-  phrasesOf: (filter: Filter) => { whole: string; open: string | null };
+  phraseOf: (terms: readonly Term[], filter: Filter, isOpen: boolean) => string;
   /** Entries of a range that a phrase finds, in the direction's order of entries. */
   matches: (
     ask: (query: Sql) => Promise<number[]>,

@@ -1,23 +1,28 @@
 import { postgresqlDialect } from "#core/engine/db/index.ts";
 import { type CanonicalFields, columnOf, entryOf, hashedColumns } from "./canonical.ts";
-import { type Direction, sql, toWords } from "./filter-sql.ts";
+import { type Direction, folded, sql } from "./filter-sql.ts";
 import { type OnDatabase, searchedColumns } from "./on-database.ts";
 import { type Range, walks } from "./page-sql.ts";
-import { storedRowSql } from "./row-sql.ts";
+import { ownOrIntentSql, storedRowSql } from "./row-sql.ts";
 import { parseStoredRow } from "./rows.ts";
+
+const hexSql = (text: string): string => `encode(convert_to(coalesce(${text}, ''), 'UTF8'), 'hex')`;
+/** The keys of `terms.ts` for the entry `"row"`. */
+const keysSql = `('=zza' || ${hexSql(`"row"."action"`)} || ' =zzc' || ${hexSql(ownOrIntentSql("clusterId"))})::tsvector`;
 
 const added = [...hashedColumns, "hash", "seal"];
 // If the head has moved, this selects and so writes nothing. An error would end the transaction.
 const appendSql = `WITH "added" AS (INSERT INTO "AuditEntry" (${added.map((name) => `"${name}"`).join(", ")})
     SELECT ${added.map(() => "?").join(", ")} FROM "AuditHead" WHERE "id" = 1 AND "entry" = ? AND "hash" = ?
-    ON CONFLICT DO NOTHING RETURNING "entry"),
-  "searchable" AS (INSERT INTO "AuditSearch" ("entry", "words") SELECT "entry", ?::tsvector FROM "added")
+    ON CONFLICT DO NOTHING RETURNING "entry", "action", "clusterId", "correlationId"),
+  "searchable" AS (INSERT INTO "AuditSearch" ("entry", "words") SELECT "entry", ?::tsvector || ${keysSql} FROM "added" AS "row")
   UPDATE "AuditHead" SET "entry" = "added"."entry", "hash" = ?, "seal" = ? FROM "added" WHERE "id" = 1`;
 
 const unsearchableSql = `SELECT ${storedRowSql(postgresqlDialect)} AS "json" FROM "AuditEntry"
   WHERE "entry" > (SELECT coalesce(max("entry"), 0) FROM "AuditSearch") ORDER BY "entry" LIMIT 2000`;
 const fillSql = `INSERT INTO "AuditSearch" ("entry", "words")
-  SELECT ("row"."value" ->> 0)::integer, ("row"."value" ->> 1)::tsvector FROM ${postgresqlDialect.elements("?", "row")}`;
+  SELECT "entry", ("given"."value" ->> 1)::tsvector || ${keysSql} FROM ${postgresqlDialect.elements("?", "given")}
+  JOIN "AuditEntry" AS "row" ON "entry" = ("given"."value" ->> 0)::integer`;
 
 /**
  * The search table stores the words of each entry with their positions. They are split here, because PostgreSQL's rules
@@ -43,12 +48,13 @@ export const onPostgresql: OnDatabase = {
     }
   },
 
-  phrasesOf({ q, action, outcome, actor }) {
-    const phrase = wordsOf(q ?? "").join(" <-> ");
-    const conditions = [...marked(action), ...marked(outcome), ...wordsOf(actor ?? "")];
-    const among = (text: string) => [text, ...conditions].join(" & ");
-    if (phrase === "") return { whole: "", open: null };
-    return { whole: among(phrase), open: toWords(q ?? "").isOpen ? among(`${phrase}:*`) : null };
+  phraseOf(terms, { outcome, actor = "" }, isOpen) {
+    const wanted = terms.map(({ text, keys }, at) => {
+      const end = isOpen && at === terms.length - 1 ? ":*" : "";
+      const texts = text === "" ? [] : [typedWords(text).join(" <-> ") + end];
+      return `(${[...texts, ...keys.map((key) => `=${key}`)].join(" | ")})`;
+    });
+    return [...wanted, ...marked(outcome), ...typedWords(actor)].join(" & ");
   },
 
   /**
@@ -101,22 +107,16 @@ const gap = "\0";
 /** PostgreSQL rejects words of 2 KB, so longer ones are split into adjacent words. */
 const wordOrGap = /[\p{L}\p{N}\p{Co}]{1,500}|\0/gu;
 
-/** The words of an entry in the format of a `tsvector`: `dc1:1 s:2 7f3k2m:3 … =snapshot =take =ok`. */
+/** The words of an entry in the format of a `tsvector`: `dc1:1 s:2 7f3k2m:3 … =ok`. */
 function toVector(fields: CanonicalFields): string {
   const text = (column: (typeof hashedColumns)[number]) => String(columnOf(fields, column) ?? "");
   const words = wordsOf(searchedColumns.map(text).join(gap));
   const placed = words.flatMap((word, index) => (word === gap ? [] : [`${word}:${index + 1}`]));
-  return [...placed, ...marked(text("action")), ...marked(text("outcome"))].join(" ");
+  return [...placed, ...marked(text("outcome"))].join(" ");
 }
 
 /** Words that users can't search for. */
 const marked = (text = ""): string[] => wordsOf(text).map((word) => `=${word}`);
 
-/** Normalizes words as FTS5 does: lower case, and Latin ones without accents. */
-const wordsOf = (text: string): string[] =>
-  text
-    .normalize("NFD")
-    .replace(/(?<=\p{Script=Latin})\p{M}+/gu, "")
-    .normalize("NFC")
-    .toLowerCase()
-    .match(wordOrGap) ?? [];
+const wordsOf = (text: string): string[] => folded(text).match(wordOrGap) ?? [];
+const typedWords = (text: string): string[] => wordsOf(text).filter((word) => word !== gap);

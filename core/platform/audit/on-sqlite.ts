@@ -25,15 +25,13 @@ export const onSqlite: OnDatabase = {
 
   fillSearch: () => Promise.resolve(0),
 
-  phrasesOf({ q, action, outcome, actor }) {
-    const { whole, open } = toPhrases(q ?? "");
-    const conditions = Object.entries({ action, outcome, actorName: actor }).flatMap(([column, value]) => {
-      const { whole: words } = toPhrases(value ?? "");
-      return words === '""' ? [] : [`AND {${column}} : ${words}`];
+  phraseOf(terms, { outcome = "", actor = "" }, isOpen) {
+    const wanted = terms.map(({ text, keys }, at) => {
+      const end = isOpen && at === terms.length - 1 ? "*" : "";
+      const texts = inColumns(searchedColumns, text).map((phrase) => phrase + end);
+      return `(${[...texts, ...keys.flatMap((key) => inColumns(["keys"], key))].join(" OR ")})`;
     });
-    const among = (phrase: string) =>
-      [`({${searchedColumns.join(" ")}} : ${phrase})`, ...conditions].join(" ");
-    return { whole: among(whole), open: open === null ? null : among(open) };
+    return [...wanted, ...inColumns(["outcome"], outcome), ...inColumns(["actorName"], actor)].join(" AND ");
   },
 
   matches: (ask, phrase, range, direction, limit) =>
@@ -61,9 +59,8 @@ export const onSqlite: OnDatabase = {
   },
 };
 
-/** Converts the user's text to a phrase for FTS5. In `open`, the last word can be incomplete. */
-export function toPhrases(q: string): { whole: string; open: string | null } {
-  const { words, isOpen } = toWords(q);
-  const whole = `"${words.join(" ")}"`;
-  return { whole, open: isOpen ? `${whole}*` : null };
+/** The user's text as a phrase in which nothing is left of FTS5's language; none if it has no words. */
+function inColumns(columns: readonly string[], text: string): string[] {
+  const { words } = toWords(text.normalize("NFC"));
+  return words.length === 0 ? [] : [`{${columns.join(" ")}} : "${words.join(" ")}"`];
 }

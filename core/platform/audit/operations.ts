@@ -70,7 +70,8 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const page = await audit.list(input);
-        return { ...page, rows: page.rows.map(withWords) };
+        const clusterOf = await audit.clustersOf(page.rows);
+        return { ...page, rows: page.rows.map((row) => ({ ...withWords(row), cluster: clusterOf(row) })) };
       },
     }),
     "audit.get": operation({
@@ -82,15 +83,25 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       run: async (_, input) => {
         const found = await audit.get(input.entry);
         const correlated = found.correlated.map(withWords);
-        return { ...withWords(found), correlated, reallyOf: await restoredInstead(rollbacks, found) };
+        const clusterOf = await audit.clustersOf([found]);
+        return {
+          ...withWords(found),
+          cluster: clusterOf(found),
+          correlated,
+          reallyOf: await restoredInstead(rollbacks, found),
+        };
       },
     }),
     "audit.facets": operation({
-      api: ["GET /audit/facets", "List the actors and actions in the log"],
+      api: ["GET /audit/facets", "List the actors, actions and clusters in the log"],
       output: auditFacets,
       auditAction: "audit.facets",
       ...reading,
-      run: async () => ({ ...(await audit.facets()), beginsAt: await audit.beginsAt() }),
+      run: async () => ({
+        ...(await audit.facets()),
+        clusters: await audit.clusters(),
+        beginsAt: await audit.beginsAt(),
+      }),
     }),
     "audit.chain": operation({
       api: ["GET /audit/chain", "Get the last hash chain verification"],

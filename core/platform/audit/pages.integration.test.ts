@@ -10,7 +10,6 @@ import {
   type ExportFormat,
 } from "./contract.ts";
 import { type Sql, toCursorText } from "./filter-sql.ts";
-import { toPhrases } from "./on-sqlite.ts";
 import { createReads } from "./reads.ts";
 import { toIso } from "./rows.ts";
 import { createAuditStore } from "./store.ts";
@@ -150,6 +149,13 @@ const byText: [string, AuditListInput, Test][] = [
     (row) => says("eu west ")(row) && within(2, 4)(row),
   ],
   ["nothing that is there", { q: "zzz-nothing" }, () => false],
+  ["every sign of the search languages", { q: `a" OR b* NEAR(c) x\u0000y {x}:^ & !d <-> '` }, () => false],
+  [
+    "a cluster and an outcome",
+    { clusterId: "c-4h2p7d6xk9qw", outcome: "denied" },
+    (row) => row.outcome === "denied",
+  ],
+  ["the word of an action", { q: "revealed" }, (row) => row.action === "secret.reveal"],
   ["signs alone", { q: `"*-` }, () => false],
   ["what the search language would take for its own", { q: `dc1" OR "stg` }, () => false],
 ];
@@ -300,12 +306,6 @@ describe("an export", () => {
     expect(await column("sheet")).toEqual([...changed.map((text) => `'${text}`), ...kept]);
     expect(await column("csv")).toEqual([...changed, ...kept]);
   });
-});
-
-it("a text becomes a phrase in which nothing is left of a search language", () => {
-  expect(toPhrases("10.44.2.9")).toEqual({ whole: '"10 44 2 9"', open: null });
-  expect(toPhrases("req-8f2")).toEqual({ whole: '"req 8f2"', open: '"req 8f2"*' });
-  expect(toPhrases(`a" OR b* NEAR(c) \u0000 {x}:^`)).toEqual({ whole: '"a OR b NEAR c x"', open: null });
 });
 
 describe("many matches", () => {

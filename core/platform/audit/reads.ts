@@ -15,7 +15,7 @@ import { type Cursor, type Filter, parseCursor, toConditions, toCursorText } fro
 import { activitySql, correlatedSql, endsSql, oneSql, sizeOfLogSql, valuesSql } from "./lookups-sql.ts";
 import { countSql, type Plan, pageSql, rowsSql, sizesSql, stretchSql, toPlan } from "./page-sql.ts";
 import { toEntry } from "./rows.ts";
-import { search } from "./search.ts";
+import { needsSearch, search } from "./search.ts";
 import type { AuditStore } from "./store.ts";
 
 const facetValuesMax = 200;
@@ -24,7 +24,7 @@ const correlatedMax = 100;
 
 /** Operations add the words, which other readers don't need. */
 type Row = AuditEntry & { endedBy: number | null };
-type Detail = Omit<AuditEntryDetail, "reallyOf" | "sentence" | "edits" | "correlated"> & {
+type Detail = Omit<AuditEntryDetail, "reallyOf" | "cluster" | "sentence" | "edits" | "correlated"> & {
   correlated: AuditEntry[];
 };
 type Where = { cursor: Cursor | null; direction: "older" | "newer"; limit: number };
@@ -36,16 +36,17 @@ export type AuditReads = ReturnType<typeof createReads>;
 export function createReads(store: AuditStore) {
   const { queryJson, dialect } = store;
 
-  async function planOf(filter: Filter): Promise<{ plan: Plan; rare: boolean }> {
+  async function planOf(filter: Filter): Promise<{ plan: Plan; rare: boolean; actions: string[] }> {
+    const searched = needsSearch(filter);
     const actions =
-      filter.action?.endsWith(".") === true
+      searched || /\.\s*(,|$)/.test(filter.action ?? "")
         ? await queryJson<string[]>(valuesSql(dialect, "action", 1_000))
         : [];
     const conditions = toConditions(filter, actions);
-    const searched = (filter.q ?? "") !== "";
     const compare = conditions.length > 1 || (conditions.length === 1 && searched);
     const sizes = compare ? await queryJson<number[]>(sizesSql(dialect, conditions, filter)) : [];
     return {
+      actions,
       plan: toPlan(conditions, sizes, filter),
       rare: compare && Math.min(...sizes) <= countMax,
     };
@@ -91,10 +92,10 @@ export function createReads(store: AuditStore) {
   }
 
   async function find(filter: Filter, where: Where): Promise<RowPage> {
-    const { plan, rare } = await planOf(filter);
-    if ((filter.q ?? "") === "") return walk(plan, where);
+    const { plan, rare, actions } = await planOf(filter);
+    if (!needsSearch(filter)) return walk(plan, where);
     const bound = where.cursor?.entry ?? null;
-    const { entries, ...found } = await search(store, filter, { plan, rare, bound, ...where });
+    const { entries, ...found } = await search(store, filter, { plan, rare, actions, bound, ...where });
     return { ...found, rows: await store.rows(rowsSql(dialect, entries)) };
   }
 
@@ -135,10 +136,17 @@ export function createReads(store: AuditStore) {
 
     /** The matches next to a cursor, for reading all of them. */
     async step(filter: Filter, cursor: Cursor | null, limit: number): Promise<StoredRow[]> {
-      const { plan, rare } = await planOf(filter);
-      if ((filter.q ?? "") === "") return rowsNextTo(plan, { cursor, direction: "older", limit });
+      const { plan, rare, actions } = await planOf(filter);
+      if (!needsSearch(filter)) return rowsNextTo(plan, { cursor, direction: "older", limit });
       const bound = cursor?.entry ?? null;
-      const { entries } = await search(store, filter, { plan, rare, bound, direction: "older", limit });
+      const { entries } = await search(store, filter, {
+        plan,
+        rare,
+        actions,
+        bound,
+        direction: "older",
+        limit,
+      });
       return store.rows(rowsSql(dialect, entries));
     },
 
@@ -168,7 +176,7 @@ export function createReads(store: AuditStore) {
       };
     },
 
-    async facets(): Promise<Omit<AuditFacets, "beginsAt">> {
+    async facets(): Promise<Omit<AuditFacets, "beginsAt" | "clusters">> {
       const actors = await queryJson<string[]>(valuesSql(dialect, "actorName", facetValuesMax));
       return { actors, actions: await queryJson<string[]>(valuesSql(dialect, "action", facetValuesMax)) };
     },

@@ -1,5 +1,5 @@
 import { hashedNull, type SqlDialect } from "#core/engine/db/index.ts";
-import { canonicalVersion, hashedColumns } from "./canonical.ts";
+import { type Column, canonicalVersion, hashedColumns } from "./canonical.ts";
 
 const columns = hashedColumns.map((column) => `"${column}"`);
 const [entryColumn, ...textColumns] = columns;
@@ -28,3 +28,12 @@ export function storedRowJson(dialect: SqlDialect): string {
 
 /** SQL that returns a row as the text of a StoredRow. */
 export const storedRowSql = (dialect: SqlDialect): string => dialect.jsonText(storedRowJson(dialect));
+
+/** SQL for a column of the intent that belongs to the entry `"row"`. With FILTER, only the correlation ID can choose the index. */
+export const ofIntentSql = (column: Column): string =>
+  `(SELECT max("intent"."${column}") FILTER (WHERE "intent"."outcome" = 'intent') FROM "AuditEntry" AS "intent"
+    WHERE "intent"."correlationId" = "row"."correlationId")`;
+
+/** Earlier versions wrote many outcomes without the cluster and the datacenter that their intents have. */
+export const ownOrIntentSql = (column: "clusterId" | "datacenter"): string =>
+  `coalesce("row"."${column}", ${ofIntentSql(column)})`;

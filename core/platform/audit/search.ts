@@ -1,8 +1,10 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { knownClusters } from "./clusters.ts";
 import { countMax } from "./contract.ts";
-import type { Direction, Filter } from "./filter-sql.ts";
+import { type Direction, type Filter, toWords } from "./filter-sql.ts";
 import { leftOfSql, type Plan, type Range, rangeSql } from "./page-sql.ts";
 import type { AuditStore } from "./store.ts";
+import { actionKey, clusterKey, type Term, toTerms } from "./terms.ts";
 
 type Store = Pick<AuditStore, "queryJson" | "dialect" | "onDatabase">;
 export type SearchResult = {
@@ -12,7 +14,7 @@ export type SearchResult = {
   totalIsExact: boolean;
   offset: number;
 };
-type Search = { plan: Plan; range: Range };
+type Search = { plan: Plan; range: Range; terms: Term[] };
 type Page = { bound: number | null; direction: Direction; limit: number };
 /** The latest entries that match the text, newest first, and those that also match the other conditions. */
 type CachedSearch = {
@@ -38,12 +40,13 @@ const matchMax = 3_000;
 export async function search(
   store: Store,
   filter: Filter,
-  { plan, rare, ...page }: Page & { plan: Plan; rare: boolean },
+  { plan, rare, actions, ...page }: Page & { plan: Plan; rare: boolean; actions: readonly string[] },
 ): Promise<SearchResult> {
   const [low, high] = await store.queryJson<[number | null, number | null]>(rangeSql(store.dialect, filter));
-  if (low === null || high === null)
+  const terms = await termsOf(store, filter, plan, actions);
+  if (low === null || high === null || terms === null)
     return { entries: [], more: false, total: 0, totalIsExact: true, offset: 0 };
-  const asked = { plan, range: { low, high } };
+  const asked = { plan, terms, range: { low, high } };
   const known = await knownOf(store, filter, asked, rare);
   const entries = await pageOf(store, asked, known, page);
   const shown = entries.slice(0, page.limit);
@@ -58,22 +61,41 @@ export async function search(
   };
 }
 
+/** Only the search table knows the cluster of every entry. */
+export const needsSearch = ({ q = "", clusterId = "" }: Filter): boolean => q !== "" || clusterId !== "";
+
+/** The filter's cluster, its actions and then its text. null: no entry can match. */
+async function termsOf(
+  store: Store,
+  { q = "", clusterId = "" }: Filter,
+  plan: Plan,
+  actions: readonly string[],
+): Promise<Term[] | null> {
+  const typed = q === "" ? [] : toTerms(q, { actions, clusters: await knownClusters(store) });
+  const chosen = [plan.driver, ...plan.residual].find((condition) => condition?.column === "action")?.values;
+  if ((q !== "" && typed.length === 0) || chosen?.length === 0) return null;
+  return [
+    ...(clusterId === "" ? [] : [{ text: "", keys: [clusterKey(clusterId)] }]),
+    ...(chosen === undefined ? [] : [{ text: "", keys: chosen.map(actionKey) }]),
+    ...typed,
+  ];
+}
+
 async function knownOf(
   { queryJson, dialect, onDatabase }: Store,
   filter: Filter,
-  { plan, range }: Search,
+  { plan, range, terms }: Search,
   rare: boolean,
 ): Promise<CachedSearch> {
-  const { whole: word, open } = onDatabase.phrasesOf(filter);
   const isAll = plan.driver === null && plan.residual.length + plan.time.length === 0;
   // If a rare condition could be used instead, find out whether the text has more matches than that.
   const most = isAll || rare ? countMax : matchMax;
   const newest = (phrase: string) => onDatabase.matches(queryJson, phrase, range, "older", most + 1);
-  let phrase = word;
+  let phrase = onDatabase.phraseOf(terms, filter, false);
   let matching = await newest(phrase);
   // Treats a very frequent word as complete, because reading all words with this beginning would take long.
-  if (open !== null && matching.length <= most) {
-    phrase = open;
+  if (toWords(filter.q ?? "").isOpen && matching.length <= most) {
+    phrase = onDatabase.phraseOf(terms, filter, true);
     matching = await newest(phrase);
   }
   const isWhole = matching.length <= most;

@@ -39,7 +39,7 @@ export const sentenceText = (entry: Told): string =>
     .map(({ text }) => text)
     .join("");
 
-function wordingOf(entry: Told): Wording {
+export function wordingOf(entry: Told): Wording {
   const [, asked] = waiting.exec(entry.action) ?? [];
   const action = asked ?? entry.action;
   const found = Object.hasOwn(actionWords, action) ? actionWords[action] : undefined;

@@ -5,6 +5,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { ActSubject, Caller } from "#core/kernel/operation.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
 import { createSeals, type EarlierKey } from "./canonical.ts";
+import { clustersOf, knownClusters } from "./clusters.ts";
 import type {
   AuditEntry,
   AuditOutcome,
@@ -101,6 +102,8 @@ export function createAuditService(deps: AuditDeps) {
     get,
     facets,
     activity,
+    clusters: () => knownClusters(store),
+    clustersOf: (entries: readonly AuditEntry[]) => clustersOf(store, entries),
     correlated: reads.correlated,
     beginsAt: reads.beginsAt,
     anchors,

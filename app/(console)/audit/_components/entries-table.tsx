@@ -73,6 +73,16 @@ const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] =>
     className: css.what,
     cell: (row) => <What row={row} />,
   },
+  {
+    head: "Cluster",
+    phone: "value",
+    cell: ({ cluster }) =>
+      cluster && (
+        <bdi className={`trunc ${css.cluster}`} title={cluster.name}>
+          {cluster.name}
+        </bdi>
+      ),
+  },
   { head: "Result", phone: "value", cell: ({ outcome }) => <StateText state={outcome} /> },
   {
     head: "Action",

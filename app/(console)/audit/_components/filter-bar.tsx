@@ -8,6 +8,7 @@ import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
+import { restoreActions } from "#core/platform/audit/names.ts";
 import { filterOutcomes, noFilters } from "../_lib/filters.ts";
 import { auditFacetsQuery } from "../queries.ts";
 import css from "./filters.module.css";
@@ -25,7 +26,7 @@ const outcomeOptions = filterOutcomes.map((outcome) => ({
 /** The filters of the log, all of which are in the URL. */
 export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | undefined }) {
   const { filters, change, filtered } = url;
-  const { actors, actions } = useOptions(page);
+  const { clusters, actors, actions } = useOptions(page);
   return (
     <search className={`${bar.bar} ${css.bar}`} aria-label="Filter entries">
       <SearchField value={filters.q} onChange={(q) => change({ q })} />
@@ -33,6 +34,12 @@ export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | unde
         label="Users only"
         on={filters.kind === "person"}
         onChange={(on) => change({ kind: on ? "person" : null })}
+      />
+      <FilterChip
+        label="Cluster"
+        value={filters.cluster}
+        options={clusters}
+        onChange={(cluster) => change({ cluster })}
       />
       <FilterChip
         label="Actor"
@@ -75,14 +82,16 @@ function countWords({ total, totalIsExact, all }: AuditPage, filtered: boolean):
 }
 
 /** All names in the log. Until they are loaded, only those of the visible rows. */
-function useOptions(page: AuditPage | undefined): { actors: ChipOption[]; actions: ChipOption[] } {
+function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" | "actions", ChipOption[]> {
   const { data } = useQuery(auditFacetsQuery);
   const rows = page?.rows ?? [];
   const actions = data?.actions ?? sorted(rows.map((row) => row.action));
   const areas = sorted(actions.map((action) => `${action.split(".", 1)[0]}.`));
   return {
+    clusters: (data?.clusters ?? []).map(({ id, name }) => ({ value: id, label: name })),
     actors: (data?.actors ?? sorted(rows.map((row) => row.actorName))).map(toOption),
     actions: [
+      { value: restoreActions, label: "All restores", hint: "full and partial" },
       ...areas.map((area) => ({ value: area, label: `${area}*`, hint: "all" })),
       ...actions.map(toOption),
     ],

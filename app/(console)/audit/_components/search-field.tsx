@@ -11,8 +11,8 @@ export function SearchField({ value, onChange }: Props) {
       <IconSearch size={14} aria-hidden />
       <input
         type="search"
-        aria-label="Search by target, request ID or IP"
-        placeholder="Target, request ID or IP"
+        aria-label="Search by target, action, cluster, request ID or IP"
+        placeholder="Action, cluster, target or IP"
         autoComplete="off"
         spellCheck={false}
         data-filter-input

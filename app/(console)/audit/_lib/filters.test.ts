@@ -11,6 +11,7 @@ import {
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const all: AuditFilters = {
+  cluster: "c-prod",
   q: " 10.44 ",
   actor: "night-shift",
   kind: "person",
@@ -29,6 +30,7 @@ describe("the filter in the URL", () => {
       q: "10.44",
       actor: "night-shift",
       actorKind: "person",
+      clusterId: "c-prod",
       action: "snapshot.",
       outcome: "denied",
       from: "2026-07-09T00:00:00.000Z",

@@ -16,6 +16,7 @@ export const filterOutcomes = [
 /** The filter, the page and the open entry in the URL, so that a link shows the same view. */
 export const urlParams = {
   q: fieldParam,
+  cluster: textParam,
   actor: textParam,
   /** The type of actor: a user, a program with a token, or Snapkeep itself. */
   kind: oneOf(actorKinds),
@@ -33,6 +34,7 @@ export const urlParams = {
 
 export type AuditFilters = {
   q: string;
+  cluster: string | null;
   actor: string | null;
   kind: (typeof actorKinds)[number] | null;
   action: string | null;
@@ -50,6 +52,7 @@ export type AuditUrlState = AuditFilters & {
 
 export const noFilters: AuditFilters = {
   q: "",
+  cluster: null,
   actor: null,
   kind: null,
   action: null,
@@ -68,6 +71,7 @@ export function toFilterInput(filters: AuditFilters, nowMs: number): Omit<Export
   const q = filters.q.trim();
   return {
     ...(q === "" ? {} : { q }),
+    ...(filters.cluster === null ? {} : { clusterId: filters.cluster }),
     ...(filters.actor === null ? {} : { actor: filters.actor }),
     ...(filters.kind === null ? {} : { actorKind: filters.kind }),
     ...(filters.action === null ? {} : { action: filters.action }),
@@ -90,9 +94,11 @@ export function toListInput(state: Omit<AuditUrlState, "entry">, nowMs: number):
 
 /** Whether a filter is active, so that an empty list doesn't mean an empty log. */
 export function isFiltered(filters: AuditFilters): boolean {
-  const { q, actor, kind, action, outcome, time, target, snapshot, correlation } = filters;
+  const { q, cluster, actor, kind, action, outcome, time, target, snapshot, correlation } = filters;
   return (
     q.trim() !== "" ||
-    [actor, kind, action, outcome, time, target, snapshot, correlation].some((value) => value !== null)
+    [cluster, actor, kind, action, outcome, time, target, snapshot, correlation].some(
+      (value) => value !== null,
+    )
   );
 }

@@ -10,6 +10,7 @@ const row = (entry: number): AuditRow => ({
   actorId: "u-1",
   actorName: "ops-primary",
   role: "operator",
+  cluster: null,
   signedInWith: "password",
   address: "10.44.2.9",
   userAgent: null,

@@ -90,6 +90,7 @@ function factsOf(detail: AuditEntryDetail): Fact[] {
     signedInWith !== null && { label: "Signed in with", value: signedInWith },
     { label: "IP", value: <span className="mono">{address}</span> },
     { label: "Client", value: <span title={detail.userAgent ?? undefined}>{clientWords(detail)}</span> },
+    detail.cluster !== null && { label: "Cluster", value: detail.cluster.name },
     datacenter !== null && { label: "Datacenter", value: datacenter },
     ...idFacts(detail),
     { label: "Request ID", value: <Id text={detail.requestId} label="Copy request ID" /> },

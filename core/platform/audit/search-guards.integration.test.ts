@@ -1,0 +1,66 @@
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
+import { type AuditListInput, type AuditOutcome, auditListInput, restoreActions } from "./contract.ts";
+
+const log: [
+  action: string,
+  outcome: AuditOutcome,
+  clusterId: string | null,
+  correlationId: string,
+  label?: string,
+][] = [
+  ["snapshot.download", "intent", "c-1", "x-1"],
+  // As earlier versions wrote it.
+  ["snapshot.download", "ok", null, "x-1"],
+  ["snapshot.download", "ok", "c-10", "x-3"],
+  ["secret.reveal", "ok", "c-1", "x-4"],
+  ["restore.run", "ok", "c-10", "x-5"],
+  ["recovery.apply", "ok", "c-1", "x-6", "app/download/url"],
+  ["session.sign_in", "ok", null, "x-7"],
+  ["cluster.remove", "ok", "c-1", "x-8", "Production Zürich"],
+];
+
+let fixture: AuditFixture;
+beforeAll(async () => {
+  fixture = await openAuditFixture();
+  for (const [action, outcome, clusterId, correlationId, label = "dc1"] of log) {
+    const target = { id: clusterId, label, scopes: [{ clusterId, datacenter: null }] };
+    await fixture.audit.write(actOf({ action, target, correlationId }), outcome);
+  }
+});
+afterAll(() => fixture.close());
+
+const list = async (filter: AuditListInput) => (await fixture.audit.list(auditListInput.parse(filter))).rows;
+
+it.each<[AuditListInput, number[]]>([
+  [{ q: "download" }, [6, 3, 2, 1]],
+  [{ q: " Downloads " }, [3, 2, 1]],
+  [{ q: "snapshot.downl" }, [3, 2, 1]],
+  [{ q: "app/download" }, [6]],
+  [{ q: "signed in" }, [7]],
+  [{ q: "restored" }, [6, 5]],
+  [{ q: "rolled back" }, [5]],
+  [{ q: "the" }, []],
+  [{ q: "prod" }, [8, 6, 4, 2, 1]],
+  [{ q: "PRODUCTION\u00a0zurich" }, [8, 6, 4, 2, 1]],
+  [{ q: "ada downloaded Zu\u0308rich" }, [2, 1]],
+  [{ q: "grace downloaded production" }, []],
+  [{ clusterId: "c-1" }, [8, 6, 4, 2, 1]],
+  [{ clusterId: "c-1", action: "snapshot.", outcome: "ok" }, [2]],
+  [{ clusterId: "c-1", action: "nothing." }, []],
+  [{ clusterId: "c-1", q: "?" }, []],
+  [{ clusterId: "c-10", q: "download" }, [3]],
+  [{ action: restoreActions }, [6, 5]],
+  [{ action: restoreActions, clusterId: "c-1" }, [6]],
+  [{ action: "secret., secret.reveal" }, [4]],
+])("%j finds the entries %j", async (filter, entries) => {
+  expect((await list(filter)).map(({ entry }) => entry)).toEqual(entries);
+});
+
+it("an old outcome is shown with the cluster of its intent, and exported as it was written", async () => {
+  const filter = { clusterId: "c-1", action: "snapshot.download", outcome: "ok" } as const;
+  const rows = await list(filter);
+  expect(rows.map(await fixture.audit.clustersOf(rows))).toEqual([{ id: "c-1", name: "Production Zürich" }]);
+  const { value } = await fixture.audit.export(filter, "jsonl").next();
+  expect(JSON.parse(value ?? "")).toMatchObject({ entry: 2, clusterId: null });
+});

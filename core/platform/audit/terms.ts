@@ -1,0 +1,90 @@
+import type { AuditCluster, Told } from "./contract.ts";
+import { folded, toWords } from "./filter-sql.ts";
+import { sentenceOf, wordingOf } from "./sentence.ts";
+
+/** An entry matches a term if it has its text or one of its keys. */
+export type Term = { text: string; keys: string[] };
+/** What the words of a search can stand for. */
+export type Names = { actions: readonly string[]; clusters: readonly AuditCluster[] };
+
+// The search table has the action and the cluster of an entry as one word each, which no usual word begins like.
+export const actionKey = (action: string): string => `zza${Buffer.from(action).toString("hex")}`;
+export const clusterKey = (id: string): string => `zzc${Buffer.from(id).toString("hex")}`;
+
+/** The most words that can name an action or a cluster together. */
+const nameWordsMax = 6;
+
+/**
+ * Divides a text at its spaces into terms that must all match: the longest runs of words that name actions or clusters,
+ * and the phrases between them. So `ada downloaded prod` has three terms, and `pay/token/key` has one.
+ */
+export function toTerms(q: string, names: Names): Term[] {
+  const parts = q.split(/\s+/).filter((part) => wordsOf(part).length > 0);
+  const keysOf = createKeysOf(names);
+  const terms: Term[] = [];
+  for (let from = 0; from < parts.length; ) {
+    let to = Math.min(parts.length, from + nameWordsMax) + 1;
+    let term: Term;
+    do {
+      to -= 1;
+      const text = parts.slice(from, to).join(" ");
+      term = { text, keys: keysOf(text, to === parts.length && toWords(q).isOpen) };
+    } while (term.keys.length === 0 && to > from + 1);
+    const last = terms.at(-1);
+    if (term.keys.length === 0 && last?.keys.length === 0) last.text += ` ${term.text}`;
+    else terms.push(term);
+    from = to;
+  }
+  return terms;
+}
+
+const wordsOf = (text: string): string[] => toWords(folded(text)).words;
+
+/** These name no action alone. */
+const smallWords = new Set("a an and as for from in its not of on or s that the to up with".split(" "));
+
+function createKeysOf({ actions, clusters }: Names) {
+  const named = clusters.map(({ id, name }) => ({ id, name: ` ${wordsOf(name).join(" ")} ` }));
+  return (text: string, isOpen: boolean): string[] => {
+    const words = wordsOf(text);
+    const fits = (known: string, word: string, at: number) =>
+      word === known || word === `${known}s` || (isOpen && at === words.length - 1 && known.startsWith(word));
+    const isMeant = (action: string) =>
+      words.every((word, at) => vocabularyOf(action).some((known) => fits(known, word, at)));
+    const phrase = ` ${words.join(" ")}${isOpen ? "" : " "}`;
+    return [
+      ...(words.every((word) => smallWords.has(word)) ? [] : actions.filter(isMeant).map(actionKey)),
+      ...named.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ id }) => clusterKey(id)),
+    ];
+  };
+}
+
+const blank = {
+  actorKind: "person",
+  actorName: "",
+  target: "",
+  targetId: null,
+  outcome: "ok",
+  detail: null,
+  changes: null,
+} as const;
+/** Entries whose sentences have different verbs for the same action. */
+const samples: Omit<Told, "action">[] = [
+  blank,
+  { ...blank, target: " (rollback of r)", changes: { before: {}, after: {} } },
+];
+const vocabularies = new Map<string, string[]>();
+
+/** The words of an action's ID and of its sentences, with the verb in both tenses. */
+function vocabularyOf(action: string): string[] {
+  const known = vocabularies.get(action);
+  if (known !== undefined) return known;
+  const texts = samples.flatMap((sample) => {
+    const entry = { ...sample, action };
+    const parts = sentenceOf(entry).filter(({ kind, text }) => kind === "words" && text !== entry.target);
+    return [wordingOf(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
+  });
+  const words = [...new Set(wordsOf([action, ...texts].join(" ")))];
+  vocabularies.set(action, words);
+  return words;
+}
