@@ -171,6 +171,21 @@ export const evidence = z.object({
   people: holders,
   /** Who could download secrets in this period, and who can now. An archive contains all secrets of its datacenter. */
   secrets: z.object({ rolesHeld, people: holders }),
+  /** Who did download an archive or reveal a secret in this period. */
+  disclosures: z.array(
+    z.object({
+      byName: z.string(),
+      action: z.enum(["download", "reveal"]),
+      /** null: an upload that belongs to no cluster. */
+      clusterName: z.string().nullable(),
+      datacenter: z.string().nullable(),
+      completed: z.number(),
+      /** These may have sent secrets, too. */
+      interrupted: z.number(),
+      firstAt: at,
+      lastAt: at,
+    }),
+  ),
   chain: z.object({
     /** Archive files that only other hosts have. Their entries weren't checked. */
     archivesElsewhere: z.number(),

@@ -8,7 +8,7 @@ import { writeKey } from "#testing/consul-http.ts";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { endedPreflight, quickRestores } from "#testing/fixtures/restore-fixture.ts";
-import { startRuntime, systemCaller, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { startRuntime, systemCaller, type TestRuntime, testRequest, userWith } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { preflightNames } from "../../restore/full/contract.ts";
@@ -323,4 +323,32 @@ it("tells a rollback from the restore that it rolled back", async () => {
       "bob restored 1 key of payments/ in dc1 in prod",
     ]),
   );
+});
+
+it("says who downloaded an archive", async () => {
+  const { id } = await snapkeep.take(dc);
+  const { url } = await snapkeep.execute("snapshots.download", { id }, ada);
+  const open = (user: typeof ada) =>
+    snapkeep.runtime.streams.download(url.split("/").at(-1) ?? "", user, testRequest("stream"), "once");
+  await (await open(ada)).finished(1, true);
+  await expect(open(bob)).rejects.toMatchObject({ code: "ticket_invalid" });
+  expect((await jsonReport()).disclosures).toMatchObject([
+    { byName: "ada", action: "download", clusterName: "prod", completed: 1 },
+  ]);
+  expect((await report()).content).toContain(
+    "<td>ada</td><td>download</td><td>prod</td><td>dc1</td><td>1</td>",
+  );
+});
+
+it("every entry of all this work names its cluster, except those of the upload that has none", async () => {
+  const unnamed = (await snapkeep.auditRows()).filter(
+    ({ action, clusterId }) =>
+      clusterId === null && !/^(evidence|person|token|channel|destination)\./.test(action),
+  );
+  expect(unnamed.map(({ action, outcome }) => `${action} ${outcome}`)).toEqual([
+    "snapshot.upload intent",
+    "snapshot.upload ok",
+    "snapshot.delete intent",
+    "snapshot.delete ok",
+  ]);
 });

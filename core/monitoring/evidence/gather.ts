@@ -7,6 +7,7 @@ import { rolesActions, rulesActions } from "./actions.ts";
 import { gatherAlerts } from "./alerts.ts";
 import type { Evidence, evidenceInput } from "./contract.ts";
 import { gatherDatacenters } from "./datacenters.ts";
+import { gatherDisclosures } from "./disclosures.ts";
 import { gapsOf } from "./gaps.ts";
 import { assumedNames, heldRoles } from "./held-roles.ts";
 import { type HolderSources, holdersOf } from "./holders.ts";
@@ -23,6 +24,8 @@ export type EvidenceSources = HolderSources & {
   version: string;
 };
 
+type Entries = Awaited<ReturnType<EvidenceStore["entries"]>>;
+
 /** Collects the data of a period from the database. */
 export async function gatherEvidence(
   sources: EvidenceSources,
@@ -37,7 +40,9 @@ export async function gatherEvidence(
   const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
   const asked = { span, scope, clusters: await sources.clusters.list(), known: await sources.datacenters() };
   const { perhapsNew, ...counted } = await gatherDatacenters(store, asked, end);
-  const { assumed, ...access } = await gatherAccess(sources, { from, until: end });
+  const removals = await store.entries(["cluster.remove"], always);
+  const removed = removals.map(({ targetId, target }) => ({ id: targetId ?? "", name: target }));
+  const { assumed, ...access } = await gatherAccess(sources, { from, until: end }, removals);
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
   const figures = {
     ...counted,
@@ -59,12 +64,12 @@ export async function gatherEvidence(
     ...verdictOf(figures),
     gaps: gapsOf({ ...known, perhapsNew: perhapsNew.map(nameOf) }, span, now),
     ...figures,
+    disclosures: await gatherDisclosures(store, span, scope, [...removed, ...asked.clusters]),
   };
 }
 
-async function gatherAccess(sources: EvidenceSources, span: Span) {
+async function gatherAccess(sources: EvidenceSources, span: Span, removals: Entries) {
   const changes = await sources.store.entries(rolesActions, always);
-  const removals = await sources.store.entries(["cluster.remove"], always);
   const restorers = await holdersOf(sources, changes, ["restore.run", "snapshot.delete"], removals);
   // A backup token receives the archive of each snapshot that it takes.
   const reading = ["snapshot.download", "snapshot.save", "secret.reveal"] as const;
@@ -77,7 +82,7 @@ async function gatherAccess(sources: EvidenceSources, span: Span) {
   };
 }
 
-function toChange(row: Awaited<ReturnType<EvidenceStore["entries"]>>[number]): Evidence["changes"][number] {
+function toChange(row: Entries[number]): Evidence["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
   const told: Told = { ...row, actorKind, outcome: "ok", changes: parseChanges(row.changesJson) };

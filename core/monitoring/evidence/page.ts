@@ -69,6 +69,7 @@ ${table(
 )}
 ${holdersPart(found, found, "restore or delete snapshots", "An API token never has more permissions than the user who created it.")}
 ${holdersPart(found, found.secrets, "download secrets", secretsNote)}
+${disclosuresPart(found)}
 ${datacenters}
 ${found.deletedOthers.length === 0 ? "" : html`<h2>Deleted snapshots without a datacenter</h2>${deletedTable(found.deletedOthers)}`}
 <h2>Audit log</h2>
@@ -129,6 +130,24 @@ ${table(
 ${table(
   ["Where", "Alert", "Times", "First from", "Last until"],
   criticalAlerts.map((one) => [nameOf(one), one.title, one.count, ...times(one)]),
+)}`;
+}
+
+function disclosuresPart({ disclosures }: Evidence): Markup {
+  return html`<h2>Who downloaded or revealed secrets</h2>
+<p class="n">An interrupted download may have sent secrets, too. The audit log has each entry.</p>
+${table(
+  ["Name", "Action", "Cluster", "Datacenter", "Completed", "Interrupted", "First", "Last"],
+  disclosures.map((one) => [
+    one.byName,
+    one.action,
+    one.clusterName ?? "none",
+    one.datacenter ?? "unknown",
+    one.completed,
+    one.interrupted,
+    time(one.firstAt),
+    time(one.lastAt),
+  ]),
 )}`;
 }
 

@@ -2,7 +2,7 @@ import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
-import { toStoredTime } from "#core/platform/audit/index.ts";
+import { ofIntentSql, ownOrIntentSql, toStoredTime } from "#core/platform/audit/index.ts";
 import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
@@ -37,6 +37,15 @@ type CopyRow = [
   checkedAt: string | null,
 ];
 type DeletionRow = [...Where, actorName: string, targetId: string | null, entry: number];
+/** The second `Where` is also known for outcomes of earlier versions. */
+type DisclosureRow = [
+  ...Where,
+  ...Where,
+  actorName: string,
+  action: string,
+  outcome: AuditOutcome,
+  at: string,
+];
 
 const aroundMs = 8 * dayMs;
 /** The rows of a slice. Reading them takes some milliseconds. Drills and restores have large reports. */
@@ -157,6 +166,21 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
       "at",
       ['"actorName"', '"targetId"', '"entry"'],
       `"action" = 'snapshot.delete' AND "outcome" = 'ok'`,
+    ),
+    /** Downloads and reveals that sent secrets, or may have. After a crash, only the intent names the user. */
+    disclosures: reader<DisclosureRow>(
+      "AuditEntry",
+      "at",
+      [
+        ownOrIntentSql("clusterId"),
+        ownOrIntentSql("datacenter"),
+        `coalesce(${ofIntentSql("actorName")}, "actorName")`,
+        '"action"',
+        '"outcome"',
+        '"at"',
+      ],
+      `"action" IN ('snapshot.download', 'secret.reveal')
+        AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%interrupted after % bytes')`,
     ),
     /** The time of the last compared good snapshot of a datacenter before a time. */
     async lastCompared(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {

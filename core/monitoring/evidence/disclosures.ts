@@ -1,0 +1,44 @@
+import type { AuditCluster } from "#core/platform/audit/contract.ts";
+import type { Evidence } from "./contract.ts";
+import { type ScopeFilter, type Span, slicesOf } from "./slices.ts";
+import type { EvidenceStore } from "./store.ts";
+
+type Disclosure = Evidence["disclosures"][number];
+
+/** Who downloaded archives or revealed secrets, by datacenter. They are counted, because a script can download all day. */
+export async function gatherDisclosures(
+  store: EvidenceStore,
+  span: Span,
+  scope: ScopeFilter,
+  clusters: readonly AuditCluster[],
+): Promise<Disclosure[]> {
+  const names = new Map(clusters.map(({ id, name }) => [id, name]));
+  const found = new Map<string, Disclosure>();
+  for await (const slice of slicesOf(span, store.ends.entries)) {
+    // The store's own filter would miss the outcomes that have no cluster.
+    for (const row of await store.disclosures(slice, {})) {
+      const [, , clusterId, datacenter, byName, action, outcome, storedAt] = row;
+      if ((scope.clusterId ?? clusterId) !== clusterId || (scope.datacenter ?? datacenter) !== datacenter)
+        continue;
+      const at = new Date(storedAt).toISOString();
+      const key = JSON.stringify([clusterId, datacenter, byName, action]);
+      const one = found.get(key) ?? {
+        byName,
+        action: action === "secret.reveal" ? "reveal" : "download",
+        clusterName: clusterId === null ? null : (names.get(clusterId) ?? clusterId),
+        datacenter,
+        completed: 0,
+        interrupted: 0,
+        firstAt: at,
+        lastAt: at,
+      };
+      one[outcome === "ok" ? "completed" : "interrupted"] += 1;
+      if (at < one.firstAt) one.firstAt = at;
+      if (at > one.lastAt) one.lastAt = at;
+      found.set(key, one);
+    }
+  }
+  return [...found.values()].sort(
+    (a, b) => a.byName.localeCompare(b.byName) || a.firstAt.localeCompare(b.firstAt),
+  );
+}
