@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { address, browserAfter, password } from "#testing/fixtures/access-fixture.ts";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
 import { inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
@@ -164,6 +164,24 @@ describe("a session from a password", () => {
     expect(caller === null ? "ended" : standing).toBe(state);
   });
 });
+
+it.each([
+  [1, 2, 3],
+  [11, 2, 12],
+  [11, null, 12],
+])(
+  "a session that is active after %i hours, with an idle limit of %s, expires after %i",
+  async (activeHours, idleHours, hours) => {
+    const r = await newFixture();
+    const createdAt = new Date(r.clock.nowMs() - activeHours * hourMs);
+    await r.prisma.session.updateMany({ data: { createdAt, updatedAt: createdAt } });
+    const idleMinutes = idleHours && idleHours * 60;
+    await r.transaction((tx) => r.access.policy.save({ ...recommendedPolicy, idleMinutes }, tx));
+    await r.access.noteActivity(r.caller);
+    const { expiresAt } = await r.prisma.session.findFirstOrThrow();
+    expect((expiresAt.getTime() - createdAt.getTime()) / hourMs).toBeCloseTo(hours, 0);
+  },
+);
 
 it("of two sign-ins with one one-time password, only one sets its password", async () => {
   const r = await newFixture();

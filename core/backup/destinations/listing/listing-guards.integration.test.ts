@@ -56,12 +56,22 @@ const was =
   (state: "gone" | "damaged" | "expired"): Step<Fixture> =>
   (r) =>
     r.setCopy(copyId, { state });
+/** A listing only sees the name and the size. Encryption makes a file longer than its archive. */
+const encrypted = (extraBytes: number): Step<Fixture> =>
+  inTurn(
+    removeFile,
+    (r) => r.put(`${name}.age`, Buffer.alloc(content.length + extraBytes)),
+    (r) => r.setCopy(copyId, { objectName: `${name}.age` }),
+  );
 
 it.each<[string, string, Step<Fixture>]>([
   ["good", "its file is there", nothing],
   ["waiting", "its file is missing", removeFile],
   ["waiting", "its file is shorter", (r) => r.put(name, content.subarray(1))],
   ["waiting", "its file is longer", (r) => r.put(name, Buffer.concat([content, content]))],
+  ["good", "its encrypted file is there", encrypted(300)],
+  ["waiting", "its encrypted file is cut to the size of the archive", encrypted(0)],
+  ["waiting", "its encrypted file is shorter than the archive", encrypted(-1)],
   ["waiting", "its file is back", was("gone")],
   ["gone", "its file is still missing", inTurn(was("gone"), removeFile)],
   ["damaged", "its damaged file has the right size", was("damaged")],
