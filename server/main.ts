@@ -1,15 +1,14 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { setFlagsFromString } from "node:v8";
 import next from "next";
-import { z } from "zod";
 import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
 import { commit } from "#core/kernel/release.ts";
 import { buildRuntime, databaseUrl, type Runtime, removeFormerPrograms } from "#core/runtime/index.ts";
+import { loadBuiltSettings } from "./built-settings.ts";
 import { offerCommandAccess } from "./command-access.ts";
 import { createListener, type PageHandler, serverWith } from "./http-server.ts";
 import { listen } from "./listen.ts";
@@ -47,18 +46,11 @@ function shareWithNext(runtime: Runtime): void {
   shared[Symbol.for("snapkeep.manual")] = isBuilt ? path.join(appFolder, "manual") : appFolder;
 }
 
-/** Next.js would need a compiler to read its settings, so a build contains them. */
-function takeBuiltSettings(): void {
-  const file = path.join(appFolder, ".next", "required-server-files.json");
-  const { config } = z.object({ config: z.unknown() }).parse(JSON.parse(readFileSync(file, "utf8")));
-  process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(config);
-}
-
 type PreparedPages = { handler: PageHandler; close(): Promise<void> };
 
 /** Loads Next.js with its bundle. It needs the runtime only for rendering. */
 async function preparePages(env: Env, dev: boolean): Promise<PreparedPages> {
-  if (isBuilt) takeBuiltSettings();
+  if (isBuilt) await loadBuiltSettings(appFolder);
   const app = next({
     dev,
     dir: appFolder,

@@ -43,7 +43,7 @@ describe("a start that can't succeed ends with one sentence that names the setti
   });
 });
 
-it("reports an unknown setting, and keeps the setup token out of a stored log", async () => {
+it("reports an unknown setting, and keeps noise and the setup token out of a stored log", async () => {
   const dataFolder = makeTempFolder("snapkeep-start-");
   const { ports, release } = await reservePorts(1);
   const env = { SNAPKEEP_DATA: dataFolder, SNAPKEEP_PORT: String(ports[0]), SNAPKEEP_HOST: "::1" };
@@ -57,6 +57,10 @@ it("reports an unknown setting, and keeps the setup token out of a stored log", 
   expect(lines).toContain(`http://[::1]:${ports[0]}`);
   expect(lines).toContain(file);
   expect(lines).not.toContain(token);
+  expect(lines).not.toContain("next.config");
+  expect(lines.match(/.*migrat.*/g)).toEqual([
+    expect.stringMatching(/"migration":\{"count":\d+,"copy":null\}/),
+  ]);
   const asked = { headers: { accept: "application/json" } };
   const answer = await fetch(`http://[::1]:${ports[0]}/readyz`, asked);
   expect(await answer.json()).toEqual({ status: "ok", version: expect.stringMatching(/^\d/), faults: [] });

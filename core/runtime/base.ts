@@ -87,7 +87,8 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   } catch (error) {
     log.warn({ err: error }, "archive folder could not be saved for commands");
   }
-  if (db.migration.applied.length > 0) log.info({ migration: db.migration }, "database migrated");
+  const { applied, copy } = db.migration;
+  if (applied.length > 0) log.info({ migration: { count: applied.length, copy } }, "database migrated");
 
   const seenTime = await createSeenTime({ db, clock: wallClock, log });
   const { clock } = seenTime;
