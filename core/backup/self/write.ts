@@ -70,6 +70,11 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
       code: "invalid_input",
       userMessage: `${file} is a folder. Enter a file name.`,
     });
+  if (!existsSync(path.dirname(file)))
+    throw new AppError({
+      code: "storage_failed",
+      userMessage: `The folder ${path.dirname(file)} doesn't exist, or this user can't reach it. Create or mount it first.`,
+    });
   const unlock = lockBackup(path.join(dataFolder, "backup.lock"));
   const [partial, copy] = [`${file}.partial`, `${file}.records`];
   let tar: TarFile | null = null;

@@ -2,6 +2,7 @@ import { open, rm } from "node:fs/promises";
 import { type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
 import { createTransfer, explainSilence, fromFault } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { unwritableText } from "../new-file.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /**
@@ -65,9 +66,7 @@ function isDisk(error: unknown): boolean {
 }
 
 function notWritten(file: string, cause: unknown): AppError {
-  const why = cause instanceof Error ? cause.message : String(cause);
-  const userMessage = `Can't write ${file}: ${why}.`;
-  return new AppError({ code: "storage_failed", userMessage, cause });
+  return new AppError({ code: "storage_failed", userMessage: unwritableText(file, cause), cause });
 }
 
 function notWhole(report: VerifyReport): AppError {

@@ -134,6 +134,10 @@ it("download stays in its folder if the response has a path as its ID", async ()
 it.each<[string, () => string[], string]>([
   ["an empty ID", () => [" "], "The ID is empty"],
   ["a pipe", () => [id, "-"], "can't use a pipe"],
+  ["a file in a missing folder", () => [id, "my backups/a.snap"], "my backups doesn't exist. Create it"],
+  ["a missing folder", () => [id, "backups/"], "backups doesn't exist. Create it"],
+  ["a file as its folder", () => [id, `${import.meta.filename}/a.snap`], "isn't a folder"],
+  ["an empty file name", () => [id, ""], "The file name is empty"],
   ["a datacenter that it would ignore", () => [id, "--datacenter", "dc2"], "only works with latest"],
 ])("download refuses %s", async (_, args, words) => {
   const folder = folderWith({});

@@ -1,11 +1,12 @@
 import { rmSync } from "node:fs";
-import { open, rename, stat } from "node:fs/promises";
+import { rename, stat } from "node:fs/promises";
 import path from "node:path";
 import { assertFree } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { download } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
+import { openNewFile } from "../new-file.ts";
 import { assertLatestIsNamed } from "../sources/find-archive.ts";
 import { visible } from "../visible-text.ts";
 import { damagedText, findLatestId, findOnServer } from "./find-on-server.ts";
@@ -16,6 +17,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = formatOf(values, download.flags);
   const [name = "", target = "."] = names(positionals, 1, 2, "an ID or latest, and optionally a FILE");
   if (name.trim() === "") throw new UsageError("The ID is empty.");
+  if (target.trim() === "") throw new UsageError("The file name is empty.");
   if (target === "-") throw new UsageError("download can't use a pipe. Enter a file name.");
   assertLatestIsNamed([name], values);
   const id = name === "latest" ? await findLatestId(values, io) : name.trim();
@@ -24,7 +26,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const file = isFolder ? path.join(target, path.basename(`${snapshot.id}.snap`)) : target;
   await assertFree(file);
   const partial = `${file}.${process.pid}.partial`;
-  const handle = await open(partial, "wx", 0o600);
+  const handle = await openNewFile(partial);
   process.once("exit", () => rmSync(partial, { force: true }));
   try {
     if (!(await saveTo(handle)).isIntact) {

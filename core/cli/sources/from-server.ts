@@ -1,10 +1,11 @@
 import { randomUUID } from "node:crypto";
-import { open, unlink } from "node:fs/promises";
+import { unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type ArchiveFile, readBytes } from "../archive-file.ts";
 import { RequestFailed } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
+import { openNewFile } from "../new-file.ts";
 import type { ServerFlags } from "../server/connect.ts";
 import { damagedText, findOnServer } from "../server/find-on-server.ts";
 
@@ -15,7 +16,7 @@ import { damagedText, findOnServer } from "../server/find-on-server.ts";
 export async function fromServer(id: string, flags: ServerFlags, io: CommandIo): Promise<ArchiveFile> {
   const { snapshot, saveTo } = await findOnServer(id, flags, io);
   const file = path.join(tmpdir(), `snapkeep-${randomUUID()}`);
-  const handle = await open(file, "wx+", 0o600);
+  const handle = await openNewFile(file);
   // This also keeps the garbage collector from closing the file, which Node reports as an error.
   process.once("exit", () => void handle.close());
   await unlink(file);

@@ -1,0 +1,26 @@
+import { type FileHandle, open } from "node:fs/promises";
+import path from "node:path";
+import { UsageError } from "./exit.ts";
+import { visible } from "./visible-text.ts";
+
+/** Says why a file can't be written. It names the folder, because the user doesn't know a temporary name. */
+export function unwritableText(file: string, error: unknown): string {
+  const folder = path.dirname(path.resolve(file));
+  const texts: Record<string, string> = {
+    ENOENT: `The folder ${folder} doesn't exist. Create it first.`,
+    ENOTDIR: `${folder} isn't a folder. Choose another path.`,
+    EACCES: `You have no permission to write to ${folder}. Choose another folder.`,
+    EROFS: `The folder ${folder} is read-only. Choose another one.`,
+  };
+  const code = error instanceof Error && "code" in error ? String(error.code) : "";
+  return texts[code] ?? `Can't write ${file}: ${error instanceof Error ? error.message : String(error)}.`;
+}
+
+/**
+ * Creates a file that only its owner can read, and overwrites none.
+ * @throws UsageError
+ */
+export const openNewFile = (file: string): Promise<FileHandle> =>
+  open(file, "wx+", 0o600).catch((error: unknown) => {
+    throw new UsageError(visible(unwritableText(file, error)));
+  });
