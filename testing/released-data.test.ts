@@ -4,8 +4,9 @@ import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { storedCounts } from "#core/inspect/changes/count-store.ts";
+import { storedMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
 import { storedCheck } from "#core/inspect/changes/losses/search-store.ts";
-import { storedLostCounts } from "#core/inspect/changes/losses/store.ts";
+import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/store.ts";
 import { storedReport } from "#core/inspect/changes/losses/upgrade.ts";
 import { toPaths } from "#core/inspect/changes/rows.ts";
 import { parseKinds } from "#core/inspect/changes/stored-kinds.ts";
@@ -83,6 +84,10 @@ it.each<[string, (text: string) => unknown]>([
   ["SnapshotChange.removedFromJson", toPaths],
   ["SnapshotChange.countsJson", storedCounts.read],
   ["Removal.lostJson", storedLostCounts.read],
+  ["Loss.partsJson", storedParts.read],
+  ["Loss.fallsJson", storedLostCounts.read],
+  ["Loss.countsJson", storedCounts.read],
+  ["Loss.missingJson", (text) => JSON.parse(toMissingJson(storedMissing.read(text)))],
   ["LossReport.checkJson", storedCheck.read],
   ["RestorePreflight.linesJson", (linesJson) => storedLines({ linesJson })],
   ["Restore.acceptedJson", (acceptedJson) => acceptedOf({ acceptedJson })],

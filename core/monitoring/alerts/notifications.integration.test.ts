@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { hourMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul } from "#testing/consul-http.ts";
+import { lostWebhookFields, type WebhookRequest } from "#testing/released-fields.ts";
 import { administrator, clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 
 const secret = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
@@ -13,6 +14,7 @@ let receiver: Server;
 let url: string;
 let status = 200;
 let received: string[];
+let requests: WebhookRequest[];
 let snapkeep: TestRuntime;
 let nowMs: number;
 
@@ -23,7 +25,9 @@ beforeAll(async () => {
     for await (const piece of req) text += String(piece);
     if (text === "") received.push("ping");
     else {
-      const { type, data } = JSON.parse(text);
+      const body = JSON.parse(text);
+      requests.push({ headers: Object.keys(req.headers), body });
+      const { type, data } = body;
       if (type === "snapshot.changed") received.push(JSON.stringify(data));
       else
         received.push(
@@ -37,6 +41,7 @@ beforeAll(async () => {
 });
 beforeEach(async () => {
   received = [];
+  requests = [];
   status = 200;
   nowMs = Date.parse("2027-03-01T12:00:00Z");
   snapkeep = await startRuntime({
@@ -61,6 +66,16 @@ const look = async (hours = 0) => {
   nowMs += hours * hourMs;
   await snapkeep.runtime.watch();
 };
+
+it("a webhook gets every header and field that a release has sent", async () => {
+  await snapkeep.runtime.summarize();
+  await addHook({ config: { kind: "webhook", url, secret, summaries: "on" } });
+  await look(26);
+  await snapkeep.take();
+  await snapkeep.runtime.summarize();
+  await look();
+  expect(lostWebhookFields(requests)).toEqual([]);
+});
 
 describe("an alert", () => {
   it("is sent once, repeated while it lasts, and resolved", async () => {

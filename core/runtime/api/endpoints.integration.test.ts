@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { operationNames } from "#testing/data/operation-table.ts";
 import { unboundedInputs } from "#testing/data/unbounded-inputs.ts";
+import { lostApiFields } from "#testing/released-fields.ts";
 import { type OperationName, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { type Endpoint, withoutEndpoint } from "./endpoints.ts";
 
@@ -72,6 +73,10 @@ describe("the OpenAPI document", () => {
     expect(result.errors ?? []).toEqual([]);
     expect(result).toMatchObject({ valid: true });
     expect(document()).toMatchObject({ openapi: "3.1.0", security: [{ token: [] }] });
+  });
+
+  it("has every parameter and field that a release has described", () => {
+    expect(lostApiFields(document())).toEqual([]);
   });
 
   it("describes exactly the endpoints that there are", () => {

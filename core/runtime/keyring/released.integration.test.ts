@@ -9,13 +9,15 @@ import { openLocal } from "../commands/local.ts";
 import { rotateKey } from "./rotate.ts";
 
 const firstKey = "released-data-folder-0123456789abcdef";
+const rotatedKey = "released-data-folder-after-its-rotation";
 const newKey = "the key after a rotation # 0123456789abcdef";
 
 it.each([
   ["6c159aa", 1, firstKey],
   ["afe5d7e", 3, firstKey],
   ["0dff15c", 6, firstKey],
-  ["606792a", 8, "released-data-folder-after-its-rotation"],
+  ["606792a", 8, rotatedKey],
+  ["9f8b722", 9, rotatedKey],
 ])("the data folder of the release %s is rotated, and still verifies", async (release, secrets, oldKey) => {
   const folder = makeTempFolder("snapkeep-released-");
   onTestFinished(() => removeTempFolder(folder));

@@ -35,7 +35,7 @@ const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
   ],
 });
 
-const storedParts = storedJson("the records of a loss", z.array(missingPart));
+export const storedParts = storedJson("the records of a loss", z.array(missingPart));
 export const storedLostCounts = storedJson(
   "the size of a loss",
   z.array(
