@@ -28,6 +28,12 @@ import { createDifferenceOperations } from "#core/restore/differences/index.ts";
 import { createDrillOperations } from "#core/restore/drills/index.ts";
 import { createRestoreOperations } from "#core/restore/full/index.ts";
 import { createPartialRestoreOperations } from "#core/restore/partial/index.ts";
+import { releasedChanges } from "./api/released/changes.ts";
+import { releasedKeptSnapshots } from "./api/released/kept-snapshots.ts";
+import { releasedLosses } from "./api/released/losses.ts";
+import { releasedPick } from "./api/released/picked-snapshot.ts";
+import { createRemovalOperations } from "./api/released/removals.ts";
+import { createSummaryOperations } from "./api/released/snapshot-summary.ts";
 import { named } from "./execution/named.ts";
 import type { Services } from "./services.ts";
 
@@ -49,7 +55,20 @@ type OperationDeps = Services & {
 };
 
 export function createOperations(deps: OperationDeps) {
+  const today = createFeatureOperations(deps);
   return named({
+    ...today,
+    ...releasedChanges(today, deps),
+    ...releasedLosses(today, deps),
+    ...releasedPick(today, deps),
+    ...releasedKeptSnapshots(today, deps),
+    ...createRemovalOperations(deps),
+    ...createSummaryOperations(deps),
+  });
+}
+
+function createFeatureOperations(deps: OperationDeps) {
+  return {
     ...createAuditOperations({
       audit: deps.audit,
       scopeOf: (id) => snapshotTarget(deps.snapshots, id),
@@ -63,7 +82,7 @@ export function createOperations(deps: OperationDeps) {
     ...createClusterOperations(deps),
     ...createProtectionOperations({ ...deps, onMarked: () => deps.events.tell(["datacenters"]) }),
     ...createDatacenterOperations(deps),
-    ...createSnapshotOperations({ ...deps, proxyFault: deps.proxy.fault }),
+    ...createSnapshotOperations(deps),
     ...createApprovalOperations(deps),
     ...createDestinationOperations(deps),
     ...createScheduleOperations(deps),
@@ -81,5 +100,5 @@ export function createOperations(deps: OperationDeps) {
     ...createDifferenceOperations(deps),
     ...createDrillOperations(deps),
     ...createRestoreOperations(deps),
-  });
+  };
 }

@@ -139,22 +139,6 @@ export function createDestinationOperations(deps: { copies: DestinationService }
         return { id };
       },
     }),
-    "copies.accept": operation({
-      api: [
-        "POST /destinations/{id}/accept",
-        "Apply the rules to the snapshots that were found in a destination",
-      ],
-      ...managing,
-      input: destinationRef,
-      audit: "change",
-      signIn: "recent",
-      auditAction: "destination.accept",
-      target: (_, { id }) => targetOf(id),
-      run: async (context, { id }) => {
-        await copies.accept(id, context.tx);
-        return { id };
-      },
-    }),
     "copies.chooseDatabase": operation({
       api: [
         "POST /destinations/{id}/database",

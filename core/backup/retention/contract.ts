@@ -137,14 +137,12 @@ export type WhyKept = z.infer<typeof whyKept>;
 
 export const outlookInput = z.object({ limit: z.coerce.number().int().min(1).max(200).default(50) });
 const somewhere = { clusterId: z.string(), clusterName: z.string(), datacenter: z.string() };
-/** What retention keeps, and what it will delete next if all scheduled snapshots succeed. */
 /** The snapshots that stay because Snapkeep's database may be outdated. */
-const oldDatabase = z.object({ text: z.string(), since: z.string(), snapshots: z.number() });
-export type OldDatabaseView = z.infer<typeof oldDatabase>;
+export const oldDatabaseView = z.object({ text: z.string(), since: z.string(), snapshots: z.number() });
+export type OldDatabaseView = z.infer<typeof oldDatabaseView>;
 
+/** What retention keeps, and what it will delete next if all scheduled snapshots succeed. */
 export const outlook = z.object({
-  /** null: no snapshots wait for an administrator's release. */
-  oldDatabase: oldDatabase.nullable(),
   /** Every datacenter that has snapshots. */
   places: z.array(
     z.object({

@@ -7,13 +7,11 @@ import type { Outlook, outlookInput } from "./contract.ts";
 import { deletionReason } from "./deletion-reason.ts";
 import { forecast } from "./forecast.ts";
 import { type HoldDeps, heldWords, holdsOf } from "./holds.ts";
-import type { OldDatabase } from "./old-database.ts";
 import type { Held, RetentionService } from "./service.ts";
 
 const horizonMs = 24 * 3_600_000;
 
 export type OutlookDeps = HoldDeps & {
-  oldDatabase: Pick<OldDatabase, "view">;
   retention: Pick<RetentionService, "beginsAt" | "candidatesIn" | "datacenters">;
   snapshots: Pick<SnapshotService, "keptDatacenters" | "lastAttempts">;
   /** When the snapshots of each datacenter will be taken automatically, up to a time. */
@@ -117,8 +115,6 @@ export function createOutlook(deps: OutlookDeps) {
       times.sort((a, b) => a - b).splice(limit);
     }
     return {
-      // Its number covers all clusters.
-      oldDatabase: reach === null ? await deps.oldDatabase.view() : null,
       places: seen.map((dc) => toDatacenter(dc, kept)),
       count,
       rows: firstOf(rows, limit),

@@ -247,8 +247,6 @@ export const snapshotSummary = z.object({
   }),
   /** A problem of Snapkeep's database and how to fix it, or null. */
   recordsFault: z.string().nullable(),
-  /** For administrators: a proxy that isn't configured. */
-  proxyFault: z.string().nullable(),
   datacenters: z.array(datacenterSummary),
 });
 export type SnapshotSummary = z.infer<typeof snapshotSummary>;

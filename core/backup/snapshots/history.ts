@@ -46,10 +46,7 @@ export function createHistory(deps: {
     datacenters: () => store.datacenters(null),
     /** Datacenters that a good snapshot was taken of here. */
     takenDatacenters: () => store.takenDatacenters(),
-    async summary(
-      reach: Reach = null,
-      { history = true } = {},
-    ): Promise<Omit<SnapshotSummary, "proxyFault">> {
+    async summary(reach: Reach = null, { history = true } = {}): Promise<SnapshotSummary> {
       const summary = await summarize(store, clock.nowMs(), reach, history);
       const sizes = summary.datacenters.map(({ lastGood }) => lastGood?.archiveBytes ?? 0);
       return { ...summary, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };

@@ -1,5 +1,4 @@
 import { operation } from "#core/engine/db/index.ts";
-import { readsForeignWords } from "#core/platform/access/contract.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
@@ -14,7 +13,6 @@ import {
   snapshotPage,
   snapshotRef,
   snapshotStatus,
-  snapshotSummary,
   takeInput,
 } from "./contract.ts";
 import type { SnapshotService } from "./service.ts";
@@ -30,7 +28,6 @@ export function createSnapshotOperations(deps: {
   snapshots: SnapshotService;
   clusters: ClusterService;
   tickets: TicketService;
-  proxyFault: () => Promise<string | null>;
 }) {
   const { snapshots, clusters } = deps;
   const targetOf = (id: string) => snapshotTarget(snapshots, id);
@@ -56,19 +53,6 @@ export function createSnapshotOperations(deps: {
       seenWith: "snapshot.read",
       target: (_, input) => targetOf(input.id),
       run: ({ reach }, input) => snapshots.get(input.id, reach),
-    }),
-    "snapshots.summary": operation({
-      api: ["GET /snapshots/summary", "Get the latest snapshot per datacenter"],
-      output: snapshotSummary,
-      permission: "snapshot.read",
-      sharesRun: true,
-      audit: "none",
-      auditAction: "snapshot.summary",
-      target: () => history,
-      run: async (context) => ({
-        ...(await snapshots.summary(context.reach)),
-        proxyFault: readsForeignWords(context.caller) ? await deps.proxyFault() : null,
-      }),
     }),
     "snapshots.status": operation({
       api: ["GET /snapshots/status", "Get the number of stored snapshots, and the running and latest ones"],

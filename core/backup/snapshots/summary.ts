@@ -74,7 +74,7 @@ export async function summarize(
   nowMs: number,
   reach: Reach,
   hasHistory: boolean,
-): Promise<Omit<SnapshotSummary, "store" | "recordsFault" | "proxyFault">> {
+): Promise<Omit<SnapshotSummary, "store" | "recordsFault">> {
   const all = historySpan(nowMs);
   const [stored, dcs] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
   const datacenters = await Promise.all(

@@ -1,11 +1,9 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { keyName } from "#core/inspect/contents/contract.ts";
-import { removal } from "./removal-contract.ts";
 
 export * from "./loss-contract.ts";
 export * from "./names.ts";
-export * from "./removal-contract.ts";
 
 const counts = { added: z.number(), changed: z.number(), removed: z.number() };
 const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
@@ -96,9 +94,12 @@ export const foundKeys = z.object({
 });
 export type FoundKeys = z.infer<typeof foundKeys>;
 
-/** Changed keys in some consecutive snapshots. */
-export const changeBar = z.object({ from: z.string(), to: z.string(), snapshots: z.number(), ...counts });
-export type ChangeBar = z.infer<typeof changeBar>;
+export const suggestFoldersInput = z.object({ clusterId: z.string().min(1).max(60) });
+/** Folders worth watching, largest first. `hiddenBy`: the folder with most of the datacenter's keys. */
+export const suggestedFolders = z.object({
+  folders: z.array(z.object({ folder: z.string(), keys: z.number(), hiddenBy: z.string() })),
+});
+export type SuggestedFolders = z.infer<typeof suggestedFolders>;
 
 export const changeInput = z.object({ id: z.string().min(1).max(60) });
 /** `change` is null for a few seconds until the snapshot has been compared, and for snapshots that aren't good. */
@@ -121,11 +122,7 @@ export const changesPage = z.object({
   nextCursor: z.string().nullable(),
   /** Good snapshots of this period without a comparison yet. `rows` doesn't include them. */
   waiting: z.number(),
-  /** The latest open removal there. */
-  removal: removal.nullable(),
   /** Only on the first page for a single datacenter. Also null if the latest snapshot can't be read. */
   missing: missingKeys.nullable(),
-  /** The whole period, oldest first, in at most 100 bars. Empty unless the request is for a single datacenter. */
-  bars: z.array(changeBar),
 });
 export type ChangesPage = z.infer<typeof changesPage>;

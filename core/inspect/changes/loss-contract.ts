@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { keyName } from "#core/inspect/contents/contract.ts";
 import { liveCheckStates, lossKinds } from "./names.ts";
-import { confirmRemovalInput, removal } from "./removal-contract.ts";
 
 const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
 const onlyMissing = z.literal(true);
@@ -68,8 +67,6 @@ export const loss = z.object({
   severity: z.enum(["notice", "warning", "critical"]),
   /** Whether the verdict names it: a critical loss always, and a warning or a notice of ten records for three days. */
   leads: z.boolean(),
-  /** It is in a watched folder, or a large part of the datacenter. */
-  isCritical: z.boolean(),
   /** Its ID in `/removals` if it is large. */
   removalId: z.string().nullable(),
 });
@@ -94,8 +91,6 @@ export const liveState = z.object({
   check: liveCheck,
   /** Those that lead come first, then the most severe, then the newest. A failed check leaves them as they were last seen. */
   losses: z.array(loss),
-  /** The latest large loss, as `/removals` shows it. */
-  removal: removal.nullable(),
 });
 export type LiveState = z.infer<typeof liveState>;
 
@@ -118,8 +113,9 @@ export const lossesInput = z.object({
 });
 export const lossesAnswer = z.object({ datacenters: z.array(liveState) });
 
-/** `id`: of a loss or of a removal. */
-export const markIntendedInput = confirmRemovalInput.extend({
+export const markIntendedInput = z.object({
+  id: z.string().min(1).max(60),
+  reason: z.string().trim().min(3, "Enter a reason").max(500, "At most 500 characters"),
   /** The count that the user saw. If more is missing by now, nothing is marked. */
   count: z.number().int().min(1).optional(),
 });

@@ -1,18 +1,9 @@
 // Texts and lists, without zod, because the browser imports this file.
 import { allOf } from "#core/kernel/words.ts";
 
-/**
- * How `/removals` shows a large loss. suspected: it was seen once. open: a second look found it, too. confirmed: it was
- * marked as intended. over: the records are back.
- */
-export const removalStates = ["suspected", "open", "confirmed", "over"] as const;
-
 /** The effect of a loss, lowest first. A small one is a notice that is only listed, without a headline or an alert. */
 export const lossLevels = ["small", "notice", "warning", "critical"] as const;
 export type LossLevel = (typeof lossLevels)[number];
-
-/** What can be missing. `folder`: keys in a watched folder. */
-export const removalKinds = ["keys", "nodes", "services", "acl", "config", "folder"] as const;
 
 type Counts = { added: number; changed: number; removed: number };
 

@@ -1,12 +1,12 @@
 import type { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import type { IndexAccess } from "./earlier-snapshots.ts";
 import { createKeyFinder } from "./find-keys.ts";
-import type { LossReports } from "./losses/reports.ts";
-import { toBars, toChange } from "./rows.ts";
+import { toChange } from "./rows.ts";
 import { createStillMissing } from "./still-missing.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { createFolderSuggestions } from "./suggest-folders.ts";
@@ -19,11 +19,10 @@ const unitMs = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_0
 export function createChangeService(
   deps: IndexAccess & {
     store: ChangeStore;
-    losses: Pick<LossReports, "openRemovals">;
     clock: Clock;
   },
 ) {
-  const { store, losses, clock } = deps;
+  const { store, clock } = deps;
   const findMissing = createStillMissing(deps);
   const findKeys = createKeyFinder(deps);
 
@@ -46,20 +45,21 @@ export function createChangeService(
       const filter = { clusterId, datacenter, reach, since: sinceOf(input.since, clock.nowMs()) };
       const found = await store.page(filter, readTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(found, limit, ({ takenAt }) => takenAt);
-      const [removal = null] = await losses.openRemovals(filter);
-      const page = { rows: await toChanges(rows), nextCursor, waiting: await store.waiting(filter), removal };
-      const nothing = { missing: null, bars: [] };
-      if (clusterId === undefined || datacenter === undefined || cursor !== undefined)
-        return { ...page, ...nothing };
-      const inDatacenter = { ...filter, clusterId, datacenter };
-      if (!touches(reach, inDatacenter)) return { ...page, ...nothing };
-      return {
-        ...page,
-        missing: await findMissing(inDatacenter),
-        bars: toBars(await store.counts(inDatacenter)),
-      };
+      const page = { rows: await toChanges(rows), nextCursor, waiting: await store.waiting(filter) };
+      const dc = singleDatacenterOf(input, reach);
+      return { ...page, missing: dc && (await findMissing({ ...filter, ...dc })) };
     },
   };
+}
+
+/** null unless the request is for the first page of one datacenter that the caller can see. */
+export function singleDatacenterOf(
+  { clusterId, datacenter, cursor }: z.output<typeof changesInput>,
+  reach: Reach,
+): Datacenter | null {
+  if (clusterId === undefined || datacenter === undefined || cursor !== undefined) return null;
+  const dc = { clusterId, datacenter };
+  return touches(reach, dc) ? dc : null;
 }
 
 /** `24h` ago, or a time. */

@@ -36,7 +36,7 @@ export const afterOutage = (past: string): OutcomeRule =>
     const { check, losses } = await ask.losses.of(facts);
     const lossTimes = [
       removal?.before,
-      ...losses.filter((one) => one.isCritical).map((one) => one.firstSeenAt),
+      ...losses.filter((one) => one.severity === "critical").map((one) => one.firstSeenAt),
     ];
     if (lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return stays("It has a leader again, but records are missing.");

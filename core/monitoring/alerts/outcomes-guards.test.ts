@@ -83,10 +83,10 @@ type Row = { fault: Change; ends: Record<string, [Change, string]>; canWait?: tr
 const works: Row["ends"] = { "all is well": [{}, "works"] };
 const outageEnds: Row["ends"] = {
   "the records are there": [live(ago(0)), "works"],
-  "an older loss is open": [live(ago(0), [{ isCritical: true, firstSeenAt: ago(9) }]), "works"],
+  "an older loss is open": [live(ago(0), [{ severity: "critical", firstSeenAt: ago(9) }]), "works"],
   "the live check stays away": [{ ...live(ago(2)), health: { since: ago(0.6) } }, "works"],
   "the records aren't checked yet": [live(ago(2)), "stays"],
-  "new servers are empty": [live(ago(0), [{ isCritical: true, firstSeenAt: ago(0) }]), "stays"],
+  "new servers are empty": [live(ago(0), [{ severity: "critical", firstSeenAt: ago(0) }]), "stays"],
   "a snapshot of them is empty": [{ facts: { removal: { before: ago(0) } } }, "stays"],
   "new servers reject the token": [rejected, "stays"],
   "Snapkeep has just started": [{ health: { state: "unknown" } }, "stays"],

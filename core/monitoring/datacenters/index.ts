@@ -1,3 +1,5 @@
 export { createDatacenterOperations } from "./operations.ts";
+export { named, say } from "./phrase.ts";
+export { namesInside } from "./pick-groups.ts";
 export { createDatacenterService } from "./service.ts";
 export { createDatacenterStore } from "./store.ts";

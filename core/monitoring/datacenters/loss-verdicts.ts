@@ -55,7 +55,7 @@ export const otherLoss: Rule = (all) => {
   const found = leadingLoss(all.live);
   return found === undefined
     ? null
-    : { tone: found.isCritical ? "bad" : "warning", ...lossFound(found, all) };
+    : { tone: found.severity === "critical" ? "bad" : "warning", ...lossFound(found, all) };
 };
 
 /** A notice changes neither the tone nor the headline, and stays out of a verdict about a loss or worse. */

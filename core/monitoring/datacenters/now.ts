@@ -61,7 +61,7 @@ function checkWords({ live: { check, losses, large }, lastGood, nowMs }: Situati
         ? "is missing"
         : "are missing"
       : `${isOne ? "was" : "were"} missing when last seen`;
-    const isBad = large !== null || losses.some((loss) => loss.isCritical);
+    const isBad = large !== null || losses.some((loss) => loss.severity === "critical");
     const tone = isBad ? "bad" : leadingLoss({ check, losses, large }) ? "warning" : "neutral";
     const others = losses.length - counted.length;
     const more =

@@ -1,14 +1,11 @@
-import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
-import { isConsulsOwn } from "#core/engine/archive/names.ts";
 import { type ComingBack, lossWords, type MissingPart } from "#core/inspect/changes/contract.ts";
 import { createRoutine } from "#core/inspect/changes/index.ts";
-import { groupBy } from "#core/kernel/group-by.ts";
-import { countOf, someOf } from "#core/kernel/words.ts";
+import { someOf } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
-import { groupNamesMax, type PickGroup } from "./contract.ts";
+import { type PickGroup } from "./contract.ts";
 import { named, say } from "./phrase.ts";
 
-const inside = (folder: string, names: readonly string[]): string[] =>
+export const namesInside = (folder: string, names: readonly string[]): string[] =>
   names.map((name) => (name !== folder && name.startsWith(folder) ? name.slice(folder.length) : name));
 
 function noteOf({ kind, selections }: MissingPart): string {
@@ -32,7 +29,7 @@ function missingGroup(part: ComingBack["parts"][number], pickedId: string | unde
     countText,
     selections,
     note: noteOf(part),
-    names: isSingle ? [] : inside(keyPath?.text ?? "", names),
+    names: isSingle ? [] : namesInside(keyPath?.text ?? "", names),
     isPreselected: pickedId !== undefined && exactLossOf(part) === pickedId,
   };
 }
@@ -98,36 +95,4 @@ function joined(id: string, title: string, parts: readonly MissingPart[]): PickG
     note: isTooMany ? "They are in too many folders for one plan. Find a key or folder to restore it." : "",
   };
   return [group];
-}
-
-/** A folder's plan also has its missing keys, and those that were written after the latest snapshot. */
-export function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPath): PickGroup {
-  const byPrefix = isUtf8 ? [{ prefix: text }] : [];
-  return {
-    id: `changed:${keyId}`,
-    title: named(text),
-    count,
-    countText: countOf(count, "key"),
-    note: "",
-    names: isFolder ? inside(text, names) : [],
-    isPreselected: false,
-    selections: isFolder ? byPrefix : [{ keyId }],
-  };
-}
-
-/** Each group fits into one plan. */
-export function changedEntryGroups(identities: readonly string[]): PickGroup[] {
-  const kind = "config-entry";
-  const restorable = identities.filter((identity) => !isConsulsOwn(kind, identity));
-  const batches = groupBy(restorable.entries(), ([at]) => Math.floor(at / selectionsMax));
-  return [...batches].map(([batch, entries]) => ({
-    id: `changed:${kind}:${batch}`,
-    title: say("Config entries"),
-    count: entries.length,
-    countText: lossWords([{ kind, count: entries.length }]),
-    note: "",
-    names: entries.slice(0, groupNamesMax).map(([, identity]) => identity),
-    isPreselected: false,
-    selections: entries.map(([, identity]) => ({ kind, identity })),
-  }));
 }

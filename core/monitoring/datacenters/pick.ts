@@ -13,7 +13,7 @@ import { countOf } from "#core/kernel/words.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
 import { presenceOf } from "./key-presence.ts";
 import { named, say, sentences } from "./phrase.ts";
-import { changedEntryGroups, changedGroup, missingGroups, routineAmong } from "./pick-groups.ts";
+import { missingGroups, routineAmong } from "./pick-groups.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "get">;
@@ -24,13 +24,17 @@ type Deps = {
 type ChangedData = ChangedKeys & { configEntries: string[] };
 type PickInput = z.output<typeof pickInput>;
 type Pointed = Datacenter & Pick<PickInput, "rowId">;
-type Lists = Pick<PickedSnapshot, "comesBack" | "reverted" | "note">;
+type Lists = Pick<PickedSnapshot, "comesBack" | "note"> & {
+  /** What was written between this snapshot and the latest one. */
+  changed?: ChangedData | null;
+  /** The searched key or folder, if some of it still exists. */
+  existing?: PickGroup;
+};
 
-const revertedMax = 20;
+const foldersMax = 20;
 const pairsKept = 16;
 const unreadable: Lists = {
   comesBack: [],
-  reverted: [],
   note: "The names in this snapshot can't be read right now. Open its details to see its contents.",
 };
 
@@ -48,7 +52,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const { keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
     const configEntries: string[] = [];
     await compareRecords("config-entry", before, after, (identity) => configEntries.push(identity));
-    const found = { ...counts, configEntries, keyPaths: keyPaths.slice(0, revertedMax) };
+    const found = { ...counts, configEntries, keyPaths: keyPaths.slice(0, foldersMax) };
     if (pairs.size >= pairsKept) pairs.clear();
     pairs.set(`${id} ${latestId}`, found);
     return found;
@@ -64,17 +68,16 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const nowMs = clock.nowMs();
     const hasOthers = back.parts.some(({ lossId }) => lossId === null);
     const history = hasOthers ? await losses.history(dc, new Date(nowMs - routineMs)) : [];
-    const reverted = changed?.keyPaths.map(changedGroup) ?? [];
-    const unlisted = (changed?.changed ?? 0) - reverted.reduce((sum, { count }) => sum + count, 0);
-    reverted.push(...changedEntryGroups(changed?.configEntries ?? []));
+    const listed = changed?.keyPaths.reduce((sum, { count }) => sum + count, 0) ?? 0;
+    const unlisted = (changed?.changed ?? 0) - listed;
     const isLive = back.comparedWith === "live";
     const note = sentences(
       isLive ? "" : "What was removed after the latest snapshot isn't listed yet.",
       isLive && back.count === 0 ? "The live check found nothing missing from this snapshot." : "",
-      unlisted > 0 ? `Keys have changed in more than ${revertedMax} folders.` : "",
+      unlisted > 0 ? `Keys have changed in more than ${foldersMax} folders.` : "",
       "Compare with now to see everything that was overwritten.",
     );
-    return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs), rowId), reverted, note };
+    return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs), rowId), changed, note };
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
@@ -87,7 +90,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       present,
       missing,
     } = await presenceOf(index, name, (key) => losses.hasKey(dc, key));
-    if (count === 0) return { comesBack: [], reverted: [], note: "This snapshot doesn't have it." };
+    if (count === 0) return { comesBack: [], note: "This snapshot doesn't have it." };
     const selection = isKey ? { keyId: Buffer.from(name).toString("base64url") } : { prefix: name };
     const whole: PickGroup = {
       id: "key",
@@ -101,9 +104,9 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       selections: [selection],
     };
     const selections = [{ ...selection, onlyMissing: true }];
-    if (missing === count) return { comesBack: [{ ...whole, selections }], reverted: [], note: "" };
+    if (missing === count) return { comesBack: [{ ...whole, selections }], note: "" };
     const note = "Compare with now to see which values differ.";
-    if (missing === 0) return { comesBack: [], reverted: [whole], note };
+    if (missing === 0) return { comesBack: [], existing: whole, note };
     const onlyMissing: PickGroup = {
       ...whole,
       id: "key:missing",
@@ -112,14 +115,14 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       countText: `${present + missing < count ? "at least " : ""}${countOf(missing, "key")}`,
       selections,
     };
-    return { comesBack: [onlyMissing], reverted: [{ ...whole, isPreselected: false }], note };
+    return { comesBack: [onlyMissing], existing: { ...whole, isPreselected: false }, note };
   }
 
   /** @param latest the latest good snapshot */
   return async function pick(
     input: PickInput,
     latest: { id: string; takenAt: string } | null,
-  ): Promise<PickedSnapshot> {
+  ): Promise<PickedSnapshot & Lists> {
     const { clusterId, datacenter, snapshotId: id, key = "", rowId } = input;
     const snapshot = await snapshots.get(id);
     if (keyOf(snapshot) !== keyOf(input)) throw noSuch("snapshot");

@@ -27,5 +27,7 @@ export type Situation = {
 
 /** The loss that the verdict is about. A notice never is. */
 export function leadingLoss({ losses, large }: Situation["live"]): Loss | undefined {
-  return losses.find((one) => (large === null ? one.leads && one.severity !== "notice" : one.isCritical));
+  return losses.find((one) =>
+    large === null ? one.leads && one.severity !== "notice" : one.severity === "critical",
+  );
 }

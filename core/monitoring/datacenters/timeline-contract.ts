@@ -113,8 +113,6 @@ export const pickedSnapshot = z.object({
   snapshot: snapshotRow,
   /** Losses first. Routine removals are one group at the end. */
   comesBack: z.array(pickGroup),
-  /** For programs. Pages show overwritten values in the list of differences. */
-  reverted: z.array(pickGroup),
   /** What the lists don't cover, or that they are empty. */
   note: z.string(),
   /** "Reverts 42 min of writes and removes 3 newer keys." */

@@ -78,7 +78,12 @@ export function lossRow(loss: Loss): TimelineRow {
     at: new Date(
       Math.min(Date.parse(loss.firstSeenAt), Date.parse(loss.missingIn?.takenAt ?? loss.firstSeenAt)),
     ),
-    tone: loss.isCritical ? "bad" : loss.leads && loss.severity === "warning" ? "warning" : "neutral",
+    tone:
+      loss.severity === "critical"
+        ? "bad"
+        : loss.leads && loss.severity === "warning"
+          ? "warning"
+          : "neutral",
     detail: listed(sizeWords(loss), loss.original !== undefined && `${lossWords(loss.parts)} still missing`),
   });
 }

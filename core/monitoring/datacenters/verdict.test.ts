@@ -72,7 +72,6 @@ const lossOf = (...parts: MissingPart[]): Loss => ({
   selections: parts.flatMap((part) => part.selections),
   missingIn: null,
   leads: true,
-  isCritical: false,
   removalId: null,
   severity: "warning",
   isRestorable: true,
@@ -294,7 +293,7 @@ it.each<[string, string, string, Situation]>([
     "Snapkeep can't read dc1",
     withAlerts(withHealth({ state: "unknown" }, rejected), alert("token", "critical", "")),
   ],
-  ["a critical loss", "bad", "dc1 lost", live({ losses: [{ ...lossOf(keys), isCritical: true }] })],
+  ["a critical loss", "bad", "dc1 lost", live({ losses: [{ ...lossOf(keys), severity: "critical" }] })],
 ])("with %s, the tone is %s and the headline says: %s", (_, tone, words, all) => {
   const headline = expect.stringContaining(words);
   expect(verdictOf(all)).toMatchObject({ tone, headline, isInTrouble: tone === "bad" });

@@ -32,6 +32,7 @@ import { createUserOperations } from "#core/platform/access/index.ts";
 import { createAuditOperations, verifyArchive } from "#core/platform/audit/index.ts";
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
 import { untrustedProxy } from "../api/proxy-watch.ts";
+import { releasedLosses } from "../api/released/losses.ts";
 import { openBesideServer } from "../database/open-records.ts";
 import { createEvents } from "../events.ts";
 import { createExecute } from "../execution/execute.ts";
@@ -110,14 +111,14 @@ export async function openLocal({
     ...createChangeOperations({
       changes: createChangeService({
         store: stores.changes,
-        losses,
         archives: deletion.archives,
         contents,
         clock,
       }),
       snapshots,
     }),
-    ...createLossOperations({ losses }),
+    // `snapkeep changes --json` prints these losses.
+    ...releasedLosses(createLossOperations({ losses }), { losses }),
     ...createTokenOperations(records.tokens),
     ...createUserOperations({ access: records.access }),
     ...createEvidenceOperations(records.evidence),

@@ -29,7 +29,6 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
   const changes = createChangeService({
     ...deps,
     store: stores.changes,
-    losses,
     archives: deletion.archives,
   });
   const summarizer = createSummaries({

@@ -31,7 +31,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
       taken: () => snapshots.takenDatacenters(),
       scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
     },
-    largeLosses: () => lossReports.removalFacts(),
+    largeLosses: () => lossReports.largeFacts(),
     withObjectives: createObjectives({ ...deps, store: stores.schedules }),
     isWatched: events.isFollowed,
     onNews: () => events.tell(["datacenters", "preflights"]),

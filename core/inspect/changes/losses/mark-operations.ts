@@ -4,36 +4,38 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
-import { confirmRemovalInput, lossWords, markIntendedInput } from "../contract.ts";
+import { lossWords, markIntendedInput } from "../contract.ts";
 import type { StoredLoss } from "./loss.ts";
 import { countOfParts } from "./lost-counts.ts";
 import type { LossStore } from "./store.ts";
 import { intendedWords } from "./words.ts";
 
-const marking = {
-  output: savedRef,
-  permission: "schedule.manage",
-  audit: "change",
-  seenWith: "snapshot.read",
-  reason: ({ reason }: { reason: string }) => reason,
-} as const;
+type Deps = { store: LossStore; approvals: Pick<ApprovalService, "hold">; clock: SeenClock };
+type Input = z.output<typeof markIntendedInput>;
 
-/** Marks a loss as intended. The API has two addresses for that. */
-export function createMarkOperations(deps: {
-  store: LossStore;
-  approvals: Pick<ApprovalService, "hold">;
-  clock: SeenClock;
-}) {
-  const { store, approvals, clock } = deps;
+export const createMarkOperations = (deps: Deps) => ({
+  "losses.markIntended": operation({
+    api: ["POST /losses/{id}/intended", "Mark a loss as intended"],
+    input: markIntendedInput,
+    auditAction: "loss.intended",
+    ...markAsIntended(deps, "losses.markIntended", "loss"),
+  }),
+});
 
-  async function find(id: string, noun: "loss" | "removal", tx?: Tx): Promise<StoredLoss> {
+/**
+ * The checks and the effect of an operation that marks a loss.
+ * @param name of the operation, which an approval runs again
+ * @param kind what errors call the loss
+ */
+export function markAsIntended({ store, approvals, clock }: Deps, name: string, kind: string) {
+  async function find(id: string, tx?: Tx): Promise<StoredLoss> {
     const loss = await store.find(id, tx);
-    if (loss === null) throw noSuch(noun);
+    if (loss === null) throw noSuch(kind);
     return loss;
   }
 
-  async function mark(context: ActContext, name: string, input: z.output<typeof markIntendedInput>) {
-    const loss = await find(input.id, "loss", context.tx);
+  async function run(context: ActContext, input: Input) {
+    const loss = await find(input.id, context.tx);
     const { clusterId, datacenter, markedBy, parts } = loss;
     if (markedBy !== null) throw conflict(`${markedBy} has already confirmed this.`);
     if (loss.endedAt !== null) throw conflict("The records are back. There is nothing to confirm.");
@@ -52,27 +54,17 @@ export function createMarkOperations(deps: {
   }
 
   return {
-    "removals.confirm": operation({
-      api: ["POST /removals/{id}/confirm", "Mark a large loss as intended"],
-      input: confirmRemovalInput,
-      ...marking,
-      auditAction: "removal.confirm",
-      target: async (_, { id }) => ({ ...targetOf(await find(id, "removal")), kind: "removal" }),
-      run: (context, input) => mark(context, "removals.confirm", input),
-    }),
-    "losses.markIntended": operation({
-      api: ["POST /losses/{id}/intended", "Mark a loss as intended"],
-      input: markIntendedInput,
-      ...marking,
-      auditAction: "loss.intended",
-      target: async (_, { id }) => targetOf(await find(id, "loss")),
-      run: (context, input) => mark(context, "losses.markIntended", input),
-    }),
-  };
+    output: savedRef,
+    permission: "schedule.manage",
+    audit: "change",
+    seenWith: "snapshot.read",
+    reason: ({ reason }: Input) => reason,
+    target: async (_: ActContext, { id }: Input) => ({ kind, ...targetOf(await find(id)) }),
+    run,
+  } as const;
 }
 
 const targetOf = (loss: StoredLoss) => ({
-  kind: "loss",
   id: loss.id,
   label: `${loss.datacenter} in ${loss.clusterName}`,
   scopes: [{ clusterId: loss.clusterId, datacenter: loss.datacenter }],

@@ -1,14 +1,14 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { TimeCursor } from "#core/kernel/time-pages.ts";
+import type { ClusterView, RemovalFacts } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { LiveCheck, LiveState, Loss } from "../contract.ts";
 import { isLarge, type StoredLoss } from "./loss.ts";
-import { createRemovals } from "./removals.ts";
-import type { LossPeriod, LossStore, StoredCheck } from "./store.ts";
+import type { LossFilter, LossPeriod, LossStore, StoredCheck } from "./store.ts";
 import { goodSnapshotOf, type ShownLoss, toLosses } from "./views.ts";
-import { lostWords } from "./words.ts";
+import { lostWords, missingWords } from "./words.ts";
 
 export type LossReports = ReturnType<typeof createLossReports>;
 export type ReportDeps = {
@@ -22,7 +22,7 @@ export type ReportDeps = {
 /** The latest open large loss. It has no entry in `losses` if only counts show it. `words`: "180 of 180 keys". */
 export type LargeLoss = { id: string; words: string; snapshot: Loss["snapshot"] | null };
 /** What is missing in a datacenter now. */
-export type LossState = Omit<LiveState, "removal"> & { large: LargeLoss | null };
+export type LossState = LiveState & { large: LargeLoss | null };
 
 const unchecked = { checkedAt: null, keys: null, problem: null, notChecked: [] };
 
@@ -81,6 +81,27 @@ export function createLossReports({ store, clusters, datacenters, clock }: Repor
       return loss && ((await shown([loss]))[0] ?? null);
     },
 
-    ...createRemovals(store, shown),
+    /** Newest first. */
+    openLarge: async (filter: LossFilter) => shown(await store.openLarge(filter)),
+    largePage: async (filter: LossFilter, after: TimeCursor | null, limit: number) =>
+      shown(await store.largePage(filter, after, limit)),
+    /** The large losses that were seen twice, newest first, for the health of their datacenters. */
+    largeFacts: async () =>
+      (await shown((await store.openLarge()).filter(({ isSeenTwice }) => isSeenTwice))).map(toLargeFacts),
+  };
+}
+
+function toLargeFacts(loss: ShownLoss): Datacenter & { removal: RemovalFacts } {
+  const lastFull = goodSnapshotOf(loss);
+  return {
+    clusterId: loss.clusterId,
+    datacenter: loss.datacenter,
+    removal: {
+      id: loss.id,
+      lost: missingWords(loss),
+      after: loss.snapshotAt?.toISOString() ?? null,
+      before: loss.startedAt.toISOString(),
+      lastFull: lastFull && { id: lastFull.snapshotId, takenAt: lastFull.takenAt },
+    },
   };
 }

@@ -13,24 +13,15 @@ export const heldBy = (snapshotId: string | null, at: Date | null) =>
 export const goodSnapshotOf = (loss: ShownLoss) =>
   loss.isRestorable ? heldBy(loss.snapshotId, loss.snapshotAt) : null;
 
-/** The most urgent first. A loss that only counts have shown has no parts, and is only a removal. */
+/** The most urgent first. A loss that only counts have shown has no parts, and is left out. */
 export function toLosses(newestFirst: readonly ShownLoss[], nowMs: number): Loss[] {
   return newestFirst
     .flatMap((loss) => toLoss(loss, nowMs) ?? [])
     .sort((a, b) => Number(b.leads) - Number(a.leads) || rankOf(b.severity) - rankOf(a.severity));
 }
 
-const withSelections = (
-  parts: readonly MissingPart[],
-  change: { lossId: string } | { onlyMissing: true },
-): MissingPart[] =>
-  parts.map((part) => ({ ...part, selections: part.selections.map((one) => ({ ...one, ...change })) }));
-
-/** `GET /losses` promises that its selections change nothing that exists, not even by adding to a config entry. */
-export function withOnlyMissing(loss: Loss): Loss {
-  const parts = withSelections(loss.parts, { onlyMissing: true });
-  return { ...loss, parts, selections: parts.flatMap(({ selections }) => selections) };
-}
+const withLossId = (parts: readonly MissingPart[], lossId: string): MissingPart[] =>
+  parts.map((part) => ({ ...part, selections: part.selections.map((one) => ({ ...one, lossId })) }));
 
 const folderOf = (parts: readonly MissingPart[]): string | null =>
   commonFolder(parts.flatMap((part) => part.place ?? [])).text || null;
@@ -38,7 +29,7 @@ const folderOf = (parts: readonly MissingPart[]): string | null =>
 function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
   const { currentLevel: level, startedAt } = loss;
   const id = loss.formerId ?? loss.id;
-  const parts = withSelections(loss.parts, { lossId: id });
+  const parts = withLossId(loss.parts, id);
   const snapshot = heldBy(loss.snapshotId, loss.snapshotAt);
   if (snapshot === null || parts.length === 0) return null;
   const count = countOfParts(parts);
@@ -64,7 +55,6 @@ function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
     missingIn: heldBy(loss.missingInId, loss.missingInAt),
     severity: level === "small" ? "notice" : level,
     leads: isNews(loss, nowMs) && (!isNotice(level) || count >= fewerLeast),
-    isCritical: level === "critical",
     removalId: wasLarge(loss) ? loss.id : null,
   };
 }

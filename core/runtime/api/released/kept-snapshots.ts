@@ -1,0 +1,44 @@
+// Released answers have separate forms for the two reasons to keep snapshots beyond the rules.
+import { destinationRef } from "#core/backup/destinations/contract.ts";
+import { oldDatabaseView } from "#core/backup/retention/contract.ts";
+import type { createOutlookOperations } from "#core/backup/retention/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import type { Services } from "../../services.ts";
+import { withAnswer } from "./with-answer.ts";
+
+export const releasedKeptSnapshots = (
+  { "retention.outlook": today }: ReturnType<typeof createOutlookOperations>,
+  { copies, oldDatabase }: Pick<Services, "copies" | "oldDatabase">,
+) => ({
+  "retention.outlook": withAnswer(today, {
+    output: today.output.extend({ oldDatabase: oldDatabaseView.nullable() }),
+    run: async (context, input) => ({
+      ...(await today.run(context, input)),
+      // Its number covers all clusters.
+      oldDatabase: context.reach === null ? await oldDatabase.view() : null,
+    }),
+  }),
+  "copies.accept": operation({
+    api: [
+      "POST /destinations/{id}/accept",
+      "Apply the rules to the snapshots that were found in a destination",
+    ],
+    input: destinationRef,
+    output: destinationRef,
+    permission: "destination.manage",
+    signIn: "recent",
+    audit: "change",
+    auditAction: "destination.accept",
+    target: async (_, { id }) => ({
+      kind: "destination",
+      id,
+      label: (await copies.find(id)).name,
+      scopes: [everywhere],
+    }),
+    run: async (context, { id }) => {
+      await copies.accept(id, context.tx);
+      return { id };
+    },
+  }),
+});

@@ -1,0 +1,43 @@
+import { z } from "zod";
+import { type Loss, liveState, loss } from "#core/inspect/changes/contract.ts";
+import type { createLossOperations, LossReports } from "#core/inspect/changes/index.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import { removal, toRemoval } from "./removal.ts";
+import { withAnswer } from "./with-answer.ts";
+
+const releasedLoss = loss.extend({ isCritical: z.boolean() });
+const releasedState = liveState.extend({
+  losses: z.array(releasedLoss),
+  /** The latest open large loss. */
+  removal: removal.nullable(),
+});
+
+export const releasedLosses = (
+  { "losses.list": today }: ReturnType<typeof createLossOperations>,
+  { losses }: { losses: Pick<LossReports, "openLarge"> },
+) => ({
+  "losses.list": withAnswer(today, {
+    output: z.object({ datacenters: z.array(releasedState) }),
+    async run(context, input) {
+      const { datacenters } = await today.run(context, input);
+      const removals = (await losses.openLarge({ ...input, reach: context.reach })).map(toRemoval);
+      return {
+        datacenters: datacenters.map((state) => ({
+          ...state,
+          losses: state.losses.map(toReleasedLoss),
+          removal: removals.find((one) => keyOf(one) === keyOf(state)) ?? null,
+        })),
+      };
+    },
+  }),
+});
+
+/** `GET /losses` promises that its selections change nothing that exists, not even by adding to a config entry. */
+function toReleasedLoss(today: Loss): z.infer<typeof releasedLoss> {
+  const parts = today.parts.map((part) => ({
+    ...part,
+    selections: part.selections.map((one) => ({ ...one, onlyMissing: true as const })),
+  }));
+  const selections = parts.flatMap((part) => part.selections);
+  return { ...today, parts, selections, isCritical: today.severity === "critical" };
+}

@@ -1,0 +1,64 @@
+import { z } from "zod";
+import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
+import { isConsulsOwn } from "#core/engine/archive/names.ts";
+import { lossWords } from "#core/inspect/changes/contract.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { groupNamesMax, type PickGroup, pickGroup } from "#core/monitoring/datacenters/contract.ts";
+import {
+  type createDatacenterOperations,
+  named,
+  namesInside,
+  say,
+} from "#core/monitoring/datacenters/index.ts";
+import { selectionsMax } from "#core/restore/partial/contract.ts";
+import type { Services } from "../../services.ts";
+import { withAnswer } from "./with-answer.ts";
+
+export const releasedPick = (
+  { "datacenters.pick": today }: ReturnType<typeof createDatacenterOperations>,
+  { datacenters }: Pick<Services, "datacenters">,
+) => ({
+  "datacenters.pick": withAnswer(today, {
+    output: today.output.extend({ reverted: z.array(pickGroup) }),
+    async run(_, input) {
+      const { changed, existing, ...picked } = await datacenters.pick(input);
+      const groups = changed
+        ? [...changed.keyPaths.map(changedGroup), ...changedEntryGroups(changed.configEntries)]
+        : [];
+      return { ...picked, reverted: existing === undefined ? groups : [existing] };
+    },
+  }),
+});
+
+/** A folder's plan also has its missing keys, and those that were written after the latest snapshot. */
+function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPath): PickGroup {
+  const byPrefix = isUtf8 ? [{ prefix: text }] : [];
+  return {
+    id: `changed:${keyId}`,
+    title: named(text),
+    count,
+    countText: countOf(count, "key"),
+    note: "",
+    names: isFolder ? namesInside(text, names) : [],
+    isPreselected: false,
+    selections: isFolder ? byPrefix : [{ keyId }],
+  };
+}
+
+/** Each group fits into one plan. */
+function changedEntryGroups(identities: readonly string[]): PickGroup[] {
+  const kind = "config-entry";
+  const restorable = identities.filter((identity) => !isConsulsOwn(kind, identity));
+  const batches = groupBy(restorable.entries(), ([at]) => Math.floor(at / selectionsMax));
+  return [...batches].map(([batch, entries]) => ({
+    id: `changed:${kind}:${batch}`,
+    title: say("Config entries"),
+    count: entries.length,
+    countText: lossWords([{ kind, count: entries.length }]),
+    note: "",
+    names: entries.slice(0, groupNamesMax).map(([, identity]) => identity),
+    isPreselected: false,
+    selections: entries.map(([, identity]) => ({ kind, identity })),
+  }));
+}

@@ -1,0 +1,36 @@
+import { z } from "zod";
+import { operation } from "#core/engine/db/index.ts";
+import { lossesInput, markIntendedInput } from "#core/inspect/changes/contract.ts";
+import { markAsIntended } from "#core/inspect/changes/index.ts";
+import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
+import type { Services } from "../../services.ts";
+import { removal, toRemoval } from "./removal.ts";
+
+type Deps = Pick<Services, "clock" | "losses" | "stores"> & { approvals: ApprovalService };
+
+export const createRemovalOperations = (deps: Deps) => ({
+  "removals.confirm": operation({
+    api: ["POST /removals/{id}/confirm", "Mark a large loss as intended"],
+    input: markIntendedInput.omit({ count: true }),
+    auditAction: "removal.confirm",
+    ...markAsIntended({ ...deps, store: deps.stores.lossRows }, "removals.confirm", "removal"),
+  }),
+  "removals.list": operation({
+    api: ["GET /removals", "List the losses of a large part of a datacenter's records"],
+    input: lossesInput.extend({
+      cursor: z.string().max(200).optional(),
+      limit: z.coerce.number().int().min(1).max(200).default(50),
+    }),
+    output: z.object({ rows: z.array(removal), nextCursor: z.string().nullable() }),
+    permission: "snapshot.read",
+    audit: "none",
+    auditAction: "removal.list",
+    target: () => ({ kind: "removal", id: null, label: "removals" }),
+    async run({ reach }, { cursor, limit, ...filter }) {
+      const found = await deps.losses.largePage({ ...filter, reach }, readTimeCursor(cursor), limit);
+      const { rows, nextCursor } = toTimePage(found, limit, ({ startedAt }) => startedAt);
+      return { rows: rows.map(toRemoval), nextCursor };
+    },
+  }),
+});
