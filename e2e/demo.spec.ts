@@ -1,4 +1,6 @@
 import { execSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { registerChild } from "#testing/leftovers.ts";
@@ -61,5 +63,9 @@ test("the demo has something to show, and each thing to try works", async ({ bro
   await expect(steps).toBeVisible();
   expect(errors).toEqual([]);
   await context.close();
+  const folder = await saidAs(/Data\s+(.+) \(deleted/);
+  expect(existsSync(folder)).toBe(true);
   demo.kill("SIGINT");
+  await once(demo, "exit");
+  expect(existsSync(folder)).toBe(false);
 });

@@ -49,3 +49,8 @@ it("Nomad can place the job while Consul is down", () => {
   const job = sample("nomad/snapkeep.nomad.hcl");
   expect(job.match(/^ +provider = "nomad"$/gm)?.length).toBe(job.match(/^ +service \{$/gm)?.length);
 });
+
+it("the chart and the Nomad job allow the 2 GiB for drills that the manual names", () => {
+  expect(sample("helm/values.yaml")).toMatch(/^ +memory: 2Gi$/m);
+  expect(sample("nomad/snapkeep.nomad.hcl")).toMatch(/^ +memory = 2048$/m);
+});

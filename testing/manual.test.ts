@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
+import { maxStaleMsDefault } from "#core/backup/snapshots/names.ts";
 import { commandTable } from "#core/cli/commands/index.ts";
 import { archiveFindingCodes } from "#core/engine/archive/contract.ts";
 import { unknownVariables } from "#core/kernel/env.ts";
@@ -9,6 +10,7 @@ import { errorTable } from "#core/kernel/errors.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
+import { valuesKeptDays } from "#core/restore/partial/names.ts";
 import { readPage } from "./manual.ts";
 
 // The manual says what the code does. Commands are run by disaster-recovery.integration.test.ts and
@@ -109,6 +111,13 @@ it("lists every setting, and no other", () => {
   );
   const named = [...manual.matchAll(/`(SNAPKEEP_\w+)`/g)].map(([, name = ""]) => [name, "1"]);
   expect(unknownVariables(Object.fromEntries(named))).toEqual([]);
+});
+
+it.each([
+  ["snapshots.md", `${maxStaleMsDefault / 1_000} seconds by default`],
+  ["after-an-accident.md", `For ${valuesKeptDays} days, *Undo…*`],
+])("%s has the number of the code: %s", (page, words) => {
+  expect(readPage(page).replaceAll("\n", " ")).toContain(words);
 });
 
 it("lists every alert by its name on the pages", () => {

@@ -7,6 +7,7 @@ import { askConsul } from "#testing/consul-http.ts";
 import { lostWebhookFields, type WebhookRequest } from "#testing/released-fields.ts";
 import { administrator, clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 
+const baseUrl = "https://snapkeep.test";
 const secret = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
 
 let consul: SingleServer;
@@ -46,6 +47,7 @@ beforeEach(async () => {
   nowMs = Date.parse("2027-03-01T12:00:00Z");
   snapkeep = await startRuntime({
     consulAddress: consul.server.httpAddress,
+    env: { SNAPKEEP_BASE_URL: baseUrl },
     clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() },
   });
   await snapkeep.take();
@@ -94,6 +96,25 @@ describe("an alert", () => {
     await look();
     await look();
     expect(received).toEqual(["alarm.raised overdue", "alarm.repeated overdue", "alarm.resolved overdue"]);
+  });
+
+  it("of a cluster that was added later reaches a channel for all, with links to the base URL", async () => {
+    await addHook();
+    const { id } = await snapkeep.execute("clusters.create", {
+      name: "second",
+      addresses: [consul.server.httpAddress],
+    });
+    await snapkeep.take({ clusterId: id });
+    await expect
+      .poll(async () => (await snapkeep.execute("clusters.datacenters", {})).datacenters)
+      .toHaveLength(2);
+    await look(26);
+    const alert = expect.objectContaining({
+      key: `${id}/dc1/overdue`,
+      link: `${baseUrl}/datacenters/${id}/dc1`,
+      manual: `${baseUrl}/manual/alert/overdue`,
+    });
+    expect(requests).toMatchObject([{ body: { data: { alarms: expect.arrayContaining([alert]) } } }]);
   });
 
   it("that can't be delivered is tried again, and the page says why", async () => {

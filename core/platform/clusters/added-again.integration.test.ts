@@ -38,6 +38,21 @@ it("a cluster that is added again under its name continues with its history, sch
   await snapkeep.remove();
 });
 
+it("a destination for all clusters gets the snapshots of one that is added later", async () => {
+  const snapkeep = await startRuntime({ consulAddress: "" });
+  const config = { kind: "folder", path: path.join(folder, "all") } as const;
+  mkdirSync(config.path);
+  await snapkeep.execute("copies.saveDestination", { name: "disk", config });
+  const added = await snapkeep.execute("clusters.create", {
+    name: "prod",
+    addresses: [consul.server.httpAddress],
+  });
+  const { id } = await snapkeep.take({ clusterId: added.id });
+  await snapkeep.runtime.copy();
+  expect((await snapkeep.execute("copies.list", {})).rows).toMatchObject([{ snapshotId: id, state: "good" }]);
+  await snapkeep.remove();
+});
+
 it("the cluster from CONSUL_HTTP_ADDR continues if a user adds it without the variable", async () => {
   const dataFolder = newDataFolder();
   const first = await startRuntime({ dataFolder, consulAddress: consul.server.httpAddress });

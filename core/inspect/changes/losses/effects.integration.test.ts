@@ -44,6 +44,19 @@ describe("a channel", () => {
     expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
   });
 
+  it("gets one young key that was deleted in a watched folder, but no overwritten one", async () => {
+    const usual = await channel("usual");
+    await save({ watchedFolders: ["payments/"] });
+    await take(6 * dayMs);
+    await fill("payments/new/", 1);
+    await call("PUT", "kv/payments/limits/0", "overwritten");
+    await take(2 * dayMs);
+    expect([await counts(), await usual()]).toEqual([[], []]);
+    await remove("payments/new/");
+    await checkTwice();
+    expect(await usual()).toMatchObject(raised("critical"));
+  });
+
   it("isn't told that records are back which were written and deleted again between two snapshots", async () => {
     const usual = await channel("usual");
     await save({ watchedFolders: ["payments/"] });
