@@ -37,7 +37,7 @@ type Deps = {
 };
 
 /**
- * Finishes the work of a killed process, and deletions that have failed. A complete archive in the store is verified
+ * Finishes the work of a killed process, and deletions that have failed. A complete archive on the disk is verified
  * again and kept, whatever its row says. What fails here is tried again every minute.
  */
 export function createCleanup(deps: Deps) {

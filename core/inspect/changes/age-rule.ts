@@ -1,4 +1,4 @@
-// Decides which deletions reach a person. It reads nothing itself, so the bench runs it over made-up months.
+// Decides which deletions reach a channel. It reads nothing itself, so the bench runs it over made-up months.
 import { dayMs } from "#core/kernel/durations.ts";
 import type { LossKind } from "./names.ts";
 import { remembered } from "./remembered.ts";
@@ -108,7 +108,7 @@ function toAges(groups: ReadonlyMap<string, Tally>): Ages {
   return ages;
 }
 
-/** Takes back what a snapshot has taught about some groups. */
+/** Forgets what a snapshot has taught about some groups. */
 export const withoutGroups = (ages: Ages, isDropped: (group: string) => boolean): Ages =>
   Object.fromEntries(
     Object.entries(ages).filter(

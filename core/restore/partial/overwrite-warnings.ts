@@ -30,7 +30,7 @@ export function droppedFields({ records: { dropped } }: Planned): Words {
   return {
     title: "The plan drops stored fields",
     detail: [...dropped.slice(0, namedMax), ...(more > 0 ? [`The plan drops ${more} more.`] : [])].join(" "),
-    todo: "If programs need them, write these records manually, or restore the whole snapshot. An undo doesn't bring them back.",
+    todo: "If programs need them, write these records manually, or restore the whole snapshot. An undo doesn't restore them.",
     accept: "These fields may be lost",
   };
 }

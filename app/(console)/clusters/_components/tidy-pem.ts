@@ -2,7 +2,7 @@ const block =
   /[ \t"']{0,80}(-----BEGIN ([A-Z ]+)-----)([A-Za-z0-9+/=\s\\]+)(-----END \2-----)(?:\\[rn]|[\s"'])*/g;
 
 /**
- * Gives each block of a PEM its own lines again. People copy it from YAML, from JSON or from a chat, where it is indented,
+ * Gives each block of a PEM its own lines again. Users copy it from YAML, from JSON or from a chat, where it is indented,
  * escaped or on one line. Everything else stays, so that the server can reject it.
  */
 export function tidyPem(text: string): string {

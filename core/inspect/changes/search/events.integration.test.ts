@@ -91,7 +91,7 @@ it("is open again after the rollback of its restore", async () => {
 });
 
 it.each([
-  ["by itself", "notice"],
+  ["without a restore", "notice"],
   ["through a restore", "critical"],
 ])("the second fall of a fleet that came back %s is %s", async (how, severity) => {
   async function fleet(verb: "register" | "deregister"): Promise<void> {
@@ -105,7 +105,7 @@ it.each([
   await take();
   expect((await checkTwice()).losses).toMatchObject([{ severity: "critical" }]);
   letClockTick();
-  await (how === "by itself" ? fleet("register") : restoreWords(() => snapkeep, full).restore());
+  await (how === "without a restore" ? fleet("register") : restoreWords(() => snapkeep, full).restore());
   await take();
   await take(5 * dayMs);
   await fleet("deregister");

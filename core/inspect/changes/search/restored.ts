@@ -41,7 +41,7 @@ export async function readRestored(dc: Datacenter, since: Date, store: LossStore
 type Around = { before: ContentsIndex; after: ContentsIndex };
 
 /**
- * Finds the records that restores have brought back between two snapshots, and takes their deletion out of the history.
+ * Finds the records that Snapkeep has restored between two snapshots, and takes their deletion out of the history.
  * @param sources the snapshots that were restored, in full or in part
  */
 export async function learnFromRestores(

@@ -15,7 +15,7 @@ import {
 
 prepareLossFixture();
 
-/** Hides the archive, too, so that no new index can be created. @returns a function that brings both back */
+/** Hides the archive, too, so that no new index can be created. @returns a function that restores both */
 function hideIndex(id: string): () => void {
   const files = [snapkeep.archivePath(id), snapkeep.archivePath(id).replace(/snap$/, "contents")];
   for (const file of files) renameSync(file, `${file}.hidden`);
