@@ -19,6 +19,8 @@ import { createStaticFiles } from "./static-files.ts";
 
 // V8 otherwise lets garbage grow to a multiple of the data in use, which a long job reaches.
 setFlagsFromString("--heap-growing-percent=20");
+// The young generation is too small to share among threads, which spin while they wait for each other on a busy host.
+setFlagsFromString("--no-parallel-scavenge");
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 /** In a build, all files are beside the program. Otherwise they are in the checkout. */
