@@ -1,10 +1,8 @@
-import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { canonicalRecord } from "../compare/canonical.ts";
 import { isDerivedRecord } from "../compare/derived-fields.ts";
-import { damaged } from "../contents-index/errors.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { hasCutValue } from "../contents-index/record-json.ts";
-import { decodeRecord } from "../contents-index/record-lines.ts";
+import { decodeRecord, partsOf } from "../contents-index/record-lines.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import type { ChangeCounts } from "./contract.ts";
 
@@ -24,7 +22,7 @@ export async function compareRecords(
   const [gone, made]: [Waiting, Waiting] = [new Map(), new Map()];
   const counts = { added: 0, changed: 0, removed: 0, churn: 0 };
   const countSingle = (identity: string, change: "added" | "removed", times = 1) => {
-    counts[isDerivedRecord(kind, parseTransientJson<string>(identity)) ? "churn" : change] += times;
+    counts[isDerivedRecord(kind, identity) ? "churn" : change] += times;
   };
   const take = (line: string, own: Waiting, other: Waiting, hasOtherEnded = false) => {
     const { identity } = partsOf(line);
@@ -41,7 +39,7 @@ export async function compareRecords(
     if (counterpart.length === 0) other.delete(identity);
     const change = found === undefined ? null : changeOf(kind, found, line);
     if (change !== null) counts[change] += 1;
-    if (change === "changed") onChanged?.(decodeRecord(kind, line).identity);
+    if (change === "changed") onChanged?.(identity);
   };
   const [olds, news] = [before.lines(kind), after.lines(kind)];
   let [old, now] = [await olds.next(), await news.next()];
@@ -53,15 +51,6 @@ export async function compareRecords(
   for (const [identity, { length }] of gone) countSingle(identity, "removed", length);
   for (const [identity, { length }] of made) countSingle(identity, "added", length);
   return counts;
-}
-
-/** `[identity,type,typeName,offset,bytes,fields]`. The comparison ignores the position of the record. */
-const parts = /^\[("[^"\\]*(?:\\.[^"\\]*)*"),\d+,"[^"\\]*(?:\\.[^"\\]*)*",\d+,\d+,/;
-
-function partsOf(line: string): { identity: string; fields: string } {
-  const found = parts.exec(line);
-  if (found?.[1] === undefined) throw damaged("a record lacks its parts");
-  return { identity: found[1], fields: line.slice(found[0].length) };
 }
 
 /** Returns null if nothing differs. */

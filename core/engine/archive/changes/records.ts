@@ -1,13 +1,18 @@
 import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { IndexedRecord } from "../contents-index/contract.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { decodeRecord } from "../contents-index/record-lines.ts";
+import { decodeRecord, partsOf } from "../contents-index/record-lines.ts";
 import { ownerOf } from "../records/owners.ts";
 import { type FieldValue, type RecordFields, type RecordKind, zeroTime } from "../records/visitor.ts";
 
-/** All records of a type, block by block. */
-export async function* recordsOf(index: ContentsIndex, kind: RecordKind): AsyncGenerator<IndexedRecord> {
-  for await (const lines of index.lines(kind)) for (const line of lines) yield decodeRecord(kind, line);
+/** The records of a type, block by block. @param isWanted saves decoding the others */
+export async function* recordsOf(
+  index: ContentsIndex,
+  kind: RecordKind,
+  isWanted?: (identity: string) => boolean,
+): AsyncGenerator<IndexedRecord> {
+  for await (const lines of index.lines(kind))
+    for (const line of lines) if (isWanted?.(partsOf(line).identity) ?? true) yield decodeRecord(kind, line);
 }
 
 const isSet = (value: FieldValue | undefined): boolean =>

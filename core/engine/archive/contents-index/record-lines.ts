@@ -1,3 +1,4 @@
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { FieldValue, RecordKind } from "../records/visitor.ts";
 import type { IndexedRecord } from "./contract.ts";
 import { ContentsQueryError, damaged } from "./errors.ts";
@@ -21,6 +22,16 @@ export function decodeRecord(kind: RecordKind, line: string): IndexedRecord {
     typeof bytes === "number";
   if (!isSound) throw damaged("a record has parts of the wrong kind");
   return { kind, identity, type, typeName, offset, bytes, fields: decodeFields(fields) };
+}
+
+/** `[identity,type,typeName,offset,bytes,fields]`. */
+const lineHead = /^\[("[^"\\]*(?:\\.[^"\\]*)*"),\d+,"[^"\\]*(?:\\.[^"\\]*)*",\d+,\d+,/;
+
+/** Splits a line without decoding its fields. @throws ContentsIndexError DAMAGED */
+export function partsOf(line: string): { identity: string; fields: string } {
+  const found = lineHead.exec(line);
+  if (found?.[1] === undefined) throw damaged("a record lacks its parts");
+  return { identity: parseTransientJson<string>(found[1]), fields: line.slice(found[0].length) };
 }
 
 /** A text to search for. */

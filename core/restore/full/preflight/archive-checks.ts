@@ -2,6 +2,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { verifyStored } from "#core/backup/snapshots/index.ts";
 import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { assertUnchanged } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -48,12 +49,11 @@ export function createArchiveChecks(deps: PreflightDeps) {
     if (ready.summary !== null) return readImpact(comparisons, ready);
     const [live, chosen] = comparisons.archives(id);
     const count = async () => {
-      const liveIndex = await contents.indexOf(live);
-      const [impact, report] = await allEnded([
-        countImpact(liveIndex, index, ready),
-        verifyStored(chosen, signal),
-      ]);
-      return report.ok ? impact : null;
+      const archive = await snapshots.openArchive(chosen.id);
+      if (archive.state !== "verified") return null;
+      // Its records were verified when it was stored, so the same bytes are enough.
+      await assertUnchanged(archive, signal);
+      return countImpact(await contents.indexOf(live), index, ready);
     };
     // The comparison needs no index, and names what is wrong with an archive.
     const impact = await count().catch(() => null);

@@ -1,17 +1,20 @@
+import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { nodeOfRecord } from "#core/engine/archive/identity/index.ts";
 import {
   type Archived,
   archivedKinds,
   createArchived,
   findReplaced,
   otherNameWarning,
+  replacedAmong,
   replacedWarning,
   strandedClients,
   type Where,
 } from "#core/restore/new-servers/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
 import { type CheckResult, warning } from "./line.ts";
-import { records, type SnapshotFacts } from "./snapshot-facts.ts";
+import { type SnapshotFacts } from "./snapshot-facts.ts";
 import { nodesLine, type Origin } from "./target-lines.ts";
 
 /** The reason of `node_ids` if no address of the cluster belongs to an agent of the datacenter. */
@@ -24,14 +27,28 @@ export function nodeSourceOf(lines: readonly CheckResult[]): NodeRepairPlan["sou
   return line.reason === withoutMembers ? "preflight" : "members";
 }
 
-/** @param withLocks also finds the keys that sessions hold, for which it reads every key. */
-export async function readArchived(index: ContentsIndex, { withLocks = false } = {}): Promise<Archived> {
+/** Also finds the keys that sessions hold, for which it reads every key. */
+export async function readArchived(index: ContentsIndex): Promise<Archived> {
   const archived = createArchived();
   for (const kind of archivedKinds)
-    for await (const record of records(index, kind)) archived.take(kind, record);
-  if (withLocks && archived.result().sessions.size > 0)
+    for await (const record of recordsOf(index, kind)) archived.take(kind, record);
+  if (archived.result().sessions.size > 0)
     for await (const entries of index.kv.scan()) for (const entry of entries) archived.lock(entry);
   return archived.result();
+}
+
+/** Services are most of a catalog, and only the servers' own and those of replaced nodes matter here. */
+async function readReplaced(where: Where, index: ContentsIndex) {
+  const { take, result } = createArchived();
+  for (const kind of archivedKinds)
+    if (kind !== "service") for await (const record of recordsOf(index, kind)) take(kind, record);
+  // If the nodes can't be read, the check `nodes` says so.
+  const { members = null, replaced = [] } = (await findReplaced(where, result()).catch(() => null)) ?? {};
+  const names = new Set(replaced.map(({ name }) => name.toLowerCase()));
+  const matters = (id: string) =>
+    id.endsWith("/consul") || names.has(nodeOfRecord("service", id).toLowerCase());
+  for await (const record of recordsOf(index, "service", matters)) take("service", record);
+  return { archived: result(), members, replaced: replacedAmong(replaced, result()) };
 }
 
 /** The check `nodes`, and for a rebuilt or renamed datacenter, what else is different about it. */
@@ -40,22 +57,19 @@ export async function newServersLines(
   { from, isSameCluster }: Origin,
 ): Promise<CheckResult[]> {
   const { client, datacenter, token, index, facts } = where;
-  const archived = await readArchived(index);
-  // If the nodes can't be read, the check `nodes` says so.
-  const found = await findReplaced(where, archived).catch(() => null);
-  const replaced = found?.replaced ?? [];
+  const { archived, members, replaced } = await readReplaced(where, index);
   const ids = replacedWarning(replaced);
   const name = otherNameWarning(archived.bound, { from, to: datacenter });
   // The clients of another cluster still have their own servers, and joining them would merge the two.
   const stranded =
-    found?.members && isSameCluster && from === datacenter
-      ? strandedClients(found.members, archived, facts.agentNodes)
+    members && isSameCluster && from === datacenter
+      ? strandedClients(members, archived, facts.agentNodes)
       : [];
   const lines: CheckResult[] = [{ ...(await nodesLine(client, datacenter, facts, token)), stranded }];
   if (ids !== null) {
     const line = warning("node_ids", ids.title, {
-      reason: found?.members ? "replaced" : withoutMembers,
-      detail: found?.members
+      reason: members ? "replaced" : withoutMembers,
+      detail: members
         ? ids.detail
         : `${ids.detail} Snapkeep can't ask for the members of ${datacenter}, so it won't notice nodes that join after this check.`,
       todo: "This is expected after rebuilding a cluster. A restore that you start in the console repairs the nodes. That needs a token from the snapshot with node:write.",

@@ -1,3 +1,4 @@
+import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
 import {
   type FieldValue,
@@ -35,6 +36,8 @@ export type SnapshotFacts = {
 export async function readSnapshotFacts(index: ContentsIndex, nowMs: number): Promise<SnapshotFacts> {
   const inspection = index.facts.inspection as unknown as Inspection;
   const { counts, types, kv, configEntriesByKind } = inspection;
+  const agentNodes = agentNodesOf.get(index) ?? (await findAgentNodes(index));
+  agentNodesOf.set(index, agentNodes);
   return {
     inspection,
     types,
@@ -42,7 +45,7 @@ export async function readSnapshotFacts(index: ContentsIndex, nowMs: number): Pr
     lockedKeys: kv.locked,
     tokens: counts.aclTokens,
     administrators: await findAdministrators(index, nowMs),
-    agentNodes: await findAgentNodes(index),
+    agentNodes,
     configKinds: configEntriesByKind.names.map(({ name }) => name),
   };
 }
@@ -85,9 +88,12 @@ async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<
   return found;
 }
 
+/** The checks right before a restore need the facts again, and these come from all health checks. */
+const agentNodesOf = new WeakMap<ContentsIndex, string[]>();
+
 async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
   const nodes = new Set<string>();
-  for await (const { fields } of records(index, "check", "serfHealth")) {
+  for await (const { fields } of recordsOf(index, "check", (id) => /serfHealth$/i.test(id))) {
     const check = fields.Check;
     const owner = isMap(check) ? check : fields;
     if (text(owner.CheckID) === "serfHealth") nodes.add(text(owner.Node));

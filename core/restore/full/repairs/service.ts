@@ -149,7 +149,7 @@ export function createRepairs(deps: RepairsDeps) {
     const archived =
       archive === null
         ? { nodes: new Map(), sessions: new Map() }
-        : await readArchived(await contents.indexOf(archive), { withLocks: true });
+        : await readArchived(await contents.indexOf(archive));
     return { archived, replaced: await replacedOf(row) };
   }
 
