@@ -1,14 +1,17 @@
 // Follows the guides "Getting started" and "Snapshots". With `npm run screenshots`, it replaces their pictures.
+import { execFile } from "node:child_process";
 import path from "node:path";
+import { promisify } from "node:util";
 import type { Page } from "@playwright/test";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
-import { startConsulCluster } from "#testing/consul-cluster.ts";
+import { startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { makeTempFolder } from "#testing/leftovers.ts";
 import { applyPlan, ended, openTake, send, stored } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
-import { admin, startSnapkeep } from "./support/snapkeep.ts";
+import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
 const key = "tutorial/greeting";
 
@@ -42,7 +45,12 @@ async function setUp(page: Page, consulAddress: string): Promise<void> {
 
 async function take(page: Page, mode: "consistent" | "stale", note: string): Promise<string> {
   const { clusters } = await stored<{ clusters: ClusterView[] }>(page, "/api/v1/clusters");
-  const input = { clusterId: clusters[0]?.id, datacenter: "dc1", mode, note };
+  const input = {
+    clusterId: clusters.find(({ name }) => name === "prod")?.id,
+    datacenter: "dc1",
+    mode,
+    note,
+  };
   const { id } = await send<{ id: string }>(page, "post", "/snapshots", input);
   return (await ended(page, `/snapshots/${id}`)).state;
 }
@@ -56,19 +64,15 @@ async function expectPicturesInManual(page: Page): Promise<void> {
   }
 }
 
-test("the guides lead from the setup to a restored key, and to a history with a stale snapshot", async ({
-  browser,
-}) => {
+test("the guides lead from the setup to a restored key", async ({ browser }) => {
   const cluster = await startConsulCluster({ servers: 3 });
-  const leader = await cluster.leader();
-  const follower = cluster.servers.find((server) => server !== leader) ?? leader;
   const consul = cluster.target();
   const snapkeep = await startSnapkeep({ CONSUL_BIN: process.env.CONSUL_BIN ?? "consul" });
   const page = await browser.newPage({ baseURL: snapkeep.baseUrl, viewport: screen });
   try {
     await seedKeys({ client: consul, count: 1_200 });
     await page.goto(snapkeep.setupLink);
-    await setUp(page, follower.httpAddress);
+    await setUp(page, consul.httpAddress);
 
     await writeKey(consul, key, "hello");
     await take(page, "consistent", "before the deploy");
@@ -87,29 +91,79 @@ test("the guides lead from the setup to a restored key, and to a history with a 
 
     await page.setViewportSize({ ...screen, height: 900 });
     await (await openTake(page)).screenshot({ path: fileOf("take") });
-    await page.setViewportSize(screen);
-    expect(await take(page, "stale", "from a follower")).toBe("verified");
-    await take(page, "consistent", "after the deploy");
-    const others = cluster.servers.filter((server) => server !== follower);
-    for (const server of others) await server.kill("SIGKILL");
-    await expect
-      .poll(async () => (await fetch(`${follower.httpAddress}/v1/status/leader`)).text())
-      .toBe('""');
-    expect(await take(page, "stale", "during the outage")).toBe("stale");
-    await page.goto("/snapshots");
-    await expect(page.getByRole("row").filter({ hasText: "during the outage" })).toContainText(
-      /no.* leader/i,
-    );
-    await expect(page.getByText("Archive size")).toBeVisible();
-    await shoot(page, "history");
-    await page.setViewportSize({ width: 390, height: 844 });
-    await expect(
-      page.getByRole("main").getByText("No leader", { exact: true }).filter({ visible: true }),
-    ).toHaveCount(1);
     await expectPicturesInManual(page);
   } finally {
     await page.close();
     await snapkeep.stop();
     await cluster.stop();
+  }
+});
+
+/** Two weeks take some minutes, so a test run has only enough to fill the screen. */
+async function sampleHistory(clusters: string[]): Promise<string> {
+  const folder = makeTempFolder("snapkeep-sample-");
+  const days = process.env.SCREENSHOTS === undefined ? "0.35" : "14";
+  await promisify(execFile)(process.execPath, [
+    "--import",
+    "tsx",
+    "testing/sample-history.ts",
+    folder,
+    days,
+    ...clusters,
+  ]);
+  return folder;
+}
+
+test("a small laptop shows twelve snapshots, each in one line with its staleness and leader", async ({
+  browser,
+}) => {
+  const [prod, staging] = await Promise.all([
+    startConsulCluster({ servers: 3 }),
+    startConsulServer({ datacenter: "eu1", dev: true }),
+  ]);
+  const leader = await prod.leader();
+  const follower = prod.servers.find((server) => server !== leader) ?? leader;
+  const others = prod.servers.filter((server) => server !== follower);
+  const snapkeep = await startSnapkeep({
+    SNAPKEEP_DATA: await sampleHistory([
+      `prod=${follower.httpAddress}`,
+      `staging=${staging.server.httpAddress}`,
+    ]),
+  });
+  const laptop = { width: 1280, height: 720 };
+  const page = await browser.newPage({
+    baseURL: snapkeep.baseUrl,
+    storageState: await signUp(snapkeep),
+    viewport: laptop,
+  });
+  const knownLeader = async () => (await fetch(`${follower.httpAddress}/v1/status/leader`)).json();
+  try {
+    expect(await take(page, "stale", "from a follower")).toBe("verified");
+    for (const server of others) await server.kill("SIGKILL");
+    await expect.poll(knownLeader).toBe("");
+    expect(await take(page, "stale", "during the outage")).toBe("stale");
+    await Promise.all(others.map((server) => server.restart()));
+    await expect.poll(knownLeader).not.toBe("");
+    await writeKey(prod.target(), key, "hello");
+    expect(
+      await take(page, "consistent", "after the outage, with all three servers back in the cluster"),
+    ).toBe("verified");
+
+    await page.goto("/snapshots");
+    const rows = page.locator("[data-row-id]");
+    await expect(rows.filter({ hasText: "during the outage" })).toContainText("No leader");
+    await expect(rows.filter({ hasText: "from a follower" })).toContainText("dc1-server-");
+    await expect(page.getByRole("button", { name: "Show archive size as a table" })).toBeEnabled();
+    await expect(rows.nth(11)).toBeInViewport({ ratio: 0.99 });
+    expect(Math.max(...(await rows.evaluateAll((all) => all.map((row) => row.clientHeight))))).toBeLessThan(
+      32,
+    );
+    await shoot(page, "history", { x: 0, y: 0, ...laptop });
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect(rows.getByText("No leader", { exact: true })).toBeVisible();
+  } finally {
+    await page.close();
+    await snapkeep.stop();
+    await Promise.all([prod.stop(), staging.stop()]);
   }
 });
