@@ -1,33 +1,59 @@
 "use client";
 import { IconEye, IconEyeOff } from "@tabler/icons-react";
-import { type ComponentProps, useId, useState } from "react";
+import { type ComponentProps, type ReactNode, useId, useState } from "react";
 import input from "../theme/input.module.css";
 import css from "./plain.module.css";
 
-type FieldProps = ComponentProps<"input"> & { label: string; description?: string };
+type Labels = { label: ReactNode; description?: string | undefined };
+type FrameProps = Labels & {
+  children: (ids: { id: string; "aria-describedby": string | undefined }) => ReactNode;
+};
 
-export function PlainField({ label, description, children, ...rest }: FieldProps) {
+function Frame({ label, description, children }: FrameProps) {
   const id = useId();
+  const descriptionId = description === undefined ? undefined : `${id}-more`;
   return (
     <div>
       <label className={input.label} htmlFor={id}>
         {label}
       </label>
       <div className={`${input.wrapper} ${css.field}`} data-size="md">
-        <input
-          {...rest}
-          id={id}
-          className={`${input.input} ${children === undefined ? "" : css.withToggle}`}
-          aria-describedby={description === undefined ? undefined : `${id}-more`}
-        />
-        {children}
+        {children({ id, "aria-describedby": descriptionId })}
       </div>
       {description !== undefined && (
-        <span id={`${id}-more`} className={input.description}>
+        <span id={descriptionId} className={input.description}>
           {description}
         </span>
       )}
     </div>
+  );
+}
+
+type FieldProps = ComponentProps<"input"> & Labels;
+
+/** A child is a button or an icon at the end of the field. */
+export function PlainField({ label, description, children, ...rest }: FieldProps) {
+  return (
+    <Frame label={label} description={description}>
+      {(ids) => (
+        <>
+          <input
+            {...rest}
+            {...ids}
+            className={`${input.input} ${children === undefined ? "" : css.withToggle}`}
+          />
+          {children}
+        </>
+      )}
+    </Frame>
+  );
+}
+
+export function PlainTextarea({ label, description, ...rest }: ComponentProps<"textarea"> & Labels) {
+  return (
+    <Frame label={label} description={description}>
+      {(ids) => <textarea {...rest} {...ids} className={input.input} />}
+    </Frame>
   );
 }
 

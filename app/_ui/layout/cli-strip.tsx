@@ -1,6 +1,5 @@
 "use client";
-import { SegmentedControl } from "@mantine/core";
-import { Fragment, useState } from "react";
+import { Fragment } from "react";
 import { CopyButton } from "../controls/copy-button.tsx";
 import css from "./cli-strip.module.css";
 
@@ -15,34 +14,6 @@ export function CliStrip({ command, label = "Copy command" }: { command: string;
         {coloured(command)}
       </pre>
       <CopyButton text={command} label={label} />
-    </div>
-  );
-}
-
-export type CliCommand = { name: string; command: string };
-
-type Props = { label?: string; commands: readonly CliCommand[] };
-
-/** The same action with `snapkeep`, `consul` and `curl`. List only commands that work. */
-export function CliTabs({ label = "Run from the command line", commands }: Props) {
-  const [name, setName] = useState(commands[0]?.name ?? "");
-  const shown = commands.find((candidate) => candidate.name === name) ?? commands[0];
-  if (shown === undefined) return null;
-  return (
-    <div>
-      <div className={css.head}>
-        <span className="fs12 med">{label}</span>
-        {commands.length > 1 && (
-          <SegmentedControl
-            size="xs"
-            aria-label={label}
-            value={shown.name}
-            onChange={setName}
-            data={commands.map((candidate) => candidate.name)}
-          />
-        )}
-      </div>
-      <CliStrip command={shown.command} label={`Copy ${shown.name} command`} />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import type { CliCommand } from "#app/_ui/layout/cli-strip.tsx";
+import type { CliCommand } from "#app/_ui/layout/cli-tabs.tsx";
 import { shellQuote } from "#core/kernel/words.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { ClusterScopes } from "./use-scopes.ts";

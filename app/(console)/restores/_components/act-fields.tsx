@@ -1,8 +1,9 @@
 "use client";
 
-import { InputBase, Switch, TextInput } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
-import type { Ref } from "react";
+import { lazy, type Ref } from "react";
+import { PlainField, PlainTextarea } from "#app/_ui/controls/plain-field.tsx";
+import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { WithoutSafety } from "#core/restore/full/contract.ts";
@@ -10,6 +11,10 @@ import { reasonCharsMax } from "#core/restore/full/names.ts";
 import type { ActDraft } from "../_lib/confirm-draft.ts";
 import { OwnTokens } from "./own-tokens.tsx";
 import classes from "./restores.module.css";
+
+const SafetySwitch = lazy(() =>
+  import("./safety-switch.tsx").then((module) => ({ default: module.SafetySwitch })),
+);
 
 type Change = { draft: ActDraft; onChange: (draft: ActDraft) => void };
 type SafetyProps = Change & {
@@ -41,12 +46,13 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
     );
   return (
     <div className="stack" style={{ gap: 10 }}>
-      <Switch
-        label={<b className="med">Take a safety snapshot first</b>}
-        description={description}
-        checked={draft.safety}
-        onChange={(event) => onChange({ ...draft, safety: event.currentTarget.checked })}
-      />
+      <LazyControl>
+        <SafetySwitch
+          description={description}
+          isOn={draft.safety}
+          onChange={(safety) => onChange({ ...draft, safety })}
+        />
+      </LazyControl>
       {draft.safety && (
         <Note tone="warn" title={without?.why ?? ""}>
           You can skip it if you give a reason.
@@ -71,14 +77,10 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
 type ReasonRef = Ref<HTMLTextAreaElement> | undefined;
 type WhyProps = { ref?: ReasonRef; label: string; value: string; onChange: (value: string) => void };
 
-/** Without Mantine's Textarea, which loads code for automatic resizing. */
 export function Why({ ref, label, value, onChange }: WhyProps) {
   return (
-    <InputBase
-      component="textarea"
-      multiline
+    <PlainTextarea
       ref={ref}
-      className={classes.why}
       rows={2}
       label={label}
       description="Saved in the audit log."
@@ -121,22 +123,22 @@ type TypedProps = { name: string; value: string; blocked: boolean; onChange: (va
 function TypedName({ name, value, blocked, onChange }: TypedProps) {
   const matches = name !== "" && value.trim() === name;
   return (
-    <TextInput
-      className={classes.typed}
-      data-ok={matches || undefined}
-      label={
-        <>
-          Type <span className="mono">{name === "" ? "the datacenter" : name}</span> to confirm
-        </>
-      }
-      size="md"
-      value={value}
-      disabled={name === "" || blocked}
-      placeholder={blocked ? "Resolve blockers first" : ""}
-      autoComplete="off"
-      spellCheck={false}
-      rightSection={matches ? <IconCheck className="c-good" role="img" aria-label="Matches" /> : null}
-      onChange={(event) => onChange(event.currentTarget.value)}
-    />
+    <div className={classes.typed} data-ok={matches || undefined}>
+      <PlainField
+        label={
+          <>
+            Type <span className="mono">{name === "" ? "the datacenter" : name}</span> to confirm
+          </>
+        }
+        value={value}
+        disabled={name === "" || blocked}
+        placeholder={blocked ? "Resolve blockers first" : ""}
+        autoComplete="off"
+        spellCheck={false}
+        onChange={(event) => onChange(event.currentTarget.value)}
+      >
+        {matches ? <IconCheck className="c-good" role="img" aria-label="Matches" /> : null}
+      </PlainField>
+    </div>
   );
 }

@@ -3,7 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
-import { CliTabs } from "#app/_ui/layout/cli-strip.tsx";
+import { CliTabs } from "#app/_ui/layout/cli-tabs.tsx";
 import { consulCommand, curlCommand } from "../../_lib/commands.ts";
 
 /** Commands that take the same snapshot with Consul's own tools, from the first address that Snapkeep would use. */
