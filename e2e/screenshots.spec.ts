@@ -117,6 +117,7 @@ async function sampleHistory(clusters: string[]): Promise<string> {
 test("a small laptop shows twelve snapshots, each in one line with its staleness and leader", async ({
   browser,
 }) => {
+  test.slow(process.env.SCREENSHOTS !== undefined);
   const [prod, staging] = await Promise.all([
     startConsulCluster({ servers: 3 }),
     startConsulServer({ datacenter: "eu1", dev: true }),
@@ -145,9 +146,7 @@ test("a small laptop shows twelve snapshots, each in one line with its staleness
     await Promise.all(others.map((server) => server.restart()));
     await expect.poll(knownLeader).not.toBe("");
     await writeKey(prod.target(), key, "hello");
-    expect(
-      await take(page, "consistent", "after the outage, with all three servers back in the cluster"),
-    ).toBe("verified");
+    expect(await take(page, "consistent", "after the outage")).toBe("verified");
 
     await page.goto("/snapshots");
     const rows = page.locator("[data-row-id]");

@@ -9,8 +9,8 @@ import { parseTypedRange, toRangeTexts } from "../text/typed-range.ts";
 type Props = { range: TimeRange | null; onPick: (value: string) => void };
 
 const fields = [
-  { end: "from", label: "From", example: "yesterday" },
-  { end: "to", label: "To", example: "Tuesday 14:00" },
+  { end: "from", label: "From", example: "any time" },
+  { end: "to", label: "To", example: "e.g. Tuesday 14:00" },
 ] as const;
 
 /** Text fields, because the browser's date fields take neither a weekday nor a time that is pasted from a log. */

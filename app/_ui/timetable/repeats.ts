@@ -67,3 +67,9 @@ export function repeatWords(cron: string, otherwise: string): string {
       return repeat satisfies never;
   }
 }
+
+/** The same for a saved schedule. A time of day has the schedule's zone, which can differ from the page's. */
+export function scheduleWords(schedule: { cron: string; words: string; timeZone: string }): string {
+  const words = repeatWords(schedule.cron, schedule.words);
+  return /:\d/.test(words) ? `${words} ${schedule.timeZone}` : words;
+}

@@ -75,7 +75,7 @@ function About({ row, health }: { row: SnapshotRow; health: DatacenterHealth }) 
     formatBytes(row.archiveBytes),
     ...(row.mode === "consistent" || row.mode === "stale" ? [`${row.mode} mode`] : []),
     ...(row.isFoundCopy ? ["mode unknown"] : []),
-    ...(row.leader === null ? [] : [`leader ${serverName(health, row.leader)}`]),
+    ...(row.leader === null ? [] : [`leader ${row.leaderName ?? serverName(health, row.leader)}`]),
     ...(row.knownLeader === false ? ["no known leader"] : []),
     ...(row.lastContactMs === null ? [] : [`last contact ${formatDuration(row.lastContactMs)}`]),
   ];

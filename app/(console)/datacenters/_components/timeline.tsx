@@ -40,8 +40,9 @@ export function Timeline({ page, list, view, onUrl }: Props) {
   return (
     <section className={split.line} aria-label="Timeline">
       <header className={split.tools}>
-        <h2>Timeline</h2>
-        <span className="t3 fs12 nowrap">{times.zoneName(times.now)}</span>
+        <h2>
+          Timeline <span className="t3 fs12">({times.city})</span>
+        </h2>
         <FindKey name={url.key} onFind={find} />
         {url.key === "" && (
           <fieldset className={split.periods} aria-label="Period">

@@ -4,7 +4,7 @@ import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { repeatWords } from "#app/_ui/timetable/repeats.ts";
+import { scheduleWords } from "#app/_ui/timetable/repeats.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { drillState } from "../_lib/drill-words.ts";
 import { drillSchedulesQuery } from "../queries.ts";
@@ -18,7 +18,7 @@ export function DrillScheduleCell({ dc }: Props) {
   const { clusterId, datacenter } = dc;
   const saved =
     data?.schedules.find((one) => one.clusterId === clusterId && one.datacenter === datacenter) ?? null;
-  const words = saved === null ? "None" : `${repeatWords(saved.cron, saved.words)} ${saved.timeZone}`;
+  const words = saved === null ? "None" : scheduleWords(saved);
   return (
     <>
       {may.allowed ? (

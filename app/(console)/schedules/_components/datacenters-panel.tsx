@@ -11,7 +11,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
-import { repeatWords } from "#app/_ui/timetable/repeats.ts";
+import { scheduleWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
 import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
@@ -47,7 +47,7 @@ const columns: readonly Column<Row>[] = [
   {
     head: "Schedule",
     cell: (row) => <Timing {...row} />,
-    sortBy: ({ schedule }) => (schedule === null ? "" : repeatWords(schedule.cron, schedule.words)),
+    sortBy: ({ schedule }) => (schedule === null ? "" : scheduleWords(schedule)),
   },
   { head: "Last 30 runs", phone: "line", className: css.strip, cell: ofDatacenter(Strip) },
   {
@@ -114,7 +114,7 @@ function Timing({ dc, schedule }: Row) {
         }
         prefetch={false}
       >
-        {repeatWords(schedule.cron, schedule.words)} {schedule.timeZone}
+        {scheduleWords(schedule)}
       </Link>
       <small>{dc === null ? "applies to no datacenter yet" : whose}</small>
     </>

@@ -19,7 +19,7 @@ import type { Lane, Span } from "./lanes.ts";
 const plotHeight = 64;
 /** Shared by up to three lanes. */
 const lanesHeight = 45;
-const tickWidth = 110;
+const tickWidth = 88;
 const top = 3;
 const left = 84;
 const right = 132;
@@ -119,7 +119,7 @@ function LaneLine({ lane, order, laneHeight, x, width, hover }: LaneProps) {
   };
   return (
     <g className={seriesClasses[order % seriesClasses.length]}>
-      <text className={classes.label} x={16} y={middle + 4}>
+      <text className={classes.label} x={left - 10} y={middle + 4} textAnchor="end">
         {shorten(lane.name)}
         <title>{lane.name}</title>
       </text>

@@ -11,7 +11,7 @@ export const columns = [
   { key: "raftIndex", label: "Raft index", from: null, numeric: true, phone: "hidden" },
   { key: "size", label: "Size", from: 740, numeric: true, phone: "value" },
   { key: "change", label: "Growth", from: null, numeric: true, phone: "hidden" },
-  { key: "records", label: "Changes", from: 1_100, numeric: true, phone: "fact" },
+  { key: "records", label: "Changes", from: 1_000, numeric: true, phone: "fact" },
   { key: "verified", label: "Verified", from: null, phone: "hidden" },
   { key: "by", label: "Created by", from: 860, phone: "value" },
   { key: "note", label: "Note", from: 980, phone: "line" },

@@ -45,6 +45,14 @@ export function FilterBar({ filters, onChange, datacenters, total, nowMs, choice
   return (
     <search className={`${bar.bar} ${classes.bar}`} aria-label="Filter snapshots">
       <SearchField value={filters.q} onChange={(q) => onChange({ q })} />
+      <RangeChip
+        label="Taken"
+        title="Time range"
+        value={filters.taken}
+        range={parseRange(filters.taken, nowMs)}
+        presets={rangePresets}
+        onChange={(taken) => onChange({ taken })}
+      />
       <DatacenterChip filters={filters} datacenters={datacenters} onChange={onChange} />
       <FilterChip
         label="State"
@@ -57,14 +65,6 @@ export function FilterBar({ filters, onChange, datacenters, total, nowMs, choice
         value={filters.source}
         options={sourceOptions}
         onChange={(value) => onChange({ source: snapshotSources.find((source) => source === value) ?? null })}
-      />
-      <RangeChip
-        label="Taken"
-        title="Time range"
-        value={filters.taken}
-        range={parseRange(filters.taken, nowMs)}
-        presets={rangePresets}
-        onChange={(taken) => onChange({ taken })}
       />
       <ToggleChip
         label="Pinned"
