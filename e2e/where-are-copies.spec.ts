@@ -55,7 +55,7 @@ test("one click from the page of dc1 shows where its copies are, and what would 
     await partsOf(page).facts.getByRole("link", { name: "Copied off this host" }).click();
     await expect(page.getByRole("heading", { name: "dc1 can be restored without this host" })).toBeVisible();
     const { takenAt } = await stored<{ takenAt: string }>(page, `/api/v1/snapshots/${id}`);
-    const time = takenAt.slice(11, 16);
+    const time = `${takenAt.slice(11, 16)} UTC`;
     await expect(row).toHaveText(new RegExp(`^dc1.*${time}${time}${time}Nothing$`));
     await expectGoodLooks(page, "destinations, all well", everyWidth);
     await context.close();

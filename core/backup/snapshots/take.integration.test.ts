@@ -96,7 +96,7 @@ describe.each(variants)("a snapshot of %s in %s mode", (datacenter, mode) => {
     expect(row.lastContactMs).toBe(Number(headerOf(row, "X-Consul-Lastcontact")));
     const cluster = datacenter === "dc1" ? federation.primary : federation.secondary;
     expect(row.leader).toBe(cluster.servers[0]?.serverAddress);
-    expect(row.leaderName).toBe("dc1-server-1");
+    expect(row.leaderName).toBe(`${datacenter}-server-1`);
     expect(row.meta?.servers).toMatchObject([{ address: cluster.servers[0]?.serverAddress }]);
     expect(row.consulVersion).toBe(cluster.servers[0]?.version);
     expect(row.durationMs).toBeGreaterThanOrEqual(row.firstByteMs ?? Number.NaN);

@@ -1,15 +1,14 @@
+import { Fragment } from "react";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 
 /** A text from the server, with the names of keys and records as code. */
 export function PhraseText({ phrase }: { phrase: Phrase }) {
-  return phrase.map(({ text, isName }, at) =>
+  return phrase.map(({ text, isName }, at) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity
-    isName ? (
-      <KeyName key={at} text={text} charsMax={80} className="" />
-    ) : (
-      <LocalTimes key={at} text={text} />
-    ),
-  );
+    <Fragment key={at}>
+      {isName ? <KeyName text={text} charsMax={80} className="" /> : <LocalTimes text={text} />}
+    </Fragment>
+  ));
 }
