@@ -2,7 +2,7 @@ import { type ComingBack, lossWords, type MissingPart } from "#core/inspect/chan
 import { createRoutine } from "#core/inspect/changes/index.ts";
 import { someOf } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
-import { type PickGroup } from "./contract.ts";
+import type { PickGroup } from "./contract.ts";
 import { named, say } from "./phrase.ts";
 
 export const namesInside = (folder: string, names: readonly string[]): string[] =>

@@ -14,7 +14,7 @@ import {
 } from "#core/restore/new-servers/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
 import { type CheckResult, warning } from "./line.ts";
-import { type SnapshotFacts } from "./snapshot-facts.ts";
+import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { nodesLine, type Origin } from "./target-lines.ts";
 
 /** The reason of `node_ids` if no address of the cluster belongs to an agent of the datacenter. */
