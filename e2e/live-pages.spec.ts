@@ -23,7 +23,11 @@ test("open pages get changes through one stream for all tabs, and rarely poll", 
   // Requests from before the stream was open are repeated once.
   await page.clock.runFor(10_000);
   asked.length = 0;
-  await page.clock.runFor(35_000);
+  // In steps, so that the frame's question whether Snapkeep responds doesn't time out.
+  for (let second = 0; second < 35; second += 1) {
+    await page.clock.runFor(1_000);
+    await page.evaluate(() => fetch("/healthz").then(({ ok }) => ok));
+  }
   // Polling would cause thirty. One or two can have a reason, such as a changed cluster.
   expect(asked.length, asked.join(" ")).toBeLessThan(4);
 

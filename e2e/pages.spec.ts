@@ -215,7 +215,8 @@ async function askedAfterLoad(
     await page.evaluate(() => fetch("/healthz").then(({ ok }) => ok));
     expect(errors, "errors in the browser's console").toEqual([]);
     // The page of a datacenter asks for live checks, which rendering it must not start.
-    return paths.filter((one) => one.startsWith("/api/v1/") && !one.endsWith("/check"));
+    // On a slow host, the frame already asks whether Snapkeep still responds.
+    return paths.filter((one) => one.startsWith("/api/v1/") && !/\/(check|session)$/.test(one));
   } finally {
     await closeContextOf(page);
   }

@@ -159,8 +159,8 @@ test("only the user's input keeps a session from being idle, not the page's requ
   onSessions(`UPDATE Session SET updatedAt = ${longAgo}`);
   await Promise.all([tab.waitForResponse(/\/api\/v1\//), tab.clock.fastForward("02:00")]);
   expect(activeSessions()).toBe(0);
-  await Promise.all([tab.waitForResponse(/\/api\/v1\/session$/), tab.keyboard.press("Shift")]);
-  expect(activeSessions()).toBe(1);
+  await tab.keyboard.press("Shift");
+  await expect.poll(activeSessions).toBe(1);
 
   onSessions(`UPDATE Session SET expiresAt = ${longAgo}`);
   await tab.clock.fastForward("02:00");
