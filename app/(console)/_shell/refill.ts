@@ -43,6 +43,8 @@ async function fill(scope: Element, kept: readonly KeptField[]): Promise<KeptFie
     const field =
       value === null ? undefined : await waitFor(() => (isReady() ? find() : undefined), isInTime);
     if (field !== undefined && field.value !== value) {
+      // A list in a closed section shows no options, and the user has to see what to check.
+      field.element.closest("details")?.setAttribute("open", "");
       if (typeof value !== "string") field.element.click();
       else if (field.isText) type(field.element, value);
       else await choose(field.element, value);

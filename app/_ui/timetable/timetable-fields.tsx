@@ -4,6 +4,7 @@ import { useState } from "react";
 import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
 import { RepeatTimeFields } from "./repeat-time-fields.tsx";
 import { type Repeat, repeatOf, repeats, timeOf, withRepeat } from "./repeats.ts";
+import css from "./timetable.module.css";
 
 type Props = {
   value: Timetable;
@@ -26,6 +27,7 @@ export function TimetableFields({ value, onChange, choices }: Props) {
     <div className="stack" style={{ gap: 16 }}>
       <SegmentedControl<Repeat | "cron">
         aria-label="Repeat"
+        className={css.repeat}
         value={repeat ?? "cron"}
         onChange={(next) => (next === "cron" ? setCustom(true) : set(withRepeat(value.cron, next), false))}
         data={[

@@ -150,6 +150,8 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
         onChange={(next) => {
           setKind(next);
           setTyped({});
+          setTest("due");
+          save.reset();
         }}
         data={[
           { value: "folder", label: "Folder" },

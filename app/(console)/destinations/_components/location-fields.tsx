@@ -16,10 +16,10 @@ const fields: Record<DestinationKind, readonly Field[]> = {
   s3: [
     { name: "bucket", label: "Bucket", placeholder: "acme-consul" },
     { name: "region", label: "Region", placeholder: "us-east-1" },
-    { name: "endpoint", label: "Endpoint (leave empty for AWS)", placeholder: "https://s3.example.com" },
-    { name: "prefix", label: "Prefix", placeholder: "snapkeep/", rare: true },
     { name: "accessKeyId", label: "Access key", placeholder: "from the environment" },
     { name: "secretAccessKey", label: "Secret key", secret: true },
+    { name: "endpoint", label: "Endpoint (leave empty for AWS)", placeholder: "https://s3.example.com" },
+    { name: "prefix", label: "Prefix", placeholder: "snapkeep/", rare: true },
     { name: "sessionToken", label: "Session token (only for temporary keys)", secret: true, rare: true },
     { name: "kmsKeyId", label: "KMS key, optional", rare: true },
     caFile,

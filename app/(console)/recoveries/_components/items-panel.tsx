@@ -78,7 +78,7 @@ function Filters({ filters, chosen, onChoose }: FiltersProps) {
   );
 }
 
-function Items({ id, show, hasItems }: { id: string; show: Show | null; hasItems: boolean }) {
+export function Items({ id, show, hasItems }: { id: string; show: Show | null; hasItems: boolean }) {
   const query = useInfiniteQuery({
     ...partialRestoreItemsQuery(id, show ?? ""),
     // A page that was opened during the planning came with an empty list.

@@ -15,6 +15,10 @@ type TransferInput = {
   onSent: () => void;
 };
 
+/** Completes the reason of a rejection. Some of Snapkeep's reasons already say this. */
+export const withNothingStored = (reason: string): string =>
+  reason.includes("Nothing was stored.") ? reason : `${reason} Nothing was stored.`;
+
 /** After the last byte, Snapkeep may have stored the file although its response was lost. */
 const lostConnection = (isSent: boolean): string =>
   `The connection was lost before Snapkeep responded. ${isSent ? "Check the snapshot list to see whether the file was stored." : "Nothing was stored."}`;
@@ -60,7 +64,7 @@ async function readAnswer(request: XMLHttpRequest): Promise<TransferResult> {
   const said = text("detail") ?? text("message") ?? text("title");
   return {
     kind: "refused",
-    message: said === null ? proxyWords(request.status) : `${said} Nothing was stored.`,
+    message: said === null ? proxyWords(request.status) : withNothingStored(said),
     requestId: text("requestId") ?? request.getResponseHeader("x-request-id"),
   };
 }

@@ -4,7 +4,7 @@ import { ApiError, checkSession } from "#app/_client/api.ts";
 import { sessionEnded, stayWhile } from "#app/_client/session-end.ts";
 import { toast } from "#app/_ui/status/toast.ts";
 import { beginUpload } from "../actions.ts";
-import { sendFile, type TransferResult } from "./transfer.ts";
+import { sendFile, type TransferResult, withNothingStored } from "./transfer.ts";
 import { currentUploads, isUploadOpen, patchUpload, removeUpload, type UploadItem } from "./upload-store.ts";
 
 /** The origin of the archives, which the files don't contain, and a note for all of them. */
@@ -95,7 +95,7 @@ function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Prom
 function refusal(error: unknown): TransferResult {
   return {
     kind: "refused",
-    message: `${error instanceof Error ? error.message : String(error)} Nothing was stored.`,
+    message: withNothingStored(error instanceof Error ? error.message : String(error)),
     requestId: error instanceof ApiError && error.requestId !== "" ? error.requestId : null,
   };
 }

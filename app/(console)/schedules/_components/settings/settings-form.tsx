@@ -109,7 +109,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       {zone !== null && (
         <TimeZoneField
           value={zone}
-          description="It applies to the times below, and to the days that retention counts."
+          description="It applies to the times that you enter below, and to the days that retention counts."
           onChange={setTypedZone}
         />
       )}

@@ -1,0 +1,25 @@
+import { MantineProvider } from "@mantine/core";
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
+import { renderToString } from "react-dom/server";
+import { expect, it } from "vitest";
+import { partialRestoreItemsQuery } from "../queries.ts";
+import { Items } from "./items-panel.tsx";
+
+it.each([true, false])(
+  "an empty list from the planning only counts for a plan without items (items: %s)",
+  (hasItems) => {
+    const client = new QueryClient({ defaultOptions: { queries: { staleTime: Number.POSITIVE_INFINITY } } });
+    client.setQueryData(partialRestoreItemsQuery("v-1", "").queryKey, {
+      pages: [{ rows: [], nextCursor: null }],
+      pageParams: [null],
+    });
+    const html = renderToString(
+      <MantineProvider>
+        <QueryClientProvider client={client}>
+          <Items id="v-1" show={null} hasItems={hasItems} />
+        </QueryClientProvider>
+      </MantineProvider>,
+    );
+    expect(html.includes("The plan is empty")).toBe(!hasItems);
+  },
+);
