@@ -8,7 +8,11 @@ import { Items } from "./items-panel.tsx";
 it.each([true, false])(
   "an empty list from the planning only counts for a plan without items (items: %s)",
   (hasItems) => {
-    const client = new QueryClient({ defaultOptions: { queries: { staleTime: Number.POSITIVE_INFINITY } } });
+    const client = new QueryClient({
+      defaultOptions: {
+        queries: { queryFn: () => new Promise(() => undefined), staleTime: Number.POSITIVE_INFINITY },
+      },
+    });
     client.setQueryData(partialRestoreItemsQuery("v-1", "").queryKey, {
       pages: [{ rows: [], nextCursor: null }],
       pageParams: [null],
