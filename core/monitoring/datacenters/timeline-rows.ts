@@ -213,8 +213,10 @@ const partialWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
 };
 
 export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
-  const what = named(someOf(selectionNames(parseSelections(one)), namedMax));
+  const selected = selectionNames(parseSelections(one));
   const { applied, delete: deleted } = parseFacts(one).counts;
+  // A plan leaves alone what is already in place, and the counts don't say which selection that was.
+  const what = say(selected.length > 1 ? " from the selection " : ": ", named(someOf(selected, namedMax)));
   return row({
     id: one.id,
     kind: "partialRestore",
@@ -222,8 +224,8 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
     href: `/recoveries/${one.id}`,
     title:
       one.state === "applied" && deleted === 0
-        ? say(`${one.byName} restored ${countOf(applied, "record")}: `, what)
-        : say(`Partial restore by ${one.byName}: `, what),
+        ? say(`${one.byName} restored ${countOf(applied, "record")}`, what)
+        : say(`Partial restore by ${one.byName}`, what),
     detail: listed(partialWords[one.state] ?? "", one.reason),
   });
 }
