@@ -11,7 +11,7 @@ import { type Rule, type RuleResult, time } from "./verdict-rule.ts";
 function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
   const what = lossWords(loss.parts);
   const seenMs = all.nowMs - Date.parse(loss.firstSeenAt);
-  const others = all.live.losses.filter((one) => one !== loss && one.leads).length;
+  const others = all.live.losses.filter((one) => one !== loss);
   const actions = restoreActions(loss);
   return {
     label: `Lost ${what}`,
@@ -22,7 +22,9 @@ function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
         ? `The snapshot of ${time(loss.snapshot.takenAt, all)} has the ${what}.`
         : "The last snapshot that had the records was deleted or is damaged.",
       agentAdvice(loss),
-      others === 0 ? "" : `The timeline has ${countOf(others, "more loss", "more losses")}.`,
+      others.some(({ leads }) => leads)
+        ? `The timeline has ${countOf(others.length, "more loss", "more losses")}.`
+        : "",
     ),
     actions: actions.length > 0 ? actions : [intendedAction(loss)],
   };

@@ -148,6 +148,12 @@ it("ignores small losses, notices, and a saved alert whose cause has ended", () 
   );
 });
 
+it("counts the other losses as the timeline does", () => {
+  const all = live({ losses: [lossOf(keys), lossOf(policy), { ...lossOf(keys), leads: false }] });
+  expect(verdictOf(all).sentence).toContain("2 more losses");
+  expect(nowOf(all).detail).toContain("2 other losses");
+});
+
 it("offers the plan of a loss, and after it a full restore if nodes are lost", () => {
   const of = (...parts: MissingPart[]) => verdictOf(live({ losses: [lossOf(...parts)] }));
   expect(of(keys, policy).actions).toEqual([
