@@ -2,7 +2,14 @@ export { createCountStore, storedCounts } from "./count-store.ts";
 export { createGrowth, type Growth } from "./growth.ts";
 export { jumpOf, type SizeChange } from "./growth-rule.ts";
 export { createLossHolds } from "./losses/holds.ts";
-export { isLarge, isNews, isNotice, keptMs as lossKeptMs, type StoredLoss } from "./losses/loss.ts";
+export {
+  isLarge,
+  isNews,
+  isNotice,
+  keptMs as lossKeptMs,
+  originalPartsOf,
+  type StoredLoss,
+} from "./losses/loss.ts";
 export { countedAs, countedFolder } from "./losses/lost-counts.ts";
 export { createMarkOperations, markAsIntended } from "./losses/mark-operations.ts";
 export { createLossOperations } from "./losses/operations.ts";

@@ -1,9 +1,11 @@
+import { lossWords } from "#core/inspect/changes/contract.ts";
 import {
   isLarge,
   isNews,
   isNotice,
   lossKeptMs,
   missingWords,
+  originalPartsOf,
   type StoredLoss,
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -11,6 +13,7 @@ import { keyOf } from "#core/kernel/permission.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionContext, ConditionKind, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
+import { datacenterOf } from "./datacenter-outcomes.ts";
 
 /** After this time, an open loss was probably intended. It stays, without reminders or an effect on heartbeats. */
 export const lossUrgentMs = dayMs;
@@ -48,19 +51,29 @@ export const lossAlerts = (condition: "removal" | "loss"): Omit<ConditionKind, "
   },
 });
 
-export const afterLoss: OutcomeRule = async ({ key }, { ask }) => {
-  const loss = await ask.losses.ofAlert(key);
+export const afterLoss: OutcomeRule = async (alert, known) => {
+  const loss = await known.ask.losses.ofAlert(alert.key);
   // It was forgotten after 30 days, and its records may still be missing.
   if (loss === null) return { why: null };
   if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.` };
-  if (loss.endedAt !== null) return { why: "The records are back." };
-  const why = isNotice(loss.currentLevel)
-    ? "The rest of this loss needs no alert"
-    : "This alert closes after three days";
-  return { why: `${why}, but ${loss.datacenter} still lacks ${missingWords(loss)}. ${holdWords(loss)}` };
+  // The title has shrunk with each record that came back. The resolution and the evidence are about all of them.
+  const [dc, original] = [datacenterOf(alert, known), originalPartsOf(loss)];
+  const hasShrunk = dc !== undefined && original !== loss.parts;
+  return {
+    why: endWords(loss),
+    ...(hasShrunk && { title: `${nameOf(dc)} has lost ${lossWords(original)}.` }),
+  };
 };
 
 type AlertedLoss = StoredLoss & { isRestorable: boolean };
+
+function endWords(loss: AlertedLoss): string {
+  if (loss.endedAt !== null) return "The records are back.";
+  const why = isNotice(loss.currentLevel)
+    ? "The rest of this loss needs no alert"
+    : "This alert closes after three days";
+  return `${why}, but ${loss.datacenter} still lacks ${missingWords(loss)}. ${holdWords(loss)}`;
+}
 
 function holdWords({ snapshotAt, isRestorable, level, grewAt }: AlertedLoss): string {
   if (snapshotAt === null || !isRestorable)

@@ -79,10 +79,10 @@ export async function noteAlerts(
     else if (outcome !== "works" && "stays" in outcome)
       open.push({ ...(await update(alert, outcome.stays)), sends: "nothing" });
     else {
-      const why = outcome === "works" ? alert.detail : outcome.why;
-      const row = await store.updateAlert(alert.id, { endedAt: now, detail: why ?? alert.detail }, tx);
+      const { why, title = alert.title } = outcome === "works" ? { why: alert.detail } : outcome;
+      const row = await store.updateAlert(alert.id, { endedAt: now, title, detail: why ?? alert.detail }, tx);
       if (why === null) continue;
-      log.info({ alarm: alert.key }, `resolved: ${alert.title}`);
+      log.info({ alarm: alert.key }, `resolved: ${title}`);
       ended.push(outcome === "works" ? { ...row, detail: worksText } : row);
     }
   }

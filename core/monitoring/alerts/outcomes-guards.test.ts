@@ -116,7 +116,7 @@ const lossRow = (loss: object): Row => ({
   }),
   ends: {
     "the records are back": [
-      asked("losses", { ofAlert: gives({ markedBy: null, endedAt: new Date(nowMs) }) }),
+      asked("losses", { ofAlert: gives({ markedBy: null, endedAt: new Date(nowMs), originalParts: null }) }),
       "are back",
     ],
     "it is marked": [asked("losses", { ofAlert: gives({ markedBy: "ada" }) }), "ada marked"],

@@ -54,6 +54,21 @@ it("is as severe as what is still missing, and keeps its size and its snapshot",
   expect(await usual()).toMatchObject(critical);
 });
 
+it("names the whole loss in the resolution if the records came back in steps", async () => {
+  const usual = await channel("usual");
+  await remove("payments/limits/");
+  await checkTwice();
+  await usual();
+  await fill("payments/limits/", 5);
+  await check();
+  expect(await usual()).toEqual([]);
+  await fill("payments/limits/", 20);
+  await check();
+  expect(await usual()).toMatchObject([
+    { type: "alarm.resolved", title: expect.stringContaining("20 keys") },
+  ]);
+});
+
 it("closes the incident when only young keys are missing, and sends the next deletion", async () => {
   const usual = await channel("usual");
   await fill("payments/limits/preview/", 15);
