@@ -12,3 +12,12 @@ export function unquoted(text: string): string {
 export function tidyAddress(text: string): string {
   return unquoted(text).replace(/^[a-z][a-z0-9+.-]*:\/\//i, (scheme) => scheme.toLowerCase());
 }
+
+/** Repairs PEM that was copied with the indentation of a YAML file, or has lost its line breaks. Valid PEM stays as it is. */
+export function tidyPem(text: string): string {
+  return text.replace(
+    /(-----BEGIN [A-Z ]+-----)([A-Za-z0-9+/=\s]+)(-----END [A-Z ]+-----)/g,
+    (block, begin: string, body: string, end: string) =>
+      body.endsWith("\n") ? block : `\n${begin}\n${body.trim().replace(/\s+/g, "\n")}\n${end}\n`,
+  );
+}

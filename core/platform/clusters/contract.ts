@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { consulToken } from "#core/kernel/consul-token.ts";
-import { tidyAddress } from "#core/kernel/typed-text.ts";
+import { tidyAddress, tidyPem } from "#core/kernel/typed-text.ts";
 import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
 
 export * from "./names.ts";
@@ -13,7 +13,10 @@ export const consulAddressSchema = z
   .max(300)
   .regex(/^\S+$/, "Enter an address, e.g. 10.0.3.11:8500 or https://consul.example.com:8501");
 
-const pem = z.string().max(64 * 1024, "The certificate file must be 64 KB or smaller");
+const pem = z
+  .string()
+  .max(64 * 1024, "The certificate file must be 64 KB or smaller")
+  .overwrite(tidyPem);
 
 export const clusterInput = z.object({
   name: z
