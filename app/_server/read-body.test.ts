@@ -35,6 +35,11 @@ describe("the body of a request", () => {
     expect(await readBody(textBody(""))).toEqual({});
   });
 
+  it("is no internal error if the caller hangs up", async () => {
+    const body = new ReadableStream({ pull: (controller) => controller.error(new Error("aborted")) });
+    await expect(readBody({ headers: new Headers(), body })).rejects.toMatchObject({ code: "invalid_input" });
+  });
+
   it.each(["[]", "null", '"text"', "{", "1"])("%s is refused, and not repeated", async (text) => {
     await expect(readBody(textBody(text))).rejects.toMatchObject({
       code: "invalid_input",

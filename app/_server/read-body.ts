@@ -22,7 +22,9 @@ async function readText(body: Request["body"]): Promise<string> {
   let bytes = 0;
   const reader = body.getReader();
   for (;;) {
-    const { done, value } = await reader.read();
+    const { done, value } = await reader.read().catch(() => {
+      throw cutShort();
+    });
     if (done) return new TextDecoder().decode(Buffer.concat(pieces));
     bytes += value.length;
     // Not cancelled, because that would close the connection before the response is sent.
@@ -43,3 +45,6 @@ const tooLarge = () =>
   new AppError({ code: "too_large", userMessage: "The request body is larger than 256 KB." });
 const notAnObject = () =>
   new AppError({ code: "invalid_input", userMessage: "The request body must be a JSON object." });
+/** A browser hangs up when its user leaves the page, which is no fault of Snapkeep. */
+const cutShort = () =>
+  new AppError({ code: "invalid_input", userMessage: "The request body is incomplete." });
