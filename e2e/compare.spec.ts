@@ -196,6 +196,20 @@ test("a snapshot of the live cluster is taken for the comparison and not stored"
   expect(storedAfter.total).toBe(storedBefore.total);
 });
 
+test("the full diff of a preflight goes from the live cluster to the snapshot, and can be swapped", async ({
+  page,
+}) => {
+  await page.goto(`/restores/new?snapshot=${a}`);
+  await page.getByRole("link", { name: "Open full diff" }).click();
+  await expect(page.getByRole("button", { name: /^A dc1/ })).toContainText("Live cluster");
+  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
+  const restore = page.getByRole("button", { name: "Restore what differs…" });
+  await expect(restore).toHaveCount(0);
+  await page.getByRole("button", { name: "Swap A and B" }).click();
+  await expect(page.getByRole("button", { name: /^B dc1/ })).toContainText("Live cluster");
+  await expect(restore).toBeVisible();
+});
+
 test("the export is JSON of the same differences, without a secret in it", async ({ page }) => {
   await openPair(page);
   const [download] = await Promise.all([

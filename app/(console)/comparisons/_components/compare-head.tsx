@@ -38,15 +38,17 @@ function Actions({ state }: { state: ComparisonState }) {
       >
         Export diff
       </GuardedButton>
-      <GuardedButton
-        permission="restore.run"
-        {...(a.side === null ? {} : { scopes: [a.side] })}
-        reason={restorable ? null : "Snapshot A can't be restored"}
-        leftSection={<IconRestore aria-hidden />}
-        href={`/restores/new?snapshot=${encodeURIComponent(a.side?.snapshotId ?? "")}`}
-      >
-        Restore A…
-      </GuardedButton>
+      {a.side !== null && a.side.snapshotId !== null && (
+        <GuardedButton
+          permission="restore.run"
+          scopes={[a.side]}
+          reason={restorable ? null : "Snapshot A can't be restored"}
+          leftSection={<IconRestore aria-hidden />}
+          href={`/restores/new?snapshot=${encodeURIComponent(a.side.snapshotId)}`}
+        >
+          Restore A…
+        </GuardedButton>
+      )}
     </>
   );
 }

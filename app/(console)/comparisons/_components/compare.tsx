@@ -25,7 +25,10 @@ export function Compare() {
   const change = useCallback<ChangeParams>((next, how = "replace") => setParams(next, how), [setParams]);
   const setId = useCallback((id: string) => change({ id }), [change]);
   const state = useComparison(params, setId);
-  const pick = (a: string | null, b: string | null) => change(pairOf(a, b), "push");
+  // Only a preflight has the live cluster as A. A new comparison has it as B.
+  const shown = state.a.side?.snapshotId === null ? pairOf(live, params.a) : params;
+  const pick = (a: string | null, b: string | null) =>
+    change(a === live ? pairOf(b, a) : pairOf(a, b), "push");
   const datacenter = state.a.side?.datacenter ?? state.b.side?.datacenter ?? "";
   return (
     <>
@@ -33,7 +36,7 @@ export function Compare() {
         items={[{ label: "Snapshots", href: "/snapshots" }, { label: `Compare ${datacenter}`.trim() }]}
       />
       <CompareHead state={state} />
-      <SideCards params={params} state={state} onPick={pick} />
+      <SideCards params={shown} state={state} onPick={pick} />
       {params.a === null || params.b === null ? (
         <OtherSide a={params.a} b={params.b} known={state.a.side ?? state.b.side} onPick={pick} />
       ) : (

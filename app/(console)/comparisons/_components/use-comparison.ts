@@ -61,6 +61,11 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
     if (expired) retry();
   });
 
+  // A preflight compares the other way round: from the live cluster to the snapshot in the URL.
+  if (comparison?.a.snapshotId === null) {
+    const b = { side: sideOf(detailA, comparison.b), dc: datacenterOf(detailA.data), error: detailA.error };
+    return { a: { side: comparison.a, dc: null, error: null }, b, comparison, error: null, retry };
+  }
   return {
     a: { side: sideOf(detailA, comparison?.a), dc: datacenterOf(detailA.data), error: detailA.error },
     b: {

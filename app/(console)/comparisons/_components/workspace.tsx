@@ -67,9 +67,11 @@ function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
           comparison={comparison}
           kind={kind}
           actions={
-            <Button size="xs" aria-expanded={isRestoring} onClick={() => setRestoring(!isRestoring)}>
-              Restore what differs…
-            </Button>
+            comparison.a.snapshotId !== null && (
+              <Button size="xs" aria-expanded={isRestoring} onClick={() => setRestoring(!isRestoring)}>
+                Restore what differs…
+              </Button>
+            )
           }
           list={list}
           rows={rows}
