@@ -1,3 +1,4 @@
+import type { Inspection } from "#core/engine/archive/index.ts";
 import type { Prisma, Snapshot } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -89,12 +90,27 @@ export function createSnapshotStore(db: Database) {
         select: { archiveBytes: true, durationMs: true },
       }),
 
-    /** The archive before `takenAt` of the same datacenter, for the change in size. */
+    /** The archive before `takenAt` of the same datacenter. */
     previous: (clusterId: string | null, datacenter: string | null, takenAt: Date, tx: Tx = prisma) =>
       tx.snapshot.findFirst({
         where: { clusterId, datacenter, ...kept, takenAt: { lt: takenAt } },
         orderBy: newestFirst,
-        select: { archiveBytes: true },
+        select: { archiveBytes: true, leaderName: true },
+      }),
+
+    /** Adds a server's name to the snapshots that it has led. Its raft ID decides, because addresses are used again. */
+    nameLeader: (
+      dc: Pick<SnapshotRecord, "clusterId" | "datacenter">,
+      { id, address, node }: Inspection["servers"][number],
+    ) =>
+      prisma.snapshot.updateMany({
+        where: {
+          ...dc,
+          leader: address,
+          leaderName: null,
+          metaJson: { contains: `"ID":"${id}","Address":"${address}"` },
+        },
+        data: { leaderName: node },
       }),
 
     /** The times of the latest snapshots taken with this API token, newest first. Failed ones don't count. */

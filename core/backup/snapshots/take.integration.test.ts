@@ -10,6 +10,7 @@ import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { exchangeRaw } from "#testing/faults/raw-exchange.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { SnapshotDetail } from "./contract.ts";
 
@@ -228,4 +229,20 @@ describe("a secret", () => {
       expect(statSync(path.join(snapkeep.dataFolder, name)).mode & 0o077, name).toBe(0);
     }
   });
+});
+
+it("names the leader of older snapshots, but not another server that had the same address", async () => {
+  const take = () => snapkeep.take({ datacenter: "dc2" });
+  const ask = (sql: string, ...values: unknown[]) => askRecords(snapkeep.dataFolder, sql, ...values);
+  const [replaced, same] = [await take(), await take()];
+  await ask('UPDATE "Snapshot" SET "leaderName" = NULL');
+  await ask(
+    `UPDATE "Snapshot" SET "metaJson" = replace("metaJson", ?, 'another') WHERE "id" = ?`,
+    replaced.meta?.servers[0]?.id,
+    replaced.id,
+  );
+  await take();
+  const nameIn = ({ id }: SnapshotDetail) => ask('SELECT "leaderName" FROM "Snapshot" WHERE "id" = ?', id);
+  expect(await nameIn(same)).toEqual([{ leaderName: "dc2-server-1" }]);
+  expect(await nameIn(replaced)).toEqual([{ leaderName: null }]);
 });

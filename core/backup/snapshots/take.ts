@@ -9,6 +9,7 @@ import type { TakeInput } from "./contract.ts";
 import type { Delivery } from "./delivery.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { startHeartbeat } from "./heartbeat.ts";
+import { nameEarlierLeaders } from "./leader-names.ts";
 import type { Outcomes } from "./outcomes.ts";
 import type { SnapshotRecord } from "./store.ts";
 import { commitOrRemove, type OnOutline } from "./store-archive.ts";
@@ -96,6 +97,9 @@ async function keepSnapshot(
   progress.enter("storing");
   const facts = toAnswerFacts(await around, { inspection, transfer }, elapsedMs());
   await commitOrRemove(deps.deletion, row.id, writer);
+  await nameEarlierLeaders(deps.store, row, inspection?.servers ?? []).catch((error: unknown) =>
+    deps.log.warn({ err: error }, "leaders of earlier snapshots could not be named"),
+  );
   return deps.outcomes.kept(answered, { report, facts, subject });
 }
 

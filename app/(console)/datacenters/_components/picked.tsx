@@ -12,8 +12,6 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { serverName } from "#core/platform/clusters/names.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { pickQuery } from "../queries.ts";
 import { looks } from "./action-button.tsx";
@@ -22,7 +20,6 @@ import { RestoreChoices } from "./restore-choices.tsx";
 import split from "./split.module.css";
 
 type Props = {
-  health: DatacenterHealth;
   dc: Datacenter;
   id: string;
   url: DatacenterUrl;
@@ -34,7 +31,7 @@ type Props = {
 };
 
 /** What a restore of the picked snapshot would do. */
-export function Picked({ health, dc, id, url, focus, onKeep, onSteps }: Props) {
+export function Picked({ dc, id, url, focus, onKeep, onSteps }: Props) {
   const times = useTimes();
   const { data, error, isPlaceholderData } = useQuery(pickQuery(dc, id, url));
   const row = data?.snapshot;
@@ -56,7 +53,7 @@ export function Picked({ health, dc, id, url, focus, onKeep, onSteps }: Props) {
       {error === null && data === undefined && <SkeletonList rows={6} height={36} />}
       {data !== undefined && (
         <>
-          <About row={data.snapshot} health={health} />
+          <About row={data.snapshot} />
           <RestoreChoices
             key={`${data.snapshot.id} ${url.key} ${url.row}`}
             picked={data}
@@ -70,12 +67,12 @@ export function Picked({ health, dc, id, url, focus, onKeep, onSteps }: Props) {
   );
 }
 
-function About({ row, health }: { row: SnapshotRow; health: DatacenterHealth }) {
+function About({ row }: { row: SnapshotRow }) {
   const facts = [
     formatBytes(row.archiveBytes),
     ...(row.mode === "consistent" || row.mode === "stale" ? [`${row.mode} mode`] : []),
     ...(row.isFoundCopy ? ["mode unknown"] : []),
-    ...(row.leader === null ? [] : [`leader ${row.leaderName ?? serverName(health, row.leader)}`]),
+    ...(row.leader === null ? [] : [`leader ${row.leaderName ?? row.leader}`]),
     ...(row.knownLeader === false ? ["no known leader"] : []),
     ...(row.lastContactMs === null ? [] : [`last contact ${formatDuration(row.lastContactMs)}`]),
   ];

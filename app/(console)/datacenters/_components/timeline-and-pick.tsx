@@ -39,7 +39,6 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
         <div ref={side} className={css.sticky}>
           {pickedId !== null && (
             <Picked
-              health={page.health}
               dc={dc}
               id={pickedId}
               url={url}
