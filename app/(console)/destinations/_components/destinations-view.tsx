@@ -7,6 +7,7 @@ import { useCan } from "#app/_client/use-viewer.ts";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
+import { WrittenAt } from "#app/_ui/text/local-times.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { testDestination } from "../actions.ts";
@@ -47,10 +48,10 @@ export function DestinationsView() {
         ]}
       >
         {(found) => (
-          <>
+          <WrittenAt value={coverage.dataUpdatedAt}>
             <LossAnswer answer={found.answer} dialog={dialog} mayManage={mayManage} />
             <LossPanel coverage={found} />
-          </>
+          </WrittenAt>
         )}
       </ListFrame>
       {mayManage && <DestinationsPanel dialog={dialog} test={test} />}

@@ -4,8 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
-import { LocalTimes, WrittenAt } from "#app/_ui/text/local-times.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import type { HostLoss } from "#core/backup/destinations/contract.ts";
 import { retryCopies } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
@@ -16,14 +15,11 @@ type Props = { answer: HostLoss; dialog: Dialog<OpenDestinationDialog>; mayManag
 
 /** Says in a sentence what would be lost with this host, and offers the best fix. */
 export function LossAnswer({ answer, dialog, mayManage }: Props) {
-  const { now } = useTimes();
   const { tone, title, detail, help } = answer;
   const action = help !== null && mayManage ? <HelpButton help={help} dialog={dialog} /> : undefined;
   return (
     <AnswerPanel tone={tone} title={title} action={action}>
-      <WrittenAt value={now}>
-        <LocalTimes text={detail} />
-      </WrittenAt>
+      <LocalTimes text={detail} />
     </AnswerPanel>
   );
 }
