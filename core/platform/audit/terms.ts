@@ -16,10 +16,14 @@ const nameWordsMax = 6;
 
 /**
  * Divides a text at its spaces into terms that must all match: the longest runs of words that name actions or clusters,
- * and the phrases between them. So `ada downloaded prod` has three terms, and `pay/token/key` has one.
+ * and the phrases between them. So `ada downloaded prod` has three terms, and `pay/token/key` has one. The "who" of
+ * a question is no term: an empty result would read as "nobody".
  */
 export function toTerms(q: string, names: Names): Term[] {
-  const parts = q.split(/\s+/).filter((part) => wordsOf(part).length > 0);
+  const parts = q
+    .replace(/^\s*who\s+(?=\S)/i, "")
+    .split(/\s+/)
+    .filter((part) => wordsOf(part).length > 0);
   const keysOf = createKeysOf(names);
   const terms: Term[] = [];
   for (let from = 0; from < parts.length; ) {
@@ -51,7 +55,7 @@ function createKeysOf({ actions, clusters }: Names) {
       word === known || word === `${known}s` || (isOpen && at === words.length - 1 && known.startsWith(word));
     const isMeant = (action: string) =>
       words.every((word, at) => vocabularyOf(action).some((known) => fits(known, word, at)));
-    const phrase = ` ${words.join(" ")}${isOpen ? "" : " "}`;
+    const phrase = ` ${wordsOf(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
     return [
       ...(words.every((word) => smallWords.has(word)) ? [] : actions.filter(isMeant).map(actionKey)),
       ...named.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ id }) => clusterKey(id)),
@@ -84,6 +88,8 @@ function vocabularyOf(action: string): string[] {
     const parts = sentenceOf(entry).filter(({ kind, text }) => kind === "words" && text !== entry.target);
     return [wordingOf(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
   });
+  // An archive has all secrets of its datacenter.
+  if (action === "snapshot.download") texts.push("secret");
   const words = [...new Set(wordsOf([action, ...texts].join(" ")))];
   vocabularies.set(action, words);
   return words;
