@@ -16,7 +16,7 @@ export {
   settleKeyFile,
 } from "./key-file.ts";
 export { markOf, markOfKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
-export { openFault } from "./open-fault.ts";
+export { fullDiskFault, openFault } from "./open-fault.ts";
 export { operation } from "./operation.ts";
 export type { Source } from "./postgresql/connect.ts";
 export { type Contents, readContents } from "./postgresql/contents.ts";

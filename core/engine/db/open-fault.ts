@@ -1,6 +1,6 @@
 import { statfsSync, statSync } from "node:fs";
 import path from "node:path";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { userName } from "#core/kernel/owner.ts";
 
 /** SQLite's error code from the driver: `SQLITE_BUSY`, `SQLITE_IOERR_WRITE`. */
@@ -27,6 +27,13 @@ export function openFault(file: string, cause: unknown): AppError {
     userMessage: `Can't open ${file}: ${wordsOf(cause)}.${ownerWords(file)}`,
     cause,
   });
+}
+
+/** Explains a statement that has failed on a full disk; null for other errors. Prisma only keeps SQLite's words. */
+export function fullDiskFault(cause: unknown): AppError | null {
+  if (isAppError(cause) || !wordsOf(cause).includes("database or disk is full")) return null;
+  const userMessage = "The disk of Snapkeep's database is full. Free up space, then try again.";
+  return new AppError({ code: "storage_full", userMessage, cause });
 }
 
 /** SQLite reports some of these as disk errors, for example if its log can't grow. */
