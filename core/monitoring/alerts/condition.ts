@@ -107,7 +107,7 @@ export type AlertFinding = Where & ({ said: Said } | { said: "as before" });
 export type Outcome =
   | "works"
   | { why: string | null; title?: string }
-  | { stays: Partial<Pick<Said, "severity" | "title" | "detail">> };
+  | { stays: Partial<Pick<OpenAlert, "severity" | "title" | "detail" | "actionJson">> };
 export type OpenAlert = Scope &
   Pick<Said, "severity" | "title" | "detail"> & { key: string; since: Date; actionJson: string | null };
 export type OutcomeRule = (alert: OpenAlert, known: ConditionContext) => Outcome | Promise<Outcome>;

@@ -1,6 +1,7 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
-import { nameOf } from "./condition-words.ts";
+import { link, nameOf } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
@@ -28,7 +29,9 @@ export const once = (isSeen: (facts: DatacenterStatus) => boolean, detail: strin
 export const afterOutage = (past: string): OutcomeRule =>
   inDatacenter(async (facts, { severity, since }, { ask, nowMs }) => {
     const { health, removal } = facts;
-    const stays = (detail: string) => ({ stays: { title: `${nameOf(facts)} ${past}.`, detail } });
+    // The remedy for the outage, such as a stale snapshot, no longer fits.
+    const actionJson = JSON.stringify(link("Open", datacenterHref(facts)));
+    const stays = (detail: string) => ({ stays: { title: `${nameOf(facts)} ${past}.`, detail, actionJson } });
     if (health.state === "unreachable") return stays("Now none of its servers responds.");
     if (health.state === "no_leader") return stays("Servers respond again, but they have no leader.");
     if (health.tokenProblem !== undefined)

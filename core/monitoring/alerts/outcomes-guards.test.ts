@@ -335,6 +335,11 @@ describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name,
   },
 );
 
+it("an outage that stays open after the leader is back no longer suggests a stale snapshot", async () => {
+  const outcome = await outcomeOf(await raise("no-leader", leaderless), knownWith(rejected));
+  expect(outcome).toMatchObject({ stays: { actionJson: expect.stringContaining('"label":"Open"') } });
+});
+
 it.each<[string, Change]>([
   ["a daily snapshot that takes ten minutes when the clocks change", { facts: good(25.17) }],
   ["an hourly snapshot with an objective of an hour", { facts: { ...good(1.05), objectiveMinutes: 60 } }],
