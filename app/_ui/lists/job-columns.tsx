@@ -34,7 +34,7 @@ function Start({ at, href, name }: { at: string; href: string; name: string }) {
         <Time at={at} />
       </Link>
       {"\u2002"}
-      <Ago at={at} className="t3" />
+      <Ago at={at} className="t3 nowrap" />
     </>
   );
 }

@@ -14,10 +14,9 @@ export function Pager({ page, shownRows, onPage }: Props) {
   const [newer, older] = [newerPage(page), olderPage(page)];
   return (
     <PanelFooter>
-      <span className="tn" role="status">
+      <span className="tn grow" role="status">
         {pageWords(page, shownRows)}
       </span>
-      <span className="grow" />
       <nav aria-label="Pages" className="row">
         <ActionIcon
           size="xs"

@@ -38,6 +38,11 @@ export function RestoreList(props: Props) {
   );
 }
 
+/** The footer sticks to the end of a side pane, which can be below the screen. */
+function reveal(footer: HTMLElement | null): void {
+  footer?.scrollIntoView({ block: "nearest" });
+}
+
 function Choices({
   comparison: { id, a, b },
   target,
@@ -68,7 +73,7 @@ function Choices({
       ))}
       <p className={css.note}>{note}</p>
       {groups.length > 0 && (
-        <div className={css.footer}>
+        <div ref={reveal} className={css.footer}>
           <p className="fs12 t2">
             What you don't select stays as it is. You see a plan first, and can undo it.
           </p>

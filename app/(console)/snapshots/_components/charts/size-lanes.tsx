@@ -19,7 +19,8 @@ import type { Lane, Span } from "./lanes.ts";
 const plotHeight = 64;
 /** Shared by up to three lanes. */
 const lanesHeight = 45;
-const tickWidth = 88;
+/** Fits `27 Dec 12:00 CEST`. */
+const tickWidth = 124;
 const top = 3;
 const left = 84;
 const right = 132;
