@@ -11,7 +11,7 @@ const markedTime = new RegExp(
   String.raw`(?:(?<=${lead})|(?<=^| )(?=${weekdays.join("|")}))(?:(\d{4}-\d\d-\d\d) |(?:(${weekdays.join("|")}) )?${date})?${clock} UTC(?=[.,:;)]?(?:$| ))`,
   "g",
 );
-const bareTime = new RegExp(String.raw`${lead}(?:${date})?${clock}(?=[.,]?(?:$| (?!UTC)))`, "g");
+const bareTime = new RegExp(`${lead}(?:${date})?${clock}(?=[.,]?(?:$| (?!UTC)))`, "g");
 
 /** Adds the zone where the server leaves it out. Not for what users wrote, whose zone is unknown. */
 export const markUtc = (text: string): string => text.replace(bareTime, "$& UTC");
