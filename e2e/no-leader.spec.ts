@@ -102,7 +102,7 @@ test("a restored datacenter that loses its leader turns the page of its restore 
     await expect(result.getByRole("heading", { name: "dc1 has no leader" })).toBeVisible();
     await expect(result).toContainText(/dc1 has been down since \d\d:/);
     await other?.restart();
-    await expect(result).toContainText(/dc1 was down from \S+ to \S+ \(/);
+    await expect(result).toContainText(/dc1 was down from .+ UTC to .+ UTC \(/);
     await expect(result.getByRole("heading", { name: /^dc1 was restored to/ })).toBeVisible();
   } finally {
     await context.close();
