@@ -49,7 +49,7 @@ it.each<[TicketKind, string, string, UserCaller]>([
   ["upload", "forbidden", "has another datacenter now", elsewhere],
 ])("a link for one %s gets %s if its user %s", async (kind, outcome, _, caller) => {
   const tickets = createTicketService({ ...fixture.services, store: createAccessStore(fixture.db) });
-  const comparisons = { ...fixture.services.comparisons, get: () => comparison };
+  const comparisons = { ...fixture.services.comparisons, get: () => comparison, open: async () => undefined };
   const streams = createStreams({ ...fixture.services, tickets, comparisons });
   const context = kind === "upload" ? upload : { format: "csv" };
   const { text } = await tickets.issue(

@@ -198,10 +198,10 @@ export function createStreams(deps: {
       const target = { id: objectId, label: objectId, scopes: await scopesOf("export", objectId) };
       const about = subject("snapshot.exportDifferences", caller, request, target, correlationId);
       const { a, b, summary } = await stillTo(about, async () => {
-        await comparisons.open(objectId);
         const found = comparisons.get(objectId);
         assertStill(caller, "snapshot.read", [found.a, found.b]);
-        return found;
+        await comparisons.open(objectId);
+        return comparisons.get(objectId);
       });
       return {
         contentType: "application/json; charset=utf-8",
