@@ -99,7 +99,7 @@ describe("the preflight in words", () => {
   it("offers a solution", () => {
     expect(lineAct(line("token", "warning"))).toBe("check-token");
     expect(lineAct(line("target", "block"))).toBe("run-again");
-    expect(lineAct(line("drill", "warning"))).toBe("drill");
+    expect(lineAct(line("drill", "warning"))).toBeNull();
     expect(lineAct(line("age", "warning"))).toBeNull();
     expect(lineAct(line("token", "pass"))).toBeNull();
   });
