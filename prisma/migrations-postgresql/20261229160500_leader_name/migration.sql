@@ -1,2 +1,2 @@
 -- AlterTable
-ALTER TABLE "Snapshot" ADD COLUMN "leaderName" TEXT;
+ALTER TABLE "Snapshot" ADD COLUMN "leaderName" TEXT COLLATE "C";
