@@ -3,28 +3,16 @@ import { nodeFlags } from "../../testing/node-flags.mjs";
 import { ensureBuilt } from "../build.mjs";
 import { keepOtherDrivers } from "../package/other-drivers.mjs";
 import { ensurePackages } from "./bootstrap.mjs";
+import { runCheckCommands } from "./check-commands.mjs";
 import { codeFolders, inRepo, repoRoot } from "./paths.mjs";
-import { runNode } from "./run.mjs";
 import { say } from "./say.mjs";
 import { failedOnce, judgeRun, passedOnce, readPlaywrightReport, readVitestReport } from "./test-reports.mjs";
 import { runTestRunner } from "./test-runner.mjs";
 import { playwrightTimes, vitestTimes } from "./test-times.mjs";
-import { bothEnds, lastLines } from "./text.mjs";
+import { lastLines } from "./text.mjs";
 
 const tool = (...parts) => inRepo("node_modules", ...parts);
 const resultFolder = inRepo("test-results");
-
-/** Runs commands one after another until one fails. */
-async function runChecks(name, commands, environment, step) {
-  for (const { args, env } of commands) {
-    const { code, output } = await runNode(args, {
-      env: { ...environment, ...env },
-      onLine: (line) => line.trim() !== "" && step.detail(line),
-    });
-    if (code !== 0) return failedOnce(name, bothEnds(output, 60, 60));
-  }
-  return passedOnce();
-}
 
 function readReport(file) {
   try {
@@ -96,7 +84,11 @@ async function runBrowserTests(name, { environment, filters }, step) {
 
 /** A check of the sources, which counts as one test. */
 function sourceCheck(id, name, commands, after = []) {
-  const run = (_, { environment }, step) => runChecks(name, commands, environment, step);
+  const run = (_, { environment }, step) =>
+    runCheckCommands(name, commands, {
+      env: environment,
+      onLine: (line) => line.trim() !== "" && step.detail(line),
+    });
   return { id, name, after, run };
 }
 
@@ -105,7 +97,7 @@ const vitest =
   (...projects) =>
   (name, context, step) =>
     runVitest(name, projects, context, step);
-const checkMigrations = (database) => [{ args: [inRepo("scripts/migration.mjs"), "--check", database] }];
+const checkMigrations = (database) => [[inRepo("scripts/migration.mjs"), "--check", database]];
 /** `S3_TEST_ENDPOINT` names a server that runs already. */
 const s3 = process.env.S3_TEST_ENDPOINT ? [] : ["s3"];
 
@@ -114,6 +106,8 @@ const biome = [tool("@biomejs/biome/bin/biome"), "ci", "--colors=off", "--diagno
  * The native compiler reports the same errors with a sixth of the work, especially with a single thread on two cores.
  */
 const tsc = [tool("typescript-native/bin/tsc"), "--noEmit", "--singleThreaded"];
+/** knip exits right after its busiest work, and Node can deadlock if V8 is still optimizing in the background then. */
+const knip = ["--no-concurrent-recompilation", tool("knip/bin/knip.js"), "--no-progress"];
 
 /**
  * All checks of `npm test` in their order: first those that others wait for, and last those that can run at the same
@@ -147,14 +141,12 @@ export const checks = [
   { id: "unit", name: "unit", after: ["packages"], run: vitest("unit") },
   // tsc needs the generated types of the routes.
   sourceCheck("types", "types", [
-    { args: [tool("next/dist/bin/next"), "typegen"] },
-    { args: tsc },
-    { args: [...tsc, "--project", "scripts"] },
+    [tool("next/dist/bin/next"), "typegen"],
+    tsc,
+    [...tsc, "--project", "scripts"],
   ]),
-  sourceCheck("lint", "format and lint", [{ args: biome }]),
-  sourceCheck("architecture", "architecture", [
-    { args: [inRepo("scripts/architecture.mjs"), ...codeFolders] },
-  ]),
+  sourceCheck("lint", "format and lint", [biome]),
+  sourceCheck("architecture", "architecture", [[inRepo("scripts/architecture.mjs"), ...codeFolders]]),
   {
     id: "wording",
     name: "plain words",
@@ -162,7 +154,7 @@ export const checks = [
     // Loaded later, because it needs TypeScript, which a new clone doesn't have yet.
     run: async (name) => (await import("./plain-words.mjs")).checkWords(name),
   },
-  sourceCheck("dead-code", "dead code", [{ args: [tool("knip/bin/knip.js"), "--no-progress"] }]),
+  sourceCheck("dead-code", "dead code", [knip]),
   sourceCheck("migrations", "SQLite migrations", checkMigrations("sqlite"), ["packages"]),
   {
     ...sourceCheck("postgresql-migrations", "PostgreSQL migrations", checkMigrations("postgresql"), [
