@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -8,6 +9,7 @@ import { callConsul } from "#testing/consul-http.ts";
 import { createLookingToken, quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { readPage } from "#testing/manual.ts";
 import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
 
@@ -136,11 +138,21 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
     );
   });
 
-  it("still blocks an archive with a changed byte", async () => {
+  it.each([
+    ["with a changed byte", false],
+    ["that is known to be corrupt, although it matches its checksum", true],
+  ])("still blocks an archive %s", async (_, isKnown) => {
     const { id: snapshotId } = await snapkeep.take({ ...dc, token: tokens.management });
     const bytes = readFileSync(snapkeep.archivePath(snapshotId));
     bytes.writeUInt8(bytes.readUInt8(200) ^ 1, 200);
     writeFileSync(snapkeep.archivePath(snapshotId), bytes);
+    if (isKnown)
+      await askRecords(
+        snapkeep.dataFolder,
+        `UPDATE "Snapshot" SET "state" = 'corrupt', "archiveSha256" = ? WHERE "id" = ?`,
+        hash("sha256", bytes),
+        snapshotId,
+      );
     const { lines, impact } = await words.preflight({ ...dc, snapshotId, token: tokens.management });
     expect([lines[0], impact]).toMatchObject([{ name: "archive", result: "block" }, null]);
     await snapkeep.execute("snapshots.delete", { id: snapshotId });

@@ -29,8 +29,8 @@ export function createArchiveChecks(deps: PreflightDeps) {
       onOutline: (outline) => {
         live = outline;
       },
-      // Only the comparison counts the records that a primary replicates.
-      canWait: () => live !== undefined && isEmpty(live) && !isSecondary,
+      // Only the comparison counts the records that a primary replicates, and each unknown type separately.
+      canWait: () => live !== undefined && isEmpty(live) && !isSecondary && index.count("unknown") === 0,
     });
     context.onComparison(id);
     const [impact, snapshot] = await allEnded([
@@ -56,7 +56,11 @@ export function createArchiveChecks(deps: PreflightDeps) {
       return countImpact(await contents.indexOf(live), index, ready);
     };
     // The comparison needs no index, and names what is wrong with an archive.
-    const impact = await count().catch(() => null);
+    const impact = await count().catch((error: unknown) => {
+      signal.throwIfAborted();
+      deps.log.warn({ err: error, snapshotId: chosen.id }, "impact could not be counted from the indexes");
+      return null;
+    });
     signal.throwIfAborted();
     return impact ?? comparisons.open(id).then(() => impactOf(id, index, signal));
   }

@@ -2,6 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { FindToRestore } from "../choice/service.ts";
 import type { Impact } from "../contract.ts";
@@ -14,6 +15,7 @@ export type PreflightDeps = {
   clusters: ClusterService;
   health: HealthMonitor;
   clock: Clock;
+  log: Logger;
   fingerprintKey: string;
   findToRestore: FindToRestore;
   /** Other operations in the same datacenter. */
