@@ -2,7 +2,7 @@ import { canonicalRecord } from "../compare/canonical.ts";
 import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { hasCutValue } from "../contents-index/record-json.ts";
-import { decodeRecord, partsOf } from "../contents-index/record-lines.ts";
+import { decodeRecord, fieldsIn, identityIn } from "../contents-index/record-lines.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import type { ChangeCounts } from "./contract.ts";
 
@@ -25,7 +25,7 @@ export async function compareRecords(
     counts[isDerivedRecord(kind, identity) ? "churn" : change] += times;
   };
   const take = (line: string, own: Waiting, other: Waiting, hasOtherEnded = false) => {
-    const { identity } = partsOf(line);
+    const identity = identityIn(line);
     const counterpart = other.get(identity);
     if (counterpart === undefined && hasOtherEnded)
       return countSingle(identity, own === made ? "added" : "removed");
@@ -55,7 +55,7 @@ export async function compareRecords(
 
 /** Returns null if nothing differs. */
 function changeOf(kind: RecordKind, before: string, after: string): "changed" | "churn" | null {
-  const [old, now] = [partsOf(before).fields, partsOf(after).fields];
+  const [old, now] = [fieldsIn(before), fieldsIn(after)];
   if (old === now) return null;
   // The index doesn't contain fields that are too large, so they can't be compared. But the record was written again.
   if (hasCutValue(now) || hasCutValue(old)) return "changed";

@@ -1,7 +1,7 @@
 import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { IndexedRecord } from "../contents-index/contract.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import { decodeRecord, partsOf } from "../contents-index/record-lines.ts";
+import { decodeRecord, identityIn } from "../contents-index/record-lines.ts";
 import { ownerOf } from "../records/owners.ts";
 import { type FieldValue, type RecordFields, type RecordKind, zeroTime } from "../records/visitor.ts";
 
@@ -12,7 +12,7 @@ export async function* recordsOf(
   isWanted?: (identity: string) => boolean,
 ): AsyncGenerator<IndexedRecord> {
   for await (const lines of index.lines(kind))
-    for (const line of lines) if (isWanted?.(partsOf(line).identity) ?? true) yield decodeRecord(kind, line);
+    for (const line of lines) if (isWanted?.(identityIn(line)) ?? true) yield decodeRecord(kind, line);
 }
 
 const isSet = (value: FieldValue | undefined): boolean =>

@@ -31,12 +31,9 @@ export async function summarizeChanges(
   };
   const kinds: ChangeSummary["kinds"][number][] = [];
   for (const kind of recordKinds) {
-    const had = countIn(before, kind);
-    const has = countIn(after, kind);
+    const had = before?.count(kind) ?? 0;
+    const has = after.count(kind);
     if (had + has > 0) kinds.push({ kind, before: had, after: has, ...(await countsOf(kind)) });
   }
   return { kinds, mostlyIn: all.top(3, 0.8), removedFrom: removed.top(20, 1) };
 }
-
-const countIn = (index: ContentsIndex | null, kind: RecordKind): number =>
-  index?.kinds().find((one) => one.kind === kind)?.count ?? 0;

@@ -13,6 +13,7 @@ export type ContentsIndex = {
   readonly facts: ContentsFacts;
   /** The kinds of records in the archive, largest first, without empty kinds. */
   readonly kinds: () => readonly KindCount[];
+  readonly count: (kind: RecordKind) => number;
   readonly kv: KvReader;
   readonly records: RecordsReader;
   /** All records of a kind as lines for `decodeRecord`, block by block. Comparing most lines needs no decoding. */
@@ -46,6 +47,7 @@ export async function openContentsIndex(
   return {
     facts: directory.facts,
     kinds: () => counts,
+    count: (wanted) => counts.find(({ kind }) => kind === wanted)?.count ?? 0,
     kv: createKvReader(ahead, directory.runs, cacheBytes),
     records: createRecordsReader(ahead, directory.kinds, cacheBytes),
     lines: async function* (wanted) {

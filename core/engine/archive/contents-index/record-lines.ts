@@ -27,12 +27,17 @@ export function decodeRecord(kind: RecordKind, line: string): IndexedRecord {
 /** `[identity,type,typeName,offset,bytes,fields]`. */
 const lineHead = /^\[("[^"\\]*(?:\\.[^"\\]*)*"),\d+,"[^"\\]*(?:\\.[^"\\]*)*",\d+,\d+,/;
 
-/** Splits a line without decoding its fields. @throws ContentsIndexError DAMAGED */
-export function partsOf(line: string): { identity: string; fields: string } {
+function headOf(line: string): RegExpExecArray {
   const found = lineHead.exec(line);
-  if (found?.[1] === undefined) throw damaged("a record lacks its parts");
-  return { identity: parseTransientJson<string>(found[1]), fields: line.slice(found[0].length) };
+  if (found === null) throw damaged("a record lacks its parts");
+  return found;
 }
+
+/** Reads the identity without decoding the fields. @throws ContentsIndexError DAMAGED */
+export const identityIn = (line: string): string => parseTransientJson<string>(headOf(line)[1] ?? "");
+
+/** The fields as undecoded text. @throws ContentsIndexError DAMAGED */
+export const fieldsIn = (line: string): string => line.slice(headOf(line)[0].length);
 
 /** A text to search for. */
 export type Needle = {

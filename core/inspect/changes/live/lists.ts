@@ -52,8 +52,7 @@ export async function findWanted(
       index.kinds().reduce((sum, { count }) => sum + count, 0),
     );
     for (const kind of listedKinds)
-      if (kind !== "config-entry" && index.kinds().some((one) => one.kind === kind))
-        add(kind, lists[kind].path);
+      if (kind !== "config-entry" && index.count(kind) > 0) add(kind, lists[kind].path);
     for await (const { identity } of namedRecords(index, "config-entry"))
       add(
         "config-entry",

@@ -51,9 +51,6 @@ export function openIndex(
 export const unreadableIndex = (): AppError =>
   new AppError({ code: "storage_failed", userMessage: "The contents of the latest snapshot can't be read." });
 
-export const countIn = (index: ContentsIndex, kind: LossKind): number =>
-  index.kinds().find((one) => one.kind === kind)?.count ?? 0;
-
 export function snapshotInventory(index: ContentsIndex, primary: Primary | null = null): Inventory {
   const [linkedIds, permissions] = [remembered(linkedIdsIn), remembered(tokenPermissionsIn)];
   async function countIssued(counts: (token: IndexedRecord) => boolean): Promise<number> {
@@ -65,7 +62,7 @@ export function snapshotInventory(index: ContentsIndex, primary: Primary | null 
   return {
     names: remembered((kind) => (kind === "kv" ? keyNamesIn(index) : recordNamesIn(index, kind))),
     turnover: remembered(async (kind) =>
-      kind === "acl-token" ? countIssued(() => true) : countIn(index, kind),
+      kind === "acl-token" ? countIssued(() => true) : index.count(kind),
     ),
     foreign: remembered((kind) =>
       kind === "acl-token"
@@ -93,7 +90,7 @@ export function liveInventory(lists: Lists, base: ContentsIndex): Inventory {
       }
       const added = list.count - known.size;
       // Consul lists services without their instances, and a new one can have any number.
-      return kind === "service" && added > 0 ? null : countIn(base, kind) - gone + added;
+      return kind === "service" && added > 0 ? null : base.count(kind) - gone + added;
     }),
     foreign: snapshotInventory(base).foreign,
     permissions: async () => null,

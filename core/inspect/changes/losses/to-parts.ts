@@ -2,7 +2,6 @@ import { createNameSet, findMissingKeys, hashBytes, isAmong } from "#core/engine
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
-import { countIn } from "./inventory.ts";
 import { countOfParts } from "./lost-counts.ts";
 import { type Missing, type MissingRecord, type Shortfall, toNameSet } from "./missing.ts";
 import {
@@ -43,7 +42,7 @@ export async function toParts(
       records.get(kind) ?? [],
       missing.shortfalls.filter((one) => one.kind === kind),
     );
-    const of = index === null ? (before.find((one) => one.kind === kind)?.of ?? 0) : countIn(index, kind);
+    const of = index === null ? (before.find((one) => one.kind === kind)?.of ?? 0) : index.count(kind);
     parts.push({ ...part, of: Math.max(of, part.count) });
   }
   return parts.sort(byKindAndSize);

@@ -1,3 +1,4 @@
+import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { oneAuthMethodText as fault, keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts";
@@ -5,7 +6,7 @@ import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { type CheckResult, pass, warning } from "./line.ts";
-import { records, text } from "./snapshot-facts.ts";
+import { text } from "./snapshot-facts.ts";
 
 /**
  * Finds auth methods of the target that the snapshot lacks, if a bug in Consul may be the reason, which no comparison
@@ -38,7 +39,7 @@ export async function authMethodLines(question: {
     ];
   if (live.length === 0) return [];
   const kept = new Set<string>();
-  for await (const { fields } of records(index, "acl-auth-method")) kept.add(text(fields.Name));
+  for await (const { fields } of recordsOf(index, "acl-auth-method")) kept.add(text(fields.Name));
   const lost = live.map(({ name }) => name).filter((name) => !kept.has(name));
   if (lost.length === 0)
     return [pass("auth_methods", "The snapshot contains all auth methods of the target", someOf([...kept]))];

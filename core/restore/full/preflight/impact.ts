@@ -48,7 +48,7 @@ export async function countImpact(
 ): Promise<Impact> {
   const kinds: KindChanges[] = [];
   for (const kind of differenceOrder) {
-    const [index] = [snapshot, live].filter((one) => one.kinds().some((its) => its.kind === kind));
+    const index = [snapshot, live].find((one) => one.count(kind) > 0);
     if (index === undefined) continue;
     if (kind === "kv") {
       const { keys: added } = await snapshot.kv.stats("");

@@ -1,9 +1,11 @@
 // A snapshot has the secrets with which its cluster contacts other systems, and a restore doesn't take those back in time.
+
 import type { Outline } from "#core/engine/archive/changes/index.ts";
+import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { type CheckResult, warning } from "./line.ts";
-import { records, text } from "./snapshot-facts.ts";
+import { text } from "./snapshot-facts.ts";
 
 /** The reason of a warning if the cluster of the snapshot may still be running beside the target. */
 const copied = "other cluster";
@@ -61,7 +63,7 @@ export function lostPeeringLines({ snapshot, live }: { snapshot: Outline; live: 
 }
 
 export async function caProviderLines(index: ContentsIndex, isInPlace: boolean): Promise<CheckResult[]> {
-  for await (const { fields } of records(index, "ca-config")) {
+  for await (const { fields } of recordsOf(index, "ca-config")) {
     const provider = text(fields.Provider);
     if (provider === "" || provider === "consul") continue;
     const words = isInPlace

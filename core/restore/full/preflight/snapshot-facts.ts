@@ -1,16 +1,13 @@
 import { recordsOf } from "#core/engine/archive/changes/index.ts";
-import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   type FieldValue,
   type Inspection,
   type RecordFields,
-  type RecordKind,
   zeroTime,
 } from "#core/engine/archive/contract.ts";
 import { allowsAclWrite, globalManagementId } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
-
-const pageRecords = 500;
 
 /** A token in a snapshot with full access to Consul. */
 export type AdministratorToken = {
@@ -52,14 +49,14 @@ export async function readSnapshotFacts(index: ContentsIndex, nowMs: number): Pr
 
 /** The accessor of the token with this fingerprint; null where the snapshot has no such token. */
 export async function findTokenBySecret(index: ContentsIndex, fingerprint: string): Promise<string | null> {
-  for await (const { fields } of records(index, "acl-token")) {
+  for await (const { fields } of recordsOf(index, "acl-token")) {
     if (fingerprintOf(fields.SecretID) === fingerprint) return text(fields.AccessorID);
   }
   return null;
 }
 
 export async function hasToken(index: ContentsIndex, accessorId: string): Promise<boolean> {
-  for await (const { fields } of records(index, "acl-token", accessorId)) {
+  for await (const { fields } of recordsOf(index, "acl-token")) {
     if (text(fields.AccessorID) === accessorId) return true;
   }
   return false;
@@ -67,16 +64,16 @@ export async function hasToken(index: ContentsIndex, accessorId: string): Promis
 
 async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<AdministratorToken[]> {
   const policies = new Set([globalManagementId]);
-  for await (const { fields } of records(index, "acl-policy")) {
+  for await (const { fields } of recordsOf(index, "acl-policy")) {
     // Consul requires acl = "write" for snapshots and restores.
     if (allowsAclWrite(text(fields.Rules))) policies.add(text(fields.ID));
   }
   const roles = new Set<string>();
-  for await (const { fields } of records(index, "acl-role")) {
+  for await (const { fields } of recordsOf(index, "acl-role")) {
     if (idsOf(fields.Policies).some((id) => policies.has(id))) roles.add(text(fields.ID));
   }
   const found: AdministratorToken[] = [];
-  for await (const { fields } of records(index, "acl-token")) {
+  for await (const { fields } of recordsOf(index, "acl-token")) {
     const isByPolicy =
       idsOf(fields.Policies).some((id) => policies.has(id)) ||
       idsOf(fields.Roles).some((id) => roles.has(id));
@@ -99,19 +96,6 @@ async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
     if (text(owner.CheckID) === "serfHealth") nodes.add(text(owner.Node));
   }
   return [...nodes].sort();
-}
-
-export async function* records(
-  index: ContentsIndex,
-  kind: RecordKind,
-  filter?: string,
-): AsyncGenerator<IndexedRecord> {
-  let after: string | undefined;
-  do {
-    const page = await index.records(kind, { limit: pageRecords, after, filter });
-    yield* page.items;
-    after = page.next ?? undefined;
-  } while (after !== undefined);
 }
 
 export function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: number): boolean {

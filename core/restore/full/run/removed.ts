@@ -60,7 +60,7 @@ async function countInArchives({ checks }: Deps, sides: Sides, id: string, signa
 /** An empty datacenter has no keys, whose values only the archives have. */
 async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
   const [before, after] = [await contents.indexOf(safety), await contents.indexOf(restored)];
-  const kinds = countedKinds.filter((kind) => before.kinds().some((one) => one.kind === kind));
+  const kinds = countedKinds.filter((kind) => before.count(kind) > 0);
   return Promise.all(kinds.map(async (kind) => ({ kind, ...(await compareRecords(kind, before, after)) })));
 }
 

@@ -1,9 +1,9 @@
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
+import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import { idOfRecord, isIssuedToken, mayEnd } from "#core/engine/archive/identity/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Side } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { records } from "../preflight/snapshot-facts.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RunDeps } from "./deps.ts";
 
@@ -15,7 +15,7 @@ export function sideOf({ snapshots, contents }: Pick<RunDeps, "snapshots" | "con
       const index = await contents.indexOf(await snapshots.stored(id));
       const found: string[] = [];
       for (const kind of ["acl-token", "prepared-query", "ca-root"] as const) {
-        for await (const record of records(index, kind))
+        for await (const record of recordsOf(index, kind))
           if (mayEnd(record, endsBeforeMs) || isIssuedToken(record))
             found.push(idOfRecord(record.kind, record.identity));
       }
