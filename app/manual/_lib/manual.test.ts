@@ -7,8 +7,9 @@ import { checkHref, isExplained, topicHref } from "#core/kernel/manual.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
+import { formerAnchors } from "./former-anchors.ts";
 import { guides, openManual } from "./manual.ts";
-import { render } from "./render.ts";
+import { hrefOf, render } from "./render.ts";
 import { topics } from "./topics.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -55,6 +56,14 @@ it("every address of the manual in the code has its heading", () => {
       ),
   );
   expect(links).toContain("/manual/disaster-recovery#no-leader");
+  expect(links.filter(isBroken)).toEqual([]);
+});
+
+it("the former anchors of renamed and moved headings still lead to a section", () => {
+  const links = Object.entries(formerAnchors).flatMap(([section, names]) =>
+    names.map((name) => `${hrefOf(section.replace(/#.*/, ""))}#${name}`),
+  );
+  expect(links).toContain("/manual/disaster-recovery#6-tokens");
   expect(links.filter(isBroken)).toEqual([]);
 });
 

@@ -1,6 +1,7 @@
 import path from "node:path";
 import Slugger from "github-slugger";
 import { Marked, Renderer, type RendererObject } from "marked";
+import { formerAnchors } from "./former-anchors.ts";
 
 export type Heading = { id: string; html: string; depth: number };
 export type Rendered = { html: string; headings: Heading[] };
@@ -29,7 +30,8 @@ export function render(file: string, markdown: string): Rendered {
       const html = this.parser.parseInline(tokens);
       const id = slugger.slug(textOf(html));
       headings.push({ id, html, depth });
-      return `<h${depth} id="${id}"><a href="#${id}">${html}</a></h${depth}>\n`;
+      const former = (formerAnchors[`${file}#${id}`] ?? []).map((name) => `<span id="${name}"></span>`);
+      return `<h${depth} id="${id}">${former.join("")}<a href="#${id}">${html}</a></h${depth}>\n`;
     },
     tablerow({ text }) {
       const name = /^<td><code>(\w+)<\/code><\/td>/.exec(text)?.[1];
