@@ -5,7 +5,7 @@ import type { Outcome } from "./outcome.ts";
 import { parsePlanItem } from "./plan-item.ts";
 import { loadResults } from "./results.ts";
 import { type Facts, parseSelections, toFactsJson } from "./rows.ts";
-import { selectionNames } from "./selection-names.ts";
+import { namesBeyond } from "./selection-names.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
 export type EndDeps = { store: PartialRestoreStore; files: PartialRestoreFiles; audit: AuditService };
@@ -43,8 +43,7 @@ async function namesOf(
   isUndo: boolean,
 ): Promise<string[]> {
   const selections = parseSelections(row);
-  const selected = selectionNames(selections).filter((name) => !subject.target.label.includes(name));
-  const names = selected.map((name) => `Selected: ${name}`);
+  const names = namesBeyond(subject.target.label, selections).map((name) => `Selected: ${name}`);
   if (!selections.some((one) => "kind" in one)) return names;
   const { of, open } = await loadResults(files, row.id);
   for await (const { text } of files.lines(row.id, "items")) {

@@ -20,8 +20,14 @@ type Aim = {
   selections: readonly PlannedSelection[];
 };
 
+const labelNamesMax = 3;
+
 /** The target of the audit entries of a partial restore. */
 export function labelOf({ snapshotId, datacenter, clusterName, selections }: Aim): string {
   const names = selectionNames(selections).map((name) => cleanText(name, 120));
-  return `part of ${snapshotId} (${someOf(names)}) into ${datacenter} in ${clusterName}`;
+  return `part of ${snapshotId} (${someOf(names, labelNamesMax)}) into ${datacenter} in ${clusterName}`;
 }
+
+/** The selections that a label leaves out or cuts. A later one counts even if it is a part of another name there. */
+export const namesBeyond = (label: string, selections: readonly PlannedSelection[]): string[] =>
+  selectionNames(selections).filter((name, at) => at >= labelNamesMax || !label.includes(name));

@@ -135,7 +135,7 @@ describe("Vault's storage", () => {
 
 it("the audit log finds each selected folder, also beyond those in the target of its entries", async () => {
   await deleteTree(fixture.target, "db/config");
-  const prefixes = ["db/", "payments/", "c/", "d/", "billing/"];
+  const prefixes = ["db/", "payments/", "rebilling/", "d/", "billing/"];
   await fixture.apply((await fixture.plan(prefixes.map((prefix) => ({ prefix })))).id);
   const actions = async (q: string) =>
     (await fixture.snapkeep().execute("audit.list", { q })).rows.map(({ action }) => action);
