@@ -1,4 +1,4 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { backgroundHeader } from "#core/platform/access/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
@@ -57,6 +57,9 @@ test("a first snapshot isn't green while there are gaps, until an administrator 
   await expectGoodLooks(page, "a datacenter with gaps", everyWidth);
 
   await page.setViewportSize(phone);
+  const top = async (part: Locator) => (await part.boundingBox())?.y ?? Number.NaN;
+  for (const part of [parts.timeline, parts.picked])
+    await expect.poll(async () => (await top(parts.facts)) - (await top(part))).toBeGreaterThan(0);
   for (let left = 4; left >= 0; left--) {
     await press(parts.facts.getByRole("button", { name: "Not needed…" }).first());
     await press(page.getByRole("button", { name: "Mark as not needed" }));

@@ -1,4 +1,6 @@
 import type { Browser, Page } from "@playwright/test";
+import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
+import { stored } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { admin, type Snapkeep, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -21,7 +23,7 @@ async function onFirstStart(
   }
 }
 
-/** With a fixed objective, the cluster's form and the page warn, and one click lets it follow again. */
+/** With a fixed objective, both forms and the page warn, and one click lets it follow again. */
 async function followsAWeeklySchedule(page: Page): Promise<void> {
   const datacenterPage = page.url();
   const dialog = page.getByRole("dialog");
@@ -29,7 +31,8 @@ async function followsAWeeklySchedule(page: Page): Promise<void> {
     await dialog.getByRole("button", { name: /^Save/ }).click();
     await expect(dialog).toHaveCount(0);
   };
-  await page.goto(`/schedules?edit=schedule&clusterId=${/c-\w+/.exec(datacenterPage)?.[0]}&datacenter=dc1`);
+  const scheduleForm = `/schedules?edit=schedule&clusterId=${/c-\w+/.exec(datacenterPage)?.[0]}&datacenter=dc1`;
+  await page.goto(scheduleForm);
   await dialog.getByRole("radiogroup", { name: "Repeat" }).first().getByText("Weekly").click();
   await expect(dialog.getByText(/^The objective follows this schedule: (7 d|169 h)/)).toBeVisible();
   await save();
@@ -42,6 +45,8 @@ async function followsAWeeklySchedule(page: Page): Promise<void> {
   await expect(warning).toBeVisible();
   await save();
 
+  await page.goto(scheduleForm);
+  await expect(dialog).toContainText("can't meet the objective of 24 h");
   await page.goto(datacenterPage);
   await expect(warning).toBeVisible();
   await page.getByRole("button", { name: "Follow the schedule" }).click();
@@ -97,7 +102,10 @@ test("the setup creates the administrator with the printed link, connects a clus
   });
 });
 
-test("after the setup is skipped, the overview has its styles", async ({ browser }) => {
+test("after the setup is skipped, the overview has its styles, and an added cluster gets a snapshot of each datacenter", async ({
+  browser,
+  world,
+}) => {
   await onFirstStart(browser, async (page, snapkeep) => {
     await page.getByLabel("Setup token").fill(snapkeep.setupToken);
     await page.getByLabel("Username").fill(admin.username);
@@ -105,5 +113,23 @@ test("after the setup is skipped, the overview has its styles", async ({ browser
     await page.getByRole("button", { name: "Create administrator" }).click();
     await page.getByRole("link", { name: "Skip setup" }).click();
     await expect(page.getByRole("heading", { name: "Overview" }).first()).toBeVisible();
+
+    await page.goto("/clusters");
+    await page.getByRole("button", { name: "Add cluster…" }).first().click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("Cluster name").fill("prod");
+    await dialog
+      .getByLabel(/Consul address/)
+      .first()
+      .fill(world.dc1.httpAddress);
+    await dialog.getByRole("textbox", { name: "ACL token" }).fill(world.dc1.token ?? "");
+    await dialog.getByRole("button", { name: "Save and continue" }).click();
+    await expect(dialog).toContainText("takes a first snapshot of dc1, dc2");
+    await dialog.getByRole("button", { name: "Finish", exact: true }).click();
+    const verified = async () => {
+      const { rows } = await stored<SnapshotPage>(page, "/api/v1/snapshots");
+      return rows.filter(({ state }) => state === "verified").map(({ datacenter }) => datacenter);
+    };
+    await expect.poll(verified).toEqual(expect.arrayContaining(["dc1", "dc2"]));
   });
 });

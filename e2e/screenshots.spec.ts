@@ -55,6 +55,15 @@ async function take(page: Page, mode: "consistent" | "stale", note: string): Pro
   return (await ended(page, `/snapshots/${id}`)).state;
 }
 
+async function takeOnPage(page: Page, note: string): Promise<void> {
+  const dialog = page.getByRole("dialog");
+  await partsOf(page).verdict.getByRole("button", { name: "Take snapshot" }).click();
+  await dialog.getByLabel(/^Note/).fill(note);
+  await dialog.getByRole("button", { name: "Take snapshot" }).click();
+  await expect(page.getByText("Stored and verified.", { exact: true })).toBeVisible();
+  await dialog.getByRole("button", { name: "Done", exact: true }).click();
+}
+
 async function expectPicturesInManual(page: Page): Promise<void> {
   for (const guide of ["getting-started", "snapshots"]) {
     await page.goto(`/manual/${guide}`);
@@ -75,7 +84,7 @@ test("the guides lead from the setup to a restored key", async ({ browser }) => 
     await setUp(page, consul.httpAddress);
 
     await writeKey(consul, key, "hello");
-    await take(page, "consistent", "before the deploy");
+    await takeOnPage(page, "before the deploy");
     await callConsul(consul, "DELETE", `/v1/kv/${key}`);
     // This removes the message about the snapshot from the picture.
     await page.reload();

@@ -30,6 +30,22 @@ test("an archive from Consul's own API is verified and listed after its upload",
   );
 });
 
+test("a file that is dropped on the history is offered for upload", async ({ page }) => {
+  await page.goto("/snapshots");
+  const dataTransfer = await page.evaluateHandle(() => {
+    const dragged = new DataTransfer();
+    dragged.items.add(new File(["archive"], "dropped.snap"));
+    return dragged;
+  });
+  // The page only notices files once its scripts are loaded.
+  await expect(async () => {
+    await page.locator("body").dispatchEvent("dragenter", { dataTransfer });
+    await expect(page.getByText("Drop archives to upload")).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+  await page.locator("body").dispatchEvent("drop", { dataTransfer });
+  await expect(page.getByRole("dialog").getByRole("list", { name: "Files" })).toContainText("dropped.snap");
+});
+
 const wrong: [string, (archive: Buffer) => Buffer, RegExp][] = [
   ["garbage", () => Buffer.from("this is not a snapshot"), /gzip: invalid header/],
   ["a cut archive", (archive) => archive.subarray(0, archive.length - 4), /unexpected EOF/],

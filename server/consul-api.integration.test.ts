@@ -63,6 +63,10 @@ describe("a script that uses Snapkeep instead of Consul", () => {
         byName: "api:cron",
       });
       expect(saved.archive?.equals(readFileSync(snapkeep.archivePath(row.id)))).toBe(true);
+      const downloads = { action: "snapshot.download", outcome: "ok", clusterId, targetId: row.id } as const;
+      await expect
+        .poll(() => snapkeep.execute("audit.list", downloads))
+        .toMatchObject({ rows: [{ actorName: "api:cron" }] });
     },
   );
 

@@ -80,6 +80,7 @@ const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex
 
 describe("a good archive", () => {
   it("is stored unchanged, with the data from meta.json and the ticket", async () => {
+    await writeKey(consul.target(), "uploaded/key", "newer");
     const { id, answer } = await upload(fromConsul, {
       fileName: "old-backup.snap",
       clusterId,
@@ -105,6 +106,7 @@ describe("a good archive", () => {
       responseStatus: null,
       knownLeader: null,
     });
+    expect(await readKey(consul.target(), "uploaded/key")).toBe("newer");
     // The ID from raft contains the time of the snapshot, so the history shows that instead of the upload.
     expect(row.takenAt).toBe(row.meta?.createdAt);
     expect(row.records.find((record) => record.name === "KVS")?.count).toBe(1);

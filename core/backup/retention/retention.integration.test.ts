@@ -71,6 +71,8 @@ it("nothing is deleted before a user turns it on, and then only an hour later", 
   expect(deletes.filter(({ outcome }) => outcome === "ok").map(({ actorName }) => actorName)).toEqual(
     Array(4).fill("retention"),
   );
+  const byUsers = await snapkeep.execute("audit.list", { action: "snapshot.delete", actorKind: "person" });
+  expect(byUsers.rows).toEqual([]);
 });
 
 it("a snapshot shows the rules that keep it; pinned and proven ones always stay", async () => {

@@ -67,6 +67,12 @@ it.each<[string, boolean, number, Partial<ScheduleRecord>]>([
   expect((await service.runsUntil(daysAgo(-1)))(dc1)).toHaveLength(Number(promises));
 });
 
+it("a datacenter keeps its own schedule when its cluster gets one", async () => {
+  const { save, service } = await fixtureWith();
+  await save({ datacenter: null, cron: "0 * * * *" });
+  expect((await service.runsUntil(daysAgo(-1)))(dc1)).toHaveLength(1);
+});
+
 it.each<[string, boolean, RegExp, ScheduleChange]>([
   ["another time", true, /^ok/, { cron: "0 4 * * *" }],
   ["the same values", false, /^ok/, {}],

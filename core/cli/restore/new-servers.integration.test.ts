@@ -4,9 +4,10 @@
  * @module-tag linux
  */
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { createConsulCertificates } from "#testing/consul/consul-tls.ts";
 import { holdLock, lookUp, newAddress, oldAddress } from "#testing/consul/rebuilt-cluster.ts";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 
@@ -73,4 +74,31 @@ it("names what another datacenter name disables", async () => {
   const renamed = await startConsulServer({ acl, dev: true, datacenter: "east" });
   const { errors } = await restore(renamed).finally(renamed.stop);
   expect(errors).toContain("Warning: 1 ACL record is limited to dc1: 1 policy (only-here).");
+});
+
+it("restores over TLS with Consul's variables, names the clients to join, and keeps initial_management", async () => {
+  const lost = await startConsulServer({ acl, dev: true, address: oldAddress });
+  onTestFinished(lost.stop);
+  const client = await startConsulClient(lost);
+  onTestFinished(() => client.stop());
+  await fixture.write("clients.snap", await fetchArchive(lost.target()));
+  const certificates = await createConsulCertificates();
+  onTestFinished(certificates.remove);
+  const fresh = await startConsulServer({
+    acl: true,
+    dev: true,
+    tls: { certificates, verifyIncoming: true },
+  });
+  onTestFinished(fresh.stop);
+  const env = {
+    CONSUL_HTTP_ADDR: fresh.server.httpsAddress ?? "",
+    CONSUL_HTTP_TOKEN: fresh.managementToken ?? "",
+    CONSUL_CACERT: certificates.ca.certPath,
+    CONSUL_CLIENT_CERT: certificates.client.certPath,
+    CONSUL_CLIENT_KEY: certificates.client.keyPath,
+  };
+  const { out, errors } = await fixture.run(["restore", "clients.snap", "--confirm", "dc1"], { env });
+  // The comparison had only the token of the new server's configuration.
+  expect(out, errors).toMatch(/^dc1: restored$/m);
+  expect(out).toContain(`consul join ${oldAddress}`);
 });

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
@@ -165,4 +165,11 @@ it.each<[string, Files, number]>([
     code: 2,
     errors: expect.stringMatching(`latest: .*\n.*complete: .*/day-${day} `),
   });
+});
+
+it("the chosen archive is named with its keys, and with its time in UTC on a host in another zone", async () => {
+  vi.stubEnv("TZ", "Asia/Tokyo");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { errors } = await runWith(days(40), latest);
+  expect(errors).toContain("day-1, from 2025-01-01 00:00 UTC, with 40 keys.");
 });

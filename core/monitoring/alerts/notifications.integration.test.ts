@@ -233,6 +233,8 @@ it("a heartbeat is only sent while the objective is met", async () => {
   await look();
   await look();
   expect(received).toEqual(["ping", "ping"]);
+  const { rows } = await snapkeep.execute("audit.list", { action: "channel.set" });
+  expect(rows).toMatchObject([{ clusterId: null }]);
   await look(26);
   expect(received).toHaveLength(2);
   const { channels } = await snapkeep.execute("alerts.channels", {});

@@ -181,6 +181,23 @@ describe("a report over a quarter", () => {
     expect(users).toEqual([]);
   });
 
+  it("leaves entries about users and tokens with their roles, and without a cluster", async () => {
+    const entries = async (action: string) => (await snapkeep.execute("audit.list", { action })).rows;
+    const entry = (action: string, role: string) => ({
+      action,
+      clusterId: null,
+      changes: { after: { grants: [{ role }] } },
+    });
+    expect(await entries("token.")).toMatchObject([
+      entry("token.revoke", "operator"),
+      entry("token.create", "operator"),
+    ]);
+    expect(await entries("person.")).toMatchObject([
+      entry("person.grants", "viewer"),
+      entry("person.add", "restorer"),
+    ]);
+  });
+
   it("lists everyone who can download secrets, also backup tokens", async () => {
     await snapkeep.execute("tokens.create", { name: "cron", grants: [{ role: "backup" }] }, systemCaller);
     const { secrets, people: users } = await jsonReport();
@@ -338,6 +355,23 @@ it("says who downloaded an archive", async () => {
   expect((await report()).content).toContain(
     "<td>ada</td><td>download</td><td>prod</td><td>dc1</td><td>1</td>",
   );
+});
+
+it("work across two clusters is logged for the target of a restore, and the first side of a comparison", async () => {
+  const cluster = { name: "other", addresses: [consul.target().httpAddress] };
+  const other = { clusterId: (await snapkeep.execute("clusters.create", cluster)).id, datacenter: "dc1" };
+  const { id: snapshotId } = await snapkeep.take(other);
+  const words = partialRestoreWords(() => snapkeep, snapshotId);
+  const selections = [{ prefix: "k" }];
+  await words.settled((await snapkeep.execute("recoveries.plan", { ...dc, snapshotId, selections })).id);
+  await endedPreflight(snapkeep, { ...dc, snapshotId });
+  await snapkeep.execute("comparisons.start", { a: { snapshotId }, b: dc });
+  const latest = new Map((await snapkeep.auditRows()).map(({ action, clusterId }) => [action, clusterId]));
+  expect(Object.fromEntries(latest)).toMatchObject({
+    "recovery.plan": dc.clusterId,
+    "restore.preflight": dc.clusterId,
+    "snapshot.compare": other.clusterId,
+  });
 });
 
 it("every entry of all this work names its cluster, except those of the upload that has none", async () => {

@@ -23,6 +23,7 @@ it("a cluster that is added again under its name continues with its history, sch
   mkdirSync(destination);
   const config = { kind: "folder", path: destination } as const;
   await snapkeep.execute("copies.saveDestination", { name: "disk", clusterId, config });
+  expect((await snapkeep.auditRows()).at(-1)).toMatchObject({ action: "destination.set", clusterId: null });
   const before = await snapkeep.take({ clusterId });
   await snapkeep.execute("clusters.remove", { id: clusterId });
   expect((await snapkeep.execute("clusters.create", { ...input, name: "other" })).id).not.toBe(clusterId);

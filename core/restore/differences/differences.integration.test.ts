@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { restoreActions } from "#core/platform/audit/names.ts";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { holdLock } from "#testing/consul/rebuilt-cluster.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
@@ -93,6 +94,10 @@ it("restores exactly the listed differences in one plan, and undoes them", async
     "bad",
     null,
   ]);
+  for (const q of ["shop/config/", "service-defaults/shop"]) {
+    const { rows } = await fixture.snapkeep().execute("audit.list", { q, action: restoreActions });
+    expect(rows[0], q).toMatchObject({ actorName: "ada", targetId: id });
+  }
 
   expect(await fixture.undo(id)).toMatchObject({ state: "undone" });
   expect(await readValues()).toEqual(["bad"]);

@@ -36,3 +36,11 @@ it.each<[string, Member[] | null, number, boolean]>([
 ])("the wait for clients %s", (_, members, sinceRestoreMs, isWaiting) => {
   expect(areStillStranded(members, sinceRestoreMs)).toBe(isWaiting);
 });
+
+it("names at most 20 clients", () => {
+  const many = createArchived();
+  const names = Array.from({ length: 21 }, (_, at) => `web-${at}`);
+  for (const [at, Node] of names.entries())
+    many.take("node", { identity: Node, fields: { Node, Address: `10.0.2.${at}`, ID: Node } });
+  expect(strandedClients([server], many.result(), names)).toHaveLength(20);
+});

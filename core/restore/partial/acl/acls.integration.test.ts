@@ -334,5 +334,7 @@ describe("deleted tokens", () => {
     expect(tokens.filter(({ SecretID }) => told.has(SecretID))).toEqual([]);
     const audited = uuids(JSON.stringify(await fixture.snapkeep().auditRows()));
     expect(tokens.filter(({ AccessorID }) => !audited.has(AccessorID))).toEqual([]);
+    const { rows } = await fixture.snapkeep().execute("audit.list", { q: tokens.at(-1)?.AccessorID });
+    expect(rows).toMatchObject([{ action: "recovery.apply.names", actorName: "ada" }]);
   });
 });
