@@ -1,4 +1,3 @@
-import type { z } from "zod";
 import type { OnOutline, SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
@@ -7,7 +6,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Job } from "#core/platform/jobs/index.ts";
-import type { startInput } from "./contract.ts";
+import type { StartInput } from "./contract.ts";
 import type { Entry } from "./register.ts";
 import { runComparison } from "./run.ts";
 
@@ -27,7 +26,7 @@ export type LiveOptions = {
   /** Asked once both archives are there. If true, they are only compared when someone opens the comparison. */
   canWait?: () => boolean;
 };
-type ComparisonRequest = LiveOptions & { input: z.output<typeof startInput> };
+type ComparisonRequest = LiveOptions & { input: StartInput };
 
 /** Gets both sides, taking a snapshot of a live one, and compares them. */
 export function createComparisonJob({ snapshots, clusters, log, live, results }: JobDeps) {

@@ -72,10 +72,7 @@ export function createComparisonOperations(deps: {
       output: comparison,
       ...reading,
       target: (_, input) => targetOf(input.id),
-      run: async (_, { id }) => {
-        await comparisons.open(id);
-        return comparisons.get(id);
-      },
+      run: (_, { id }) => comparisons.open(id),
     }),
     "comparisons.differences": operation({
       api: ["GET /comparisons/{id}/differences", "List differences"],

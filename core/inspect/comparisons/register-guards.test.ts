@@ -8,24 +8,25 @@ const side = { snapshotId: "s" } as ComparisonSide;
 const log = createLogger("silent");
 const inputOf = (snapshotId: string) => ({ a: { snapshotId }, b: { snapshotId } });
 
-function registerWith(state: Entry["state"]) {
+function registerWith(state: Entry["state"], phase: Entry["phase"] = "done") {
   const time = { ms: 0 };
   const clock = { nowMs: () => time.ms, monotonicMs: () => time.ms };
   const removed: string[] = [];
   const register = createRegister({ clock, log }, async ({ id }) => void removed.push(id));
   const add = (id: string) => register.add({ id, input: inputOf(id), a: side, b: side });
-  add("first").state = state;
+  Object.assign(add("first"), { state, phase });
   return { register, add, time, removed };
 }
 
 it.each([
-  ["ready", 61, true],
-  ["ready", 60, false],
-  ["running", 61, false],
+  ["ready", "done", 61, true],
+  ["ready", "done", 60, false],
+  ["running", "comparing", 61, false],
+  ["ready", "comparing", 61, false],
 ] as const)(
-  "a %s comparison that was used %i minutes ago loses its files: %s",
-  (state, minutes, isRemoved) => {
-    const { register, add, time, removed } = registerWith(state);
+  "a %s comparison in the phase %s that was used %i minutes ago loses its files: %s",
+  (state, phase, minutes, isRemoved) => {
+    const { register, add, time, removed } = registerWith(state, phase);
     time.ms += minuteMs;
     register.get("first");
     time.ms += minutes * minuteMs;

@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from "node:util";
-import type { z } from "zod";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { CompareSummary } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceSection } from "#core/engine/archive/thread/index.ts";
@@ -7,18 +6,16 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { noSuch } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { Comparison, ComparisonSide, startInput } from "./contract.ts";
+import type { Comparison, ComparisonSide, StartInput } from "./contract.ts";
 
 /** An unused comparison is deleted after this time. The page then starts it again. */
 const idleMsMax = 60 * 60_000;
 const sweepEveryMs = 60_000;
 const entriesMax = 12;
 
-type Input = z.output<typeof startInput>;
-
 export type Entry = {
   readonly id: string;
-  readonly input: Input;
+  readonly input: StartInput;
   a: ComparisonSide;
   b: ComparisonSide;
   state: Comparison["state"];
@@ -46,7 +43,8 @@ export function createRegister(
     entries.delete(entry.id);
     await release(entry);
   };
-  const settled = () => [...entries.values()].filter((entry) => entry.state !== "running");
+  // The phase decides, because a postponed comparison is `ready` while it runs: its readers wait instead of failing.
+  const settled = () => [...entries.values()].filter((entry) => entry.phase === "done");
   const tidy = (): void => {
     const nowMs = clock.monotonicMs();
     const byUse = settled().sort((one, other) => one.usedAtMs - other.usedAtMs);
@@ -62,7 +60,7 @@ export function createRegister(
   });
 
   return {
-    add(begun: { id: string; input: Input; a: ComparisonSide; b: ComparisonSide }): Entry {
+    add(begun: { id: string; input: StartInput; a: ComparisonSide; b: ComparisonSide }): Entry {
       const nowMs = clock.monotonicMs();
       const entry: Entry = {
         id: begun.id,
@@ -86,7 +84,7 @@ export function createRegister(
       return entry;
     },
     /** Finds an existing comparison with the same input that has not failed. */
-    find(input: Input): Entry | null {
+    find(input: StartInput): Entry | null {
       return (
         [...entries.values()].find(
           (entry) => isDeepStrictEqual(entry.input, input) && entry.state !== "failed",

@@ -159,3 +159,13 @@ it.each([
   });
   expect(await refusal(comparison)).toMatch(outcome);
 });
+
+it("a postponed comparison reaches all its readers, however many others begin while it runs", async () => {
+  const { comparisons } = services;
+  const postponed = await comparisons.prepare({ a: stored, b: stored }, "ada", { canWait: () => true });
+  await postponed.start(null);
+  expect(comparisons.get(postponed.id).summary).toBeNull();
+  const readers = Promise.all([comparisons.open(postponed.id), comparisons.open(postponed.id)]);
+  await Promise.all(Array.from({ length: 12 }, () => comparisons.prepare({ a: stored, b: dc1 }, "ada")));
+  expect((await readers).map(({ summary }) => summary?.identical)).toEqual([true, true]);
+});

@@ -8,7 +8,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { newComparisonId } from "#core/kernel/ids.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
-import type { Comparison, DifferencesPage, differencesInput, startInput } from "./contract.ts";
+import type { Comparison, DifferencesPage, differencesInput, StartInput } from "./contract.ts";
 import { createDifferencesReader } from "./differences-file.ts";
 import { createComparisonJob, type JobDeps, type LiveOptions } from "./job.ts";
 import { toMatcher } from "./matcher.ts";
@@ -25,7 +25,6 @@ export type ComparisonDeps = JobDeps & {
   clock: Clock;
 };
 export type ComparisonService = ReturnType<typeof createComparisonService>;
-type StartRequest = z.output<typeof startInput>;
 
 /** Compares snapshots, and keeps the results while they are in use. */
 export function createComparisonService(deps: ComparisonDeps) {
@@ -51,12 +50,39 @@ export function createComparisonService(deps: ComparisonDeps) {
     throw new AppError({ code: "conflict", userMessage });
   }
 
-  /** Runs a comparison that has waited for its first reader. Call it before reading its summary or differences. */
-  async function open(id: string): Promise<void> {
+  function get(id: string): Comparison {
     const entry = register.get(id);
-    if (entry.state !== "ready" || entry.summary !== null) return;
+    const { state, phase, failureText, a, b, summary } = entry;
+    return {
+      id,
+      state,
+      phase,
+      progress:
+        phase === "comparing" && entry.bytesTotal > 0
+          ? Math.min(1, entry.bytesDone / entry.bytesTotal)
+          : null,
+      failureText,
+      a,
+      b,
+      startedAt: new Date(entry.startedAtMs).toISOString(),
+      summary:
+        state !== "ready" || summary === null
+          ? null
+          : {
+              identical: summary.identical,
+              total: { ...summary.total },
+              kinds: summary.kinds.map(({ type: _, ...counts }) => ({ ...counts })),
+            },
+    };
+  }
+
+  /** Like `get`, but first runs a comparison that has waited for a reader of its summary or differences. */
+  async function open(id: string): Promise<Comparison> {
+    const entry = register.get(id);
+    if (entry.state !== "ready" || entry.summary !== null) return get(id);
     const { input } = entry;
     await (jobs.get(id) ?? jobs.start(id, { progress: entry, run: (job) => run(job, { input }, null) })).done;
+    return get(id);
   }
 
   /** Every difference except churn, always in the same order. */
@@ -78,7 +104,7 @@ export function createComparisonService(deps: ComparisonDeps) {
      * @returns `start` resolves when the comparison has ended.
      */
     async prepare(
-      input: StartRequest,
+      input: StartInput,
       byName: string,
       options: LiveOptions = {},
     ): Promise<{ id: string; start: (subject: AuditSubject | null) => Promise<void> }> {
@@ -95,7 +121,7 @@ export function createComparisonService(deps: ComparisonDeps) {
         };
         return { id, start };
       }
-      const sideOf = (side: StartRequest["a"]) =>
+      const sideOf = (side: StartInput["a"]) =>
         "snapshotId" in side ? snapshotSide(snapshots, side.snapshotId) : liveSide(clusters, side, byName);
       const [a, b] = [await sideOf(input.a), await sideOf(input.b)];
       const entry = register.add({ id: newComparisonId(), input, a, b });
@@ -108,31 +134,7 @@ export function createComparisonService(deps: ComparisonDeps) {
     },
 
     open,
-    get(id: string): Comparison {
-      const entry = register.get(id);
-      const { state, phase, failureText, a, b, summary } = entry;
-      return {
-        id,
-        state,
-        phase,
-        progress:
-          phase === "comparing" && entry.bytesTotal > 0
-            ? Math.min(1, entry.bytesDone / entry.bytesTotal)
-            : null,
-        failureText,
-        a,
-        b,
-        startedAt: new Date(entry.startedAtMs).toISOString(),
-        summary:
-          state !== "ready" || summary === null
-            ? null
-            : {
-                identical: summary.identical,
-                total: { ...summary.total },
-                kinds: summary.kinds.map(({ type: _, ...counts }) => ({ ...counts })),
-              },
-      };
-    },
+    get,
 
     /** Both archives, A first, for as long as the comparison is kept. */
     archives: (id: string): readonly [StoredArchive, StoredArchive] => readyEntry(id).archives,

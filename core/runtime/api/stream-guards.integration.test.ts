@@ -1,5 +1,5 @@
 import { Readable } from "node:stream";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { createAccessStore } from "#core/platform/access/store.ts";
 import { createTicketService, type TicketKind } from "#core/platform/access/tickets.ts";
@@ -49,7 +49,8 @@ it.each<[TicketKind, string, string, UserCaller]>([
   ["upload", "forbidden", "has another datacenter now", elsewhere],
 ])("a link for one %s gets %s if its user %s", async (kind, outcome, _, caller) => {
   const tickets = createTicketService({ ...fixture.services, store: createAccessStore(fixture.db) });
-  const comparisons = { ...fixture.services.comparisons, get: () => comparison, open: async () => undefined };
+  const open = vi.fn(async () => comparison);
+  const comparisons = { ...fixture.services.comparisons, get: () => comparison, open };
   const streams = createStreams({ ...fixture.services, tickets, comparisons });
   const context = kind === "upload" ? upload : { format: "csv" };
   const { text } = await tickets.issue(
@@ -63,4 +64,5 @@ it.each<[TicketKind, string, string, UserCaller]>([
     upload: () => streams.upload(text, caller, request, Readable.from([]), 99),
   };
   expect(await refusal(transfers[kind]())).toMatch(new RegExp(`^${outcome}`));
+  expect(open).toHaveBeenCalledTimes(Number(kind === "export" && outcome === "ok"));
 });

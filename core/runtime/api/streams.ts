@@ -197,11 +197,10 @@ export function createStreams(deps: {
       const { objectId, correlationId } = await redeem("export", text, caller, request);
       const target = { id: objectId, label: objectId, scopes: await scopesOf("export", objectId) };
       const about = subject("snapshot.exportDifferences", caller, request, target, correlationId);
-      const { a, b, summary } = await stillTo(about, async () => {
+      const { a, b, summary } = await stillTo(about, () => {
         const found = comparisons.get(objectId);
         assertStill(caller, "snapshot.read", [found.a, found.b]);
-        await comparisons.open(objectId);
-        return comparisons.get(objectId);
+        return comparisons.open(objectId);
       });
       return {
         contentType: "application/json; charset=utf-8",
