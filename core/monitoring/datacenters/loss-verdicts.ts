@@ -23,7 +23,7 @@ function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
         : "The last snapshot that had the records was deleted or is damaged.",
       agentAdvice(loss),
       others.some(({ leads }) => leads)
-        ? `The timeline has ${countOf(others.length, "more loss", "more losses")}.`
+        ? `The datacenter has ${countOf(others.length, "more loss", "more losses")}.`
         : "",
     ),
     actions: actions.length > 0 ? actions : [intendedAction(loss)],

@@ -26,6 +26,10 @@ export function lossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Ph
 const restWords = (rest: readonly string[]): string =>
   rest.length === 0 ? "" : `${rest.length === 1 ? " and" : ","} ${allOf(rest)}`;
 
+/** A loss lies between the snapshot with it and the first one without it, whenever it was noticed. */
+export const removedByMs = ({ firstSeenAt, missingIn }: Loss): number =>
+  Math.min(Date.parse(firstSeenAt), Date.parse(missingIn?.takenAt ?? firstSeenAt));
+
 export const restoreAll = (snapshotId: string): DatacenterAction => ({
   kind: "restoreAll",
   label: "Restore everything…",

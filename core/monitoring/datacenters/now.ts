@@ -1,11 +1,13 @@
-import { lossWords } from "#core/inspect/changes/contract.ts";
+import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import { isEnterprise } from "#core/kernel/consul-version.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { serverName } from "#core/platform/clusters/names.ts";
 import type { LiveState } from "./contract.ts";
+import { removedByMs } from "./loss-words.ts";
 import { sentences } from "./phrase.ts";
 import { type Quorum, serversOf, votersOf } from "./quorum.ts";
 import { leadingLoss, type Situation } from "./situation.ts";
@@ -48,6 +50,13 @@ function quorumWords(quorum: Quorum | null): Words {
   return { tone: "bad", title, detail: `A leader needs ${needed}.` };
 }
 
+/** A loss that no longer leads can lie before the period that the timeline shows. */
+function oldestText(losses: readonly Loss[], nowMs: number): string {
+  const days = Math.floor((nowMs - Math.min(...losses.map(removedByMs))) / dayMs);
+  if (days < 1 || losses.every(({ leads }) => leads)) return "";
+  return `The ${losses.length === 1 ? "loss" : "oldest loss"} is at least ${countOf(days, "day")} old.`;
+}
+
 function checkWords({ live: { check, losses, large }, lastGood, nowMs }: Situation): Words {
   const detail = check.problem ?? "";
   // Other losses aren't added to the one that leads, so that the count is that of the headline.
@@ -65,8 +74,12 @@ function checkWords({ live: { check, losses, large }, lastGood, nowMs }: Situati
     const tone = isBad ? "bad" : leadingLoss({ check, losses, large }) ? "warning" : "neutral";
     const others = losses.length - counted.length;
     const more =
-      others === 0 ? "" : `The timeline also has ${countOf(others, "other loss", "other losses")}.`;
-    return { tone, title: `${lossWords(parts)} ${verb}`, detail: sentences(detail, more) };
+      others === 0 ? "" : `The datacenter also has ${countOf(others, "other loss", "other losses")}.`;
+    return {
+      tone,
+      title: `${lossWords(parts)} ${verb}`,
+      detail: sentences(detail, more, oldestText(losses, nowMs)),
+    };
   }
   if (large !== null) return { tone: "bad", title: `The latest snapshot lacks ${large.words}`, detail };
   if (check.state === "off")

@@ -5,7 +5,7 @@ import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
 import type { Phrase, TimelineRow } from "./contract.ts";
-import { intendedAction, lossPhrase } from "./loss-words.ts";
+import { intendedAction, lossPhrase, removedByMs } from "./loss-words.ts";
 import { named, say, withoutStop } from "./phrase.ts";
 import type { AlertEntry, DrillEntry, PartialRestoreEntry, RestoreEntry, SnapshotEntry } from "./store.ts";
 
@@ -74,10 +74,7 @@ export function lossRow(loss: Loss): TimelineRow {
     title,
     snapshotId: loss.isRestorable ? loss.snapshot.snapshotId : null,
     action: intendedAction(loss),
-    // A loss lies between the snapshot with it and the first one without it, whenever it was noticed.
-    at: new Date(
-      Math.min(Date.parse(loss.firstSeenAt), Date.parse(loss.missingIn?.takenAt ?? loss.firstSeenAt)),
-    ),
+    at: new Date(removedByMs(loss)),
     tone:
       loss.severity === "critical"
         ? "bad"

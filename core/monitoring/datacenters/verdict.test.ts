@@ -148,10 +148,21 @@ it("ignores small losses, notices, and a saved alert whose cause has ended", () 
   );
 });
 
-it("counts the other losses as the timeline does", () => {
+it("counts the other losses without promising that the timeline shows them", () => {
   const all = live({ losses: [lossOf(keys), lossOf(policy), { ...lossOf(keys), leads: false }] });
-  expect(verdictOf(all).sentence).toContain("2 more losses");
-  expect(nowOf(all).detail).toContain("2 other losses");
+  expect(verdictOf(all).sentence).toContain("The datacenter has 2 more losses.");
+  expect(nowOf(all).detail).toBe("The datacenter also has 2 other losses.");
+});
+
+it("says how old a loss is that can lie before the timeline's period", () => {
+  const old = { ...lossOf(keys), leads: false, firstSeenAt: "2026-07-13T12:00:00.000Z" };
+  expect(nowOf(live({ losses: [old] }))).toMatchObject({
+    title: "30 keys are missing",
+    detail: "The loss is at least 9 days old.",
+  });
+  expect(nowOf(live({ losses: [lossOf(policy), old] })).detail).toBe(
+    "The datacenter also has 1 other loss. The oldest loss is at least 9 days old.",
+  );
 });
 
 it("offers the plan of a loss, and after it a full restore if nodes are lost", () => {
