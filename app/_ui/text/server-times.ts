@@ -1,5 +1,6 @@
 // The server's sentences also go to the API and to notifications, so their times are UTC. Pages convert them.
 import { months, utcDayKey } from "#core/kernel/time-words.ts";
+import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 import { type Times, weekdays } from "./times.ts";
 
 const date = String.raw`(\d\d?) (${months.join("|")}) (?:(\d{4}) )?`;
@@ -15,6 +16,9 @@ const bareTime = new RegExp(`${lead}(?:${date})?${clock}(?=[.,]?(?:$| (?!UTC)))`
 
 /** Adds the zone where the server leaves it out. Not for what users wrote, whose zone is unknown. */
 export const markUtc = (text: string): string => text.replace(bareTime, "$& UTC");
+
+export const markUtcIn = (phrase: Phrase): Phrase =>
+  phrase.map((part) => (part.isName ? part : { ...part, text: markUtc(part.text) }));
 
 /**
  * Writes the UTC times of a text in the page's zone.

@@ -10,7 +10,14 @@ const alert = alertList.shape.alarms.element;
 
 /** Only what a table shows, because a fleet can have hundreds. The datacenter's own endpoint has the rest. */
 const fleetRow = datacenterRef.extend({
-  verdict: verdict.pick({ kind: true, tone: true, isInTrouble: true, label: true, headline: true }),
+  verdict: verdict.pick({
+    kind: true,
+    tone: true,
+    isInTrouble: true,
+    label: true,
+    headline: true,
+    headlineParts: true,
+  }),
   facts: z.array(fact.pick({ name: true, state: true, title: true, short: true, at: true })),
   /** When a snapshot last succeeded, as in the list of alerts and the metrics. That can be a safety snapshot. */
   lastGoodAt: z.string().nullable(),

@@ -17,12 +17,12 @@ type Fleet = {
 
 function rowOf(known: FullSituation): FleetRow {
   const { clusterId, clusterName, datacenter } = known.health;
-  const { kind, tone, isInTrouble, label, headline } = verdictOf(known);
+  const { kind, tone, isInTrouble, label, headline, headlineParts } = verdictOf(known);
   return {
     clusterId,
     clusterName,
     datacenter,
-    verdict: { kind, tone, isInTrouble, label, headline },
+    verdict: { kind, tone, isInTrouble, label, headline, headlineParts },
     facts: known.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
     lastGoodAt: known.lastVerifiedAt,
     suggestedAt: known.toRestore && suggestedOf(known.toRestore).takenAt,

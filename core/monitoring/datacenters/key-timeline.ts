@@ -6,9 +6,9 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { utcShort, utcTime } from "#core/kernel/time-words.ts";
 import { bytesText, countOf, formatCount } from "#core/kernel/words.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
-import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
+import type { Phrase, Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { existsNowOf, type Presence, presenceOf } from "./key-presence.ts";
-import { named, say, sentences, textOf } from "./phrase.ts";
+import { named, say, saySentences, sentences, textOf } from "./phrase.ts";
 import { row } from "./timeline-rows.ts";
 
 type Deps = {
@@ -55,13 +55,18 @@ function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Timelin
   });
 }
 
-function nowText(name: string, presence: Presence | null, existsNow: boolean | null): string {
-  if (existsNow === null) return `It isn't known whether ${name} exists now.`;
-  if (presence === null || presence.isKey) return `${name} ${existsNow ? "exists" : "doesn't exist"} now.`;
+function nowPhrase(name: Phrase, presence: Presence | null, existsNow: boolean | null): Phrase {
+  if (existsNow === null) return say("It isn't known whether ", name, " exists now.");
+  if (presence === null || presence.isKey)
+    return say(name, ` ${existsNow ? "exists" : "doesn't exist"} now.`);
   const { keys, present, missing } = presence;
-  if (missing === 0) return `${name} exists now.`;
+  if (missing === 0) return say(name, " exists now.");
   const least = present + missing < keys ? "At least " : "";
-  return `${least}${formatCount(missing)} of ${countOf(keys, "key")} in ${name} ${missing === 1 ? "is" : "are"} missing now.`;
+  return say(
+    `${least}${formatCount(missing)} of ${countOf(keys, "key")} in `,
+    name,
+    ` ${missing === 1 ? "is" : "are"} missing now.`,
+  );
 }
 
 /** Which snapshot has it. */
@@ -102,6 +107,11 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
     const existsNow = presence === null ? byName : existsNowOf(presence);
     const nowMs = clock.nowMs();
+    const textParts = saySentences(
+      nowPhrase(named(name), presence, existsNow),
+      heldText(history, nowMs),
+      skippedText(history),
+    );
     return {
       rows: history.steps.map((step) => stepRow(step, history, nowMs)),
       nextCursor: null,
@@ -109,11 +119,8 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
       snapshots: history.snapshots,
       key: {
         existsNow,
-        text: sentences(
-          nowText(textOf(named(name)), presence, existsNow),
-          heldText(history, nowMs),
-          skippedText(history),
-        ),
+        text: textOf(textParts),
+        textParts,
         snapshotId,
         focus: { within: withinOf(history) },
         similar: similar.map(({ text }) => text),

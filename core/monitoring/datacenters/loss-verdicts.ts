@@ -3,10 +3,11 @@ import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { ageWords } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
+import type { DatacenterVerdict } from "./contract.ts";
 import { agentAdvice, intendedAction, lossPhrase, restoreActions, restoreAll } from "./loss-words.ts";
-import { say, sentences, textOf } from "./phrase.ts";
+import { say, sentences } from "./phrase.ts";
 import { leadingLoss, type Situation } from "./situation.ts";
-import { type Rule, type RuleResult, time } from "./verdict-rule.ts";
+import { type Rule, type RuleResult, time, withSentences } from "./verdict-rule.ts";
 
 function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
   const what = lossWords(loss.parts);
@@ -61,13 +62,16 @@ export const otherLoss: Rule = (all) => {
 };
 
 /** A notice changes neither the tone nor the headline, and stays out of a verdict about a loss or worse. */
-export function withNotice(found: RuleResult, all: Situation): RuleResult {
+export function withNotice(found: DatacenterVerdict, all: Situation): DatacenterVerdict {
   const notice = all.live.losses.find(({ leads }) => leads);
   if (notice?.severity !== "notice" || found.tone === "bad") return found;
-  const text = `At ${time(notice.firstSeenAt, all)}, Snapkeep noticed the removal of ${textOf(lossPhrase(notice))}.`;
+  const text = say(
+    `At ${time(notice.firstSeenAt, all)}, Snapkeep noticed the removal of `,
+    lossPhrase(notice),
+    ".",
+  );
   return {
-    ...found,
-    sentence: sentences(found.sentence, text, agentAdvice(notice)),
+    ...withSentences(found, text, agentAdvice(notice)),
     actions: [...found.actions, ...restoreActions(notice).slice(0, 1)],
   };
 }

@@ -16,3 +16,7 @@ export const textOf = (phrase: Phrase): string => phrase.map(({ text }) => text)
 
 export const withoutStop = (text: string): string => text.replace(/\.$/, "");
 export const sentences = (...all: readonly string[]): string => all.filter((one) => one !== "").join(" ");
+
+/** Like `sentences`, but names stay parts of their own. */
+export const saySentences = (...all: readonly (string | Phrase)[]): Phrase =>
+  all.filter((one) => one.length > 0).flatMap((one, at) => say(at === 0 ? "" : " ", one));

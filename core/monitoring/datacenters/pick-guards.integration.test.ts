@@ -91,6 +91,7 @@ describe("with a live check", () => {
     expect((await timeline(key)).key).toMatchObject({
       snapshotId: ids[name],
       text: expect.stringContaining(words),
+      textParts: expect.arrayContaining([{ text: key, isName: true }]),
     });
   });
 

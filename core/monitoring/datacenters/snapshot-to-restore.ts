@@ -1,8 +1,7 @@
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction, DatacenterRow } from "./contract.ts";
-import { sentences } from "./phrase.ts";
 import type { Situation } from "./situation.ts";
-import { time } from "./verdict-rule.ts";
+import { time, withSentences } from "./verdict-rule.ts";
 
 type Verdict = DatacenterRow["verdict"];
 
@@ -23,11 +22,7 @@ export function withSnapshotToRestore(verdict: Verdict, all: Situation): Verdict
   const { id, takenAt } = toRestore.complete;
   if (id === full.snapshotId) return verdict;
   return {
-    ...verdict,
-    sentence: sentences(
-      verdict.sentence,
-      `A full restore uses the last complete snapshot, of ${time(takenAt, all)}.`,
-    ),
+    ...withSentences(verdict, `A full restore uses the last complete snapshot, of ${time(takenAt, all)}.`),
     actions: replaced({ ...full, snapshotId: id }),
   };
 }

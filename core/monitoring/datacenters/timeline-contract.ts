@@ -74,6 +74,8 @@ export const timeline = z.object({
       /** null: the live state is unknown. */
       existsNow: z.boolean().nullable(),
       text: z.string(),
+      /** The same text in parts. */
+      textParts: phrase,
       /** The latest snapshot with all of it. */
       snapshotId: z.string().nullable(),
       /** Selects it in a list of differences. */

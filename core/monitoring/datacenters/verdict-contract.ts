@@ -37,6 +37,8 @@ export const verdict = z.object({
   /** The same text as `headline`. */
   headlineParts: phrase,
   sentence: z.string(),
+  /** The same text as `sentence`. */
+  sentenceParts: phrase,
   /** The main one first. */
   actions: z.array(datacenterAction),
 });

@@ -1,5 +1,6 @@
 import { utcShort } from "#core/kernel/time-words.ts";
-import type { DatacenterAction, Phrase, Tone } from "./contract.ts";
+import type { DatacenterAction, DatacenterVerdict, Phrase, Tone } from "./contract.ts";
+import { saySentences, textOf } from "./phrase.ts";
 import type { Situation } from "./situation.ts";
 
 export type RuleResult = {
@@ -13,3 +14,11 @@ export type RuleResult = {
 export type Rule = (situation: Situation) => RuleResult | null;
 
 export const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
+
+export function withSentences(
+  verdict: DatacenterVerdict,
+  ...more: readonly (string | Phrase)[]
+): DatacenterVerdict {
+  const sentenceParts = saySentences(verdict.sentenceParts, ...more);
+  return { ...verdict, sentence: textOf(sentenceParts), sentenceParts };
+}

@@ -189,6 +189,7 @@ it("stays green with a notice, and adds its sentence and its button", () => {
   expect(verdictOf(all)).toMatchObject({
     kind: "protected",
     sentence: expect.stringContaining("At 03:11 UTC, Snapkeep noticed the removal of payments/routes/."),
+    sentenceParts: expect.arrayContaining([{ text: folder.text, isName: true }]),
     actions: [{ kind: "take" }, { label: "Restore 30 keys…" }],
   });
   expect(nowOf(all).tone).toBe("neutral");

@@ -211,6 +211,7 @@ function toVerdict(kind: VerdictKind, { headline, ...rest }: RuleResult): Datace
     isInTrouble: rest.tone === "bad",
     headline: textOf(headline),
     headlineParts: headline,
+    sentenceParts: say(rest.sentence),
   };
 }
 
@@ -220,7 +221,9 @@ export function verdictOf(all: Situation): DatacenterVerdict {
   const rebuilt = rebuiltVerdict(all);
   for (const [kind, rule] of Object.entries(rules)) {
     const found = rule(all);
-    if (found !== null) return toVerdict(kind as VerdictKind, rebuilt ?? withNotice(found, all));
+    if (found === null) continue;
+    const verdict = toVerdict(kind as VerdictKind, rebuilt ?? found);
+    return rebuilt === null ? withNotice(verdict, all) : verdict;
   }
   if (rebuilt !== null) return toVerdict("loss", rebuilt);
   const headline = say(`${all.name} is protected`);
@@ -231,5 +234,5 @@ export function verdictOf(all: Situation): DatacenterVerdict {
     sentence: ageText(all),
     actions: [take],
   };
-  return toVerdict("protected", withNotice(fine, all));
+  return withNotice(toVerdict("protected", fine), all);
 }

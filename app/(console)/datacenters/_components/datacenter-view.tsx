@@ -34,7 +34,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
       <VerdictHead
         tone={verdict.tone}
         headline={<PhraseText phrase={verdict.headlineParts} />}
-        sentence={verdict.sentence}
+        sentence={verdict.sentenceParts}
       >
         {verdict.actions.map((action, at) => (
           <ActionButton

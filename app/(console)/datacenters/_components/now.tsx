@@ -5,7 +5,7 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtc } from "#app/_ui/text/server-times.ts";
+import { markUtc, markUtcIn } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { countOf } from "#core/kernel/words.ts";
@@ -78,11 +78,11 @@ function Server({ server }: { server: ServerState }) {
 type KeyProps = { found: NonNullable<Timeline["key"]>; onFind: (name: string) => void };
 
 /** Whether the searched key exists now, and similar names. */
-export function KeyNow({ found: { text, similar }, onFind }: KeyProps) {
+export function KeyNow({ found: { textParts, similar }, onFind }: KeyProps) {
   return (
     <Row>
       <b className={`med ${css.text}`} role="status">
-        <LocalTimes text={markUtc(text)} />
+        <LocalTimes text={markUtcIn(textParts)} />
       </b>
       {similar.length > 0 && (
         <ul className={css.below} aria-label="Similar names">

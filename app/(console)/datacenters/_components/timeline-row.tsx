@@ -18,7 +18,7 @@ import { isContactLoud } from "#app/_client/snapshot-facts.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtc } from "#app/_ui/text/server-times.ts";
+import { markUtc, markUtcIn } from "#app/_ui/text/server-times.ts";
 import { Time, useTimes } from "#app/_ui/text/time.tsx";
 import { contactWords } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
@@ -87,7 +87,7 @@ export function Row({ row, view }: Props) {
 function EventRow({ row, view }: Props) {
   const { snapshotId, href, action } = row;
   const Picture = icons[row.kind] ?? IconX;
-  const phrase = row.title.map((part) => (part.isName ? part : { ...part, text: markUtc(part.text) }));
+  const phrase = markUtcIn(row.title);
   const title = <PhraseText phrase={phrase} />;
   // The other details have notes and reasons, which users wrote.
   const hasServerTimes = row.kind === "alert" || row.kind === "failed";

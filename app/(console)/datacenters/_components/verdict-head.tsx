@@ -2,7 +2,7 @@ import { IconAlertTriangle, IconCircleCheck, IconCircleX, IconHelpCircle } from 
 import type { ReactNode } from "react";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import type { Tone } from "#core/monitoring/datacenters/contract.ts";
+import type { Phrase, Tone } from "#core/monitoring/datacenters/contract.ts";
 import { toneOf } from "../_lib/tones.ts";
 import css from "./verdict.module.css";
 
@@ -13,7 +13,7 @@ const icons = {
   bad: IconCircleX,
 };
 
-type Props = { tone: Tone; headline: ReactNode; sentence: string; children?: ReactNode };
+type Props = { tone: Tone; headline: ReactNode; sentence: string | Phrase; children?: ReactNode };
 
 /** The server's verdict as the head of the page, with its buttons. Screen readers announce a new headline. */
 export function VerdictHead({ tone, headline, sentence, children }: Props) {

@@ -21,7 +21,7 @@ export function TroubleBar() {
       <span className="grow trunc">
         <b className="med">
           <WrittenAt value={dataUpdatedAt}>
-            <LocalTimes text={only?.verdict.headline ?? data.summary.headline} />
+            <LocalTimes text={only?.verdict.headlineParts ?? data.summary.headline} />
           </WrittenAt>
         </b>{" "}
         {only === undefined && (
