@@ -30,6 +30,18 @@ export const changeWords = (group: DifferenceGroup): string =>
     .map((change) => `${formatNumber(group[change])} ${change}`)
     .join(", ");
 
+/** Snapshots don't say who wrote a record, so only the user can tell an accident from other writes of that time. */
+export function reviewWords(
+  groups: readonly Pick<DifferenceGroup, "isPreselected">[],
+  { changedIn }: DifferenceFocus,
+): string {
+  const first =
+    changedIn !== undefined && groups.some(({ isPreselected }) => isPreselected)
+      ? "This change can include other teams' writes. Clear what should stay as it is."
+      : "What you don't select stays as it is.";
+  return `${first} You see a plan first, and can undo it.`;
+}
+
 const focusWords = {
   change: {
     title: "Undo this change, except what has changed again",

@@ -14,7 +14,7 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { DifferenceFocus, DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { countChosen, firstChoice, toSelection } from "../../_lib/difference-choice.ts";
-import { leftOutWords, toSections } from "../../_lib/difference-words.ts";
+import { leftOutWords, reviewWords, toSections } from "../../_lib/difference-words.ts";
 import { planDifferences } from "../../actions.ts";
 import { restorableQuery } from "../../queries.ts";
 import { GroupList } from "./group-list.tsx";
@@ -74,9 +74,7 @@ function Choices({
       <p className={css.note}>{note}</p>
       {groups.length > 0 && (
         <div ref={reveal} className={css.footer}>
-          <p className="fs12 t2">
-            What you don't select stays as it is. You see a plan first, and can undo it.
-          </p>
+          <p className="fs12 t2">{reviewWords(groups, focus)}</p>
           <GuardedButton
             permission="restore.run"
             scopes={target === null ? [a, b] : [a, b, target]}
