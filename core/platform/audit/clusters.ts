@@ -20,7 +20,11 @@ export async function knownClusters({ queryJson, dialect }: Store): Promise<Audi
 }
 
 /** @returns a function that gives the cluster of each of these entries. */
-export async function clustersOf(store: Store, entries: readonly AuditEntry[]) {
+export async function clustersOf(
+  store: Store,
+  entries: readonly AuditEntry[],
+  known: readonly AuditCluster[],
+) {
   const { jsonText, jsonList, jsonArray, integers } = store.dialect;
   const unnamed = entries.flatMap(({ entry, clusterId }) => (clusterId === null ? [entry] : []));
   const found =
@@ -34,7 +38,6 @@ export async function clustersOf(store: Store, entries: readonly AuditEntry[]) {
           ),
         );
   const ids = new Map(found);
-  const known = entries.length === 0 ? [] : await knownClusters(store);
   return ({ entry, clusterId }: AuditEntry): AuditCluster | null => {
     const id = clusterId ?? ids.get(entry) ?? null;
     return id === null ? null : (known.find((cluster) => cluster.id === id) ?? { id, name: id });

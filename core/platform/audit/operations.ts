@@ -70,8 +70,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const page = await audit.list(input);
-        const clusterOf = await audit.clustersOf(page.rows);
-        return { ...page, rows: page.rows.map((row) => ({ ...withWords(row), cluster: clusterOf(row) })) };
+        return { ...page, rows: page.rows.map(withWords) };
       },
     }),
     "audit.get": operation({
@@ -83,10 +82,8 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       run: async (_, input) => {
         const found = await audit.get(input.entry);
         const correlated = found.correlated.map(withWords);
-        const clusterOf = await audit.clustersOf([found]);
         return {
           ...withWords(found),
-          cluster: clusterOf(found),
           correlated,
           reallyOf: await restoredInstead(rollbacks, found),
         };

@@ -275,7 +275,11 @@ describe("an export", () => {
     const wanted = by((row) => row.outcome === "ok" && within(0, 1.5)(row));
     expect(wanted.length).toBeGreaterThan(3_000);
     expect(entries.map((row) => row.entry)).toEqual(wanted.map((row) => row.entry));
-    expect((await list({ ...filter, limit: 1 })).rows[0]).toEqual({ ...entries[0], endedBy: null });
+    expect((await list({ ...filter, limit: 1 })).rows[0]).toEqual({
+      ...entries[0],
+      endedBy: null,
+      cluster: expect.objectContaining({ id: entries[0]?.clusterId }),
+    });
   });
 
   it("of a search contains more rows than a page counts", async () => {

@@ -2,7 +2,9 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import type { z } from "zod";
 import { AppError } from "#core/kernel/errors.ts";
 import { columnOf, type StoredRow } from "./canonical.ts";
+import { clustersOf, knownClusters } from "./clusters.ts";
 import {
+  type AuditCluster,
   type AuditEntry,
   type AuditEntryDetail,
   type AuditFacets,
@@ -23,8 +25,8 @@ export const activityMax = 100;
 const correlatedMax = 100;
 
 /** Operations add the words, which other readers don't need. */
-type Row = AuditEntry & { endedBy: number | null };
-type Detail = Omit<AuditEntryDetail, "reallyOf" | "cluster" | "sentence" | "edits" | "correlated"> & {
+type Row = AuditEntry & { endedBy: number | null; cluster: AuditCluster | null };
+type Detail = Omit<AuditEntryDetail, "reallyOf" | "sentence" | "edits" | "correlated"> & {
   correlated: AuditEntry[];
 };
 type Where = { cursor: Cursor | null; direction: "older" | "newer"; limit: number };
@@ -91,15 +93,17 @@ export function createReads(store: AuditStore) {
     };
   }
 
-  async function find(filter: Filter, where: Where): Promise<RowPage> {
+  async function find(filter: Filter, where: Where, clusters: readonly AuditCluster[]): Promise<RowPage> {
     const { plan, rare, actions } = await planOf(filter);
     if (!needsSearch(filter)) return walk(plan, where);
     const bound = where.cursor?.entry ?? null;
-    const { entries, ...found } = await search(store, filter, { plan, rare, actions, bound, ...where });
+    const names = { actions, clusters };
+    const { entries, ...found } = await search(store, filter, { plan, rare, names, bound, ...where });
     return { ...found, rows: await store.rows(rowsSql(dialect, entries)) };
   }
 
-  async function withEnds(entries: readonly AuditEntry[]): Promise<Row[]> {
+  async function toRows(entries: readonly AuditEntry[], clusters: readonly AuditCluster[]): Promise<Row[]> {
+    const clusterOf = await clustersOf(store, entries, clusters);
     const begun = entries.filter(({ outcome }) => outcome === "intent");
     const ends =
       begun.length === 0 ? [] : await queryJson<[string, string, number][]>(endsSql(dialect, begun));
@@ -108,6 +112,7 @@ export function createReads(store: AuditStore) {
     );
     return entries.map((entry) => ({
       ...entry,
+      cluster: clusterOf(entry),
       endedBy:
         entry.outcome === "intent" ? (endOf.get(`${entry.correlationId} ${entry.action}`) ?? null) : null,
     }));
@@ -118,13 +123,14 @@ export function createReads(store: AuditStore) {
       const { before, newer, limit, ...filter } = input;
       const cursor = cursorOf(before ?? newer);
       const backwards = before === undefined && newer !== undefined;
-      const found = await find(filter, { cursor, direction: backwards ? "newer" : "older", limit });
+      const clusters = await knownClusters(store);
+      const found = await find(filter, { cursor, direction: backwards ? "newer" : "older", limit }, clusters);
       const [first, last] = [found.rows[0], found.rows.at(-1)];
       const older = backwards || found.more;
       const newerOnes = backwards ? found.more : cursor !== null;
       const [all] = await queryJson<[number]>(sizeOfLogSql(dialect));
       return {
-        rows: await withEnds(found.rows.map(toEntry)),
+        rows: await toRows(found.rows.map(toEntry), clusters),
         total: found.total,
         totalIsExact: found.totalIsExact,
         offset: found.offset,
@@ -142,7 +148,7 @@ export function createReads(store: AuditStore) {
       const { entries } = await search(store, filter, {
         plan,
         rare,
-        actions,
+        names: { actions, clusters: await knownClusters(store) },
         bound,
         direction: "older",
         limit,
@@ -161,9 +167,11 @@ export function createReads(store: AuditStore) {
         store.segments(),
       ]);
       const shown = toEntry(row);
+      const clusterOf = await clustersOf(store, [shown], await knownClusters(store));
       const archived = segments.find((segment) => segment.lastEntry === entry - 1)?.lastHash ?? null;
       return {
         ...shown,
+        cluster: clusterOf(shown),
         previousHash: entry === 1 ? firstPreviousHash : (before?.[1] ?? archived),
         nextHash: after?.[1] ?? null,
         neighbours: {

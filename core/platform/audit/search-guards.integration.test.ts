@@ -1,6 +1,10 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
+import { createSeals } from "./canonical.ts";
 import { type AuditListInput, type AuditOutcome, auditListInput, restoreActions } from "./contract.ts";
+import { createReads } from "./reads.ts";
+import { createAuditStore } from "./store.ts";
 
 const log: [
   action: string,
@@ -62,7 +66,15 @@ it.each<[AuditListInput, number[]]>([
 it("an old outcome is shown with the cluster of its intent, and exported as it was written", async () => {
   const filter = { clusterId: "c-1", action: "snapshot.download", outcome: "ok" } as const;
   const rows = await list(filter);
-  expect(rows.map(await fixture.audit.clustersOf(rows))).toEqual([{ id: "c-1", name: "Production Zürich" }]);
+  expect(rows.map(({ cluster }) => cluster)).toEqual([{ id: "c-1", name: "Production Zürich" }]);
   const { value } = await fixture.audit.export(filter, "jsonl").next();
   expect(JSON.parse(value ?? "")).toMatchObject({ entry: 2, clusterId: null });
+});
+
+it("a search reads the clusters once, for its words and for its rows", async () => {
+  const store = createAuditStore(fixture.db, createSeals(testChainKey));
+  const asked = vi.spyOn(store, "queryJson");
+  const { rows } = await createReads(store).list({ q: "prod", limit: 1 });
+  expect(rows).toMatchObject([{ cluster: { name: "Production Zürich" } }]);
+  expect(asked.mock.calls.filter(([{ text }]) => text.includes('FROM "Cluster"'))).toHaveLength(1);
 });

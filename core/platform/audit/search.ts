@@ -1,10 +1,9 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { knownClusters } from "./clusters.ts";
 import { countMax } from "./contract.ts";
 import { type Direction, type Filter, toWords } from "./filter-sql.ts";
 import { leftOfSql, type Plan, type Range, rangeSql } from "./page-sql.ts";
 import type { AuditStore } from "./store.ts";
-import { actionKey, clusterKey, type Term, toTerms } from "./terms.ts";
+import { actionKey, clusterKey, type Names, type Term, toTerms } from "./terms.ts";
 
 type Store = Pick<AuditStore, "queryJson" | "dialect" | "onDatabase">;
 export type SearchResult = {
@@ -40,10 +39,10 @@ const matchMax = 3_000;
 export async function search(
   store: Store,
   filter: Filter,
-  { plan, rare, actions, ...page }: Page & { plan: Plan; rare: boolean; actions: readonly string[] },
+  { plan, rare, names, ...page }: Page & { plan: Plan; rare: boolean; names: Names },
 ): Promise<SearchResult> {
   const [low, high] = await store.queryJson<[number | null, number | null]>(rangeSql(store.dialect, filter));
-  const terms = await termsOf(store, filter, plan, actions);
+  const terms = termsOf(filter, plan, names);
   if (low === null || high === null || terms === null)
     return { entries: [], more: false, total: 0, totalIsExact: true, offset: 0 };
   const asked = { plan, terms, range: { low, high } };
@@ -65,13 +64,8 @@ export async function search(
 export const needsSearch = ({ q = "", clusterId = "" }: Filter): boolean => q !== "" || clusterId !== "";
 
 /** The filter's cluster, its actions and then its text. null: no entry can match. */
-async function termsOf(
-  store: Store,
-  { q = "", clusterId = "" }: Filter,
-  plan: Plan,
-  actions: readonly string[],
-): Promise<Term[] | null> {
-  const typed = q === "" ? [] : toTerms(q, { actions, clusters: await knownClusters(store) });
+function termsOf({ q = "", clusterId = "" }: Filter, plan: Plan, names: Names): Term[] | null {
+  const typed = q === "" ? [] : toTerms(q, names);
   const chosen = [plan.driver, ...plan.residual].find((condition) => condition?.column === "action")?.values;
   if ((q !== "" && typed.length === 0) || chosen?.length === 0) return null;
   return [

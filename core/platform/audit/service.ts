@@ -5,7 +5,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { ActSubject, Caller } from "#core/kernel/operation.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
 import { createSeals, type EarlierKey } from "./canonical.ts";
-import { clustersOf, knownClusters } from "./clusters.ts";
+import { knownClusters } from "./clusters.ts";
 import type {
   AuditEntry,
   AuditOutcome,
@@ -103,7 +103,6 @@ export function createAuditService(deps: AuditDeps) {
     facets,
     activity,
     clusters: () => knownClusters(store),
-    clustersOf: (entries: readonly AuditEntry[]) => clustersOf(store, entries),
     correlated: reads.correlated,
     beginsAt: reads.beginsAt,
     anchors,
