@@ -115,7 +115,7 @@ export function createNewSnapshots(deps: {
         const into = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
         const taking = { ...deps, archives: into, turns };
         const run = (job: TransferJob) =>
-          runTake(taking, { row: created, input, subject, delivery, temporary, onOutline }, job);
+          runTake(taking, { row: created, input, subject, delivery, temporary, onOutline, before }, job);
         return jobs.start(id, { progress, run }).done;
       };
       return { id, start };

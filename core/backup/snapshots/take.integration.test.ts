@@ -231,7 +231,7 @@ describe("a secret", () => {
   });
 });
 
-it("names the leader of older snapshots, but not another server that had the same address", async () => {
+it("names the leader of older snapshots once, but not another server that had the same address", async () => {
   const take = () => snapkeep.take({ datacenter: "dc2" });
   const ask = (sql: string, ...values: unknown[]) => askRecords(snapkeep.dataFolder, sql, ...values);
   const [replaced, same] = [await take(), await take()];
@@ -245,4 +245,8 @@ it("names the leader of older snapshots, but not another server that had the sam
   const nameIn = ({ id }: SnapshotDetail) => ask('SELECT "leaderName" FROM "Snapshot" WHERE "id" = ?', id);
   expect(await nameIn(same)).toEqual([{ leaderName: "dc2-server-1" }]);
   expect(await nameIn(replaced)).toEqual([{ leaderName: null }]);
+
+  await ask('UPDATE "Snapshot" SET "leaderName" = NULL WHERE "id" = ?', same.id);
+  await take();
+  expect(await nameIn(same)).toEqual([{ leaderName: null }]);
 });

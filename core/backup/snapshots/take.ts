@@ -34,6 +34,8 @@ export type Take = {
   onOutline: OnOutline | undefined;
   /** Set if Consul has already sent the archive. */
   temporary: TemporaryToKeep | undefined;
+  /** The previous snapshot of the datacenter. */
+  before: Pick<SnapshotRecord, "leaderName"> | null;
 };
 
 /**
@@ -68,7 +70,7 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
 /** @returns the end of the row. The archive is already stored, so a restart would keep it. */
 async function keepSnapshot(
   deps: TakeDeps,
-  { row, input, subject, delivery, onOutline, turn }: Take & { turn: Turn },
+  { row, input, subject, delivery, onOutline, before, turn }: Take & { turn: Turn },
   { signal, progress }: TransferJob,
   elapsedMs: () => number,
 ): Promise<JobEnd> {
@@ -97,9 +99,10 @@ async function keepSnapshot(
   progress.enter("storing");
   const facts = toAnswerFacts(await around, { inspection, transfer }, elapsedMs());
   await commitOrRemove(deps.deletion, row.id, writer);
-  await nameEarlierLeaders(deps.store, row, inspection?.servers ?? []).catch((error: unknown) =>
-    deps.log.warn({ err: error }, "leaders of earlier snapshots could not be named"),
-  );
+  if (before?.leaderName === null)
+    await nameEarlierLeaders(deps.store, row, inspection?.servers ?? []).catch((error: unknown) =>
+      deps.log.warn({ err: error }, "leaders of earlier snapshots could not be named"),
+    );
   return deps.outcomes.kept(answered, { report, facts, subject });
 }
 
