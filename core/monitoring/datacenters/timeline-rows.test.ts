@@ -16,7 +16,7 @@ it("names the folder of removed keys if they have one in common, otherwise the f
   expect(titleOf("a/1", "b/2", "c")).toBe("3 keys removed: a/1, b/2 and 1 more");
 });
 
-it("doesn't name a selected record as restored, because the plan may have left it alone", () => {
+it("doesn't name a selected record as restored, because the plan may have skipped it", () => {
   const entry = { kind: "config-entry", identity: "service-defaults/web", onlyMissing: true };
   const { title } = partialRestoreRow({
     id: "v-1",

@@ -212,7 +212,7 @@ const partialWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
 export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
   const selected = selectionNames(parseSelections(one));
   const { applied, delete: deleted } = parseFacts(one).counts;
-  // A plan leaves alone what is already in place, and the counts don't say which selection that was.
+  // A plan skips what already matches, and the counts don't say which selection that was.
   const what = say(selected.length > 1 ? " from the selection " : ": ", named(someOf(selected, namedMax)));
   return row({
     id: one.id,

@@ -17,7 +17,7 @@ const nameWordsMax = 6;
 /**
  * Divides a text at its spaces into terms that must all match: the longest runs of words that name actions or clusters,
  * and the phrases between them. So `ada downloaded prod` has three terms, and `pay/token/key` has one. The "who" of
- * a question is no term: an empty result would read as "nobody".
+ * a question is no term: an empty result would suggest that no user did it.
  */
 export function toTerms(q: string, names: Names): Term[] {
   const parts = q
@@ -44,7 +44,7 @@ export function toTerms(q: string, names: Names): Term[] {
 
 const wordsOf = (text: string): string[] => toWords(folded(text)).words;
 
-/** These name no action alone. */
+/** These only name an action together with other words. */
 const smallWords = new Set("a an and as for from in its not of on or s that the to up with".split(" "));
 
 function createKeysOf({ actions, clusters }: Names) {
