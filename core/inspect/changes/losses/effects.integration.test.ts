@@ -44,13 +44,18 @@ describe("a channel", () => {
     expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
   });
 
-  it("gets one young key that was deleted in a watched folder, but no overwritten one", async () => {
+  it("gets one young key that was deleted in a watched folder, but no overwritten one and no lock", async () => {
     const usual = await channel("usual");
     await save({ watchedFolders: ["payments/"] });
     await take(6 * dayMs);
     await fill("payments/new/", 1);
     await call("PUT", "kv/payments/limits/0", "overwritten");
+    const session = await call<{ ID: string }>("PUT", "session/create", {});
+    await call("PUT", `kv/payments/leader?acquire=${session.ID}`, "held");
     await take(2 * dayMs);
+    await remove("payments/leader");
+    await call("PUT", `session/destroy/${session.ID}`);
+    await checkTwice();
     expect([await counts(), await usual()]).toEqual([[], []]);
     await remove("payments/new/");
     await checkTwice();
