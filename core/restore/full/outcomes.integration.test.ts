@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -24,14 +23,12 @@ const named = (name: string) => `${name}-${randomUUID().slice(0, 8)}`;
 const cancel = (id: string) => fixture.snapkeep().execute("restores.cancel", { id });
 
 /** A cancel writes its intent and reads the restore. Statements run in order, so it has acted after our next read. */
-async function cancelsArrived(count: number, id: string): Promise<void> {
+async function cancelArrived(id: string): Promise<void> {
   await expect
-    .poll(async () => (await fixture.snapkeep().auditRows()).filter(isCancelIntent))
-    .toHaveLength(count);
+    .poll(() => fixture.snapkeep().auditRows())
+    .toContainEqual(expect.objectContaining({ action: "restore.cancel", outcome: "intent", targetId: id }));
   await fixture.read(id);
 }
-const isCancelIntent = ({ action, outcome }: AuditEntry) =>
-  action === "restore.cancel" && outcome === "intent";
 
 /** Lets the archive be opened `times` times, and blocks the next time. */
 function holdAfter(times: number) {
@@ -244,12 +241,12 @@ describe("while a restore runs", () => {
       const { held, release } = holdAfter(times);
       const id = await fixture.begin(input);
       await held;
-      expect(await fixture.read(id)).toMatchObject({ state: "running", phase, cancellable: true });
+      await expect.poll(() => fixture.read(id)).toMatchObject({ state: "running", phase, cancellable: true });
       expect(await refusal(fixture.begin(input))).toBe(
         "conflict: Another restore of dc1 is running. Wait until it finishes.",
       );
       const cancelled = cancel(id);
-      await cancelsArrived(times + 1, id);
+      await cancelArrived(id);
       release();
       await cancelled;
       const row = await fixture.read(id);
