@@ -102,7 +102,7 @@ function FactFields({ from, onFrom, note, onNote }: FactsProps) {
         optional
         value={from}
         onChange={onFrom}
-        description="Archives don't contain the name of their datacenter. If you don't select one, it is shown as unknown."
+        description="If you don't select one, the archive belongs to no cluster."
       />
       <TextInput
         label={
