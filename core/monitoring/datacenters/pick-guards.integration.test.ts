@@ -104,10 +104,9 @@ describe("with a live check", () => {
     expect(row).toMatchObject({ kind: "changed", snapshotId: ids.full, focus: { changedIn: ids.latest } });
   });
 
-  it("a change in the folders of many teams names none, and preselects nothing", async () => {
+  it("a change in too many folders to name one still spares what has changed again", async () => {
     const row = (await timeline("")).rows.find(({ kind }) => kind === "changed");
-    expect(row).toMatchObject({ title: [{ text: "21 keys changed" }], snapshotId: ids.full });
-    expect(row?.focus).toEqual({});
+    expect(row).toMatchObject({ title: [{ text: "21 keys changed" }], focus: { changedIn: ids.latest } });
   });
 
   it("a key that is missing isn't overwritten if an application writes it first", async () => {

@@ -46,7 +46,7 @@ export const timelineRow = z.object({
   href: z.string().nullable(),
   /** The snapshot that a click picks. For a change, the one before it. */
   snapshotId: z.string().nullable(),
-  /** Only for a change: what undoes it in the list of differences between that snapshot and now. It can be empty. */
+  /** Only for a change: what undoes it in the list of differences between that snapshot and now. */
   focus: differenceFocus.optional(),
   /** Only for a snapshot. `keys` is null until it has been compared. */
   snapshot: snapshotRow

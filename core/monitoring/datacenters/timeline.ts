@@ -11,7 +11,6 @@ import {
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { createZone, usableZone, type Zone } from "#core/kernel/zone.ts";
-import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { firstRows, fold, type Position, readCursor, toCursor } from "./fold.ts";
@@ -62,10 +61,8 @@ function writtenWords({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
   } as const;
 }
 
-function focusOn(changedIn: string, { keyPaths, kinds }: Unusual): DifferenceFocus {
-  // Writes all over the store are summarized as its root. That row names no folder, and covers those of every team.
-  if (keyPaths.some(({ text }) => text === "")) return {};
-  // A single key beside whole folders is more likely another team's write of the same hour.
+/** A single key beside whole folders is more likely another team's write of the same hour. */
+function focusOn(changedIn: string, { keyPaths, kinds }: Unusual) {
   const folders = keyPaths.filter(({ isFolder }) => isFolder);
   const types = kinds.map(({ kind }) => kind);
   return { changedIn, within: toWithin(folders.length > 0 ? folders : keyPaths, types) };
