@@ -44,9 +44,7 @@ function Finish({ row }: { row: RestoreDetail }) {
     <Panel>
       <PanelHeader title="If everything looks good" />
       <div className={layout.confirm}>
-        <p className="t2">
-          Ends monitoring early. You can still roll back for as long as the safety snapshot is kept.
-        </p>
+        <p className="t2">Ends monitoring early. You can still roll back within a day of the restore.</p>
         <GuardedButton
           permission="restore.run"
           scopes={[row]}

@@ -75,7 +75,7 @@ function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since
 export function damagedLine(detail: string): CheckResult {
   return block("archive", "The archive does not verify", {
     detail,
-    todo: "Choose another snapshot. This one can't be restored.",
+    todo: "If a destination has a good copy, wait until Snapkeep has repaired the archive, then run the checks again. Otherwise, choose another snapshot.",
   });
 }
 
