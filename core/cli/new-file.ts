@@ -3,6 +3,9 @@ import path from "node:path";
 import { UsageError } from "./exit.ts";
 import { visible } from "./visible-text.ts";
 
+export const isWriteError = (error: unknown): boolean =>
+  error instanceof Error && "syscall" in error && error.syscall === "write";
+
 /** Says why a file can't be written. It names the folder, because the user doesn't know a temporary name. */
 export function unwritableText(file: string, error: unknown): string {
   const folder = path.dirname(path.resolve(file));
@@ -13,6 +16,8 @@ export function unwritableText(file: string, error: unknown): string {
     EROFS: `The folder ${folder} is read-only. Choose another one.`,
   };
   const code = error instanceof Error && "code" in error ? String(error.code) : "";
+  if (["ENOSPC", "EDQUOT", "EFBIG"].includes(code))
+    return `There isn't enough space in ${folder}. Free up space, or choose another folder.`;
   return texts[code] ?? `Can't write ${file}: ${error instanceof Error ? error.message : String(error)}.`;
 }
 

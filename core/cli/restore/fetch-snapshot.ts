@@ -2,7 +2,7 @@ import { open, rm } from "node:fs/promises";
 import { type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
 import { createTransfer, explainSilence, fromFault } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { unwritableText } from "../new-file.ts";
+import { isWriteError, unwritableText } from "../new-file.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /**
@@ -37,7 +37,7 @@ export async function fetchSnapshot(
     const report = await verifyArchive(written(transfer.bytes(), handle.write.bind(handle)), {}).catch(
       (error: unknown) => {
         if (isAppError(error)) throw error;
-        throw isDisk(error) ? notWritten(file, error) : fromFault(error, answer.address);
+        throw isWriteError(error) ? notWritten(file, error) : fromFault(error, answer.address);
       },
     );
     if (!report.ok) throw (await transfer.cutByLimit()) ?? notWhole(report);
@@ -59,10 +59,6 @@ async function* written(
     for (let rest = chunk; rest.length > 0; ) rest = rest.subarray((await write(rest)).bytesWritten);
     yield chunk;
   }
-}
-
-function isDisk(error: unknown): boolean {
-  return error instanceof Error && "syscall" in error && error.syscall === "write";
 }
 
 function notWritten(file: string, cause: unknown): AppError {

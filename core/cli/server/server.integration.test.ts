@@ -6,6 +6,7 @@ import { createTokenInProcess, runInProcess } from "#testing/command-in-process.
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { noteSecret } from "#testing/evidence.ts";
+import { makeFileLimit } from "#testing/faults/small-disk.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 import { adminCommands } from "../admin/commands.ts";
@@ -122,6 +123,19 @@ describe("on another host", () => {
       code: 2,
       errors: expect.stringContaining("already exists"),
     });
+  });
+
+  it("download explains a full disk, and leaves no file", async () => {
+    const token = await createTokenInProcess(server.dataFolder, "restorer", ["--name", "full-disk"]);
+    const options = {
+      env: { SNAPKEEP_ADDR: server.origin, SNAPKEEP_TOKEN: token },
+      startedBy: makeFileLimit(512).startedBy,
+    };
+    expect(await fixture.run(["download", id, "full.snap"], options)).toMatchObject({
+      code: 2,
+      errors: expect.stringContaining("There isn't enough space in "),
+    });
+    expect(readdirSync(fixture.folder).filter((name) => name.startsWith("full.snap"))).toEqual([]);
   });
 
   it("a damaged archive is neither saved nor read", async () => {
