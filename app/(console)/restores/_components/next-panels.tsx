@@ -44,7 +44,10 @@ function Finish({ row }: { row: RestoreDetail }) {
     <Panel>
       <PanelHeader title="If everything looks good" />
       <div className={layout.confirm}>
-        <p className="t2">Ends monitoring early. You can still roll back within a day of the restore.</p>
+        <p className="t2">
+          Ends monitoring early.
+          {row.safetySnapshot !== null && " You can still roll back within a day of the restore."}
+        </p>
         <GuardedButton
           permission="restore.run"
           scopes={[row]}

@@ -86,6 +86,10 @@ const table: [Partial<VerdictFacts>, string][] = [
     "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. Monitoring until 03:28:20 UTC, so you can still roll back cleanly if a problem shows up.",
   ],
   [
+    { state: "succeeded", phase: "watching", watchUntil: "2026-07-23T03:28:20Z", safetySnapshot: null },
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. Monitoring until 03:28:20 UTC.",
+  ],
+  [
     {
       state: "succeeded",
       phase: "done",

@@ -167,7 +167,9 @@ function succeededMeaning(row: VerdictFacts, times: Times): string {
   else if (row.watch === "unsettled") parts.push("The leader or the servers are not stable yet.");
   if (isWatched(row)) {
     const until = row.watchUntil === null ? "" : ` until ${times.exact(row.watchUntil)}`;
-    parts.push(`Monitoring${until}, so you can still roll back cleanly if a problem shows up.`);
+    const why =
+      row.safetySnapshot === null ? "" : ", so you can still roll back cleanly if a problem shows up";
+    parts.push(`Monitoring${until}${why}.`);
   }
   return parts.join(" ");
 }
