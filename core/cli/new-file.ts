@@ -1,5 +1,6 @@
 import { type FileHandle, open } from "node:fs/promises";
 import path from "node:path";
+import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { UsageError } from "./exit.ts";
 import { visible } from "./visible-text.ts";
 
@@ -16,7 +17,7 @@ export function unwritableText(file: string, error: unknown): string {
     EROFS: `The folder ${folder} is read-only. Choose another one.`,
   };
   const code = error instanceof Error && "code" in error ? String(error.code) : "";
-  if (["ENOSPC", "EDQUOT", "EFBIG"].includes(code))
+  if (isOutOfSpace(error))
     return `There isn't enough space in ${folder}. Free up space, or choose another folder.`;
   return texts[code] ?? `Can't write ${file}: ${error instanceof Error ? error.message : String(error)}.`;
 }

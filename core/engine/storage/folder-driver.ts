@@ -3,6 +3,7 @@ import { open, readdir, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { AppError } from "#core/kernel/errors.ts";
+import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { makeFolder } from "#core/kernel/owner.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 import type { Listed, RemovableDriver } from "./contract.ts";
@@ -20,7 +21,7 @@ function nullWhenMissing(error: unknown): null {
 function inWords(error: unknown, root: string): unknown {
   const { errno, code = "", message } = error as NodeJS.ErrnoException;
   if (errno === undefined) return error;
-  if (["ENOSPC", "EDQUOT", "EFBIG"].includes(code))
+  if (isOutOfSpace(error))
     return new AppError({
       code: "storage_full",
       userMessage: `No disk space left in ${root}.`,

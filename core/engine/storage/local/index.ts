@@ -2,6 +2,7 @@ import { createReadStream } from "node:fs";
 import { link, open, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { isOwnedAs, makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
 import type { ArchivePart, ArchiveWriter, RemovableStore } from "../contract.ts";
 import { createBatchWriter } from "./batch-writer.ts";
@@ -281,7 +282,7 @@ const folderParts = {
 
 function storageError(error: unknown, verb: keyof typeof folderParts): AppError {
   if (isAppError(error)) return error;
-  if (hasCode(error, "ENOSPC", "EDQUOT", "EFBIG")) return storageFull(error);
+  if (isOutOfSpace(error)) return storageFull(error);
   const words = error instanceof Error ? error.message : String(error);
   return new AppError({
     code: "storage_failed",
