@@ -1,7 +1,6 @@
 // A snapshot has the secrets with which its cluster contacts other systems, and a restore doesn't take those back in time.
 
-import type { Outline } from "#core/engine/archive/changes/index.ts";
-import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import { type Outline, recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { type CheckResult, warning } from "./line.ts";
