@@ -119,4 +119,4 @@ export function newRestoreHref(
   return `/restores/new?${query}`;
 }
 
-export const removedUnknownText = "It is unknown which records the restore removed.";
+export const removedUnknownText = "It is unknown which records were removed.";

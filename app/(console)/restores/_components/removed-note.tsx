@@ -34,7 +34,7 @@ export function RemovedNote({ row }: { row: RestoreDetail }) {
         </GuardedButton>
       }
     >
-      The safety snapshot has them as they were.
+      The safety snapshot has the data as it was before.
     </Note>
   );
 }

@@ -14,13 +14,16 @@ export const replacedIn = (kinds: readonly Replaced<string>[]): Replaced[] =>
   );
 
 /** The text has no names, so notification channels can get it. */
-export function describeReplaced(replaced: readonly Replaced[]): RemovedCounts {
+export function describeReplaced(
+  replaced: readonly Replaced[],
+  action: "restore" | "rollback" = "restore",
+): RemovedCounts {
   const total = (how: "removed" | "changed") => ({
     count: replaced.reduce((sum, one) => sum + one[how], 0),
     words: lossWords(replaced.map((one) => ({ kind: one.kind, count: one[how] }))),
   });
   const [removed, changed] = [total("removed"), total("changed")];
   const reverted = changed.count === 0 ? "" : `, and reverted ${changed.words}`;
-  const text = `The restore removed ${removed.words || "no keys, ACL records or config entries"}${reverted}.`;
+  const text = `The ${action} removed ${removed.words || "no keys, ACL records or config entries"}${reverted}.`;
   return { count: removed.count, reverted: changed.count, text };
 }

@@ -65,7 +65,8 @@ async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
 }
 
 /** null: they weren't counted. */
-export function removedOf({ verdictJson }: Pick<RestoreRecord, "verdictJson">): RemovedRecords | null {
-  const { replaced, wasEmpty = false } = stored.readOr(verdictJson, {});
-  return replaced === undefined ? null : { ...describeReplaced(replaced), wasEmpty };
+export function removedOf(row: Pick<RestoreRecord, "verdictJson" | "returnOf">): RemovedRecords | null {
+  const { replaced, wasEmpty = false } = stored.readOr(row.verdictJson, {});
+  const action = row.returnOf === null ? "restore" : "rollback";
+  return replaced === undefined ? null : { ...describeReplaced(replaced, action), wasEmpty };
 }
