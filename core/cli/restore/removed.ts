@@ -12,6 +12,7 @@ export async function countRemoved(
   const compared = await compareArchives(
     () => readFile(safetyFile),
     () => archive.open(),
+    { withoutCatalog: true },
   ).catch(() => null);
   return compared?.summary ? describeReplaced(replacedIn(compared.summary.kinds)) : null;
 }

@@ -398,3 +398,12 @@ describe("compareArchives", () => {
     }
   });
 });
+
+it("leaves out nodes, services and checks on request, and still finds every other difference", async () => {
+  const before = [node(), service(), check(), entry("web")];
+  const after = [node({ Address: "10.0.0.2" }), entry("api")];
+  const all = await told(before, after);
+  const others = all.filter((line) => line.includes("config-entry"));
+  expect([all.length, others.length]).toEqual([5, 2]);
+  expect(await told(before, after, { withoutCatalog: true })).toEqual(others);
+});

@@ -17,6 +17,8 @@ export type CompareOptions = {
   readonly onRestart?: () => void;
   /** Whether `onDifference` also gets churn. It is always counted. */
   readonly includeChurn?: boolean;
+  /** Neither decodes nor compares nodes, services and checks. Only for archives that have been verified. */
+  readonly withoutCatalog?: boolean | undefined;
   /** The Consul version that wrote B, if known. Otherwise, B's catalog may contain it. */
   readonly version?: string | undefined;
   /**

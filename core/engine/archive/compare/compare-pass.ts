@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { registerType } from "../records/record-forms.ts";
 import { compareTables } from "./compare-tables.ts";
 import type { CompareResult, Difference, Primary } from "./contract.ts";
 import { createMapSink, createQueueSinks, type KeySink } from "./key-sinks.ts";
@@ -20,6 +21,7 @@ export type PassOptions = {
   readonly start: StartVerifier;
   readonly onDifference?: OnDifference | undefined;
   readonly includeChurn?: boolean | undefined;
+  readonly withoutCatalog?: boolean | undefined;
   readonly version?: string | undefined;
   readonly primary?: Primary | null | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -67,7 +69,7 @@ type Pair = {
 };
 
 function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
-  const { keysInMemoryMax: max, start } = options;
+  const { keysInMemoryMax: max, start, withoutCatalog = false } = options;
   const events = {
     onSame: (type: number) => tally.addIdentical("kv", type, kvTypeName),
     onPush: () => merge?.advance(),
@@ -81,7 +83,8 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
       if (at === 1) versions.add(record);
       tables[at].add(record, raw);
     };
-    const { recognizes } = tables[at];
+    const recognizes = (raw: Uint8Array): boolean =>
+      (withoutCatalog && raw[0] === registerType) || tables[at].recognizes(raw);
     return readSide(sources[at], { ...keys[at].sink, other, recognizes }, start, signal);
   };
   const sides = [open(0), open(1)] as const;

@@ -17,6 +17,8 @@ export type RecordForm = {
   readonly describe: (fields: RecordFields) => { readonly kind: RecordKind; readonly identity: string };
 };
 
+/** A node, a service or a check. */
+export const registerType = 0;
 export const kvsType = 2;
 
 function named(kind: RecordKind, shape: Shape, ...names: readonly string[]): RecordForm {
@@ -43,7 +45,7 @@ function identifyBy(kind: RecordKind, names: readonly string[]): RecordForm["des
 }
 
 export const recordForms: ReadonlyMap<number, RecordForm> = new Map<number, RecordForm>([
-  [0, { content: { shape: shapes.registerShape }, describe: describeRegistration }],
+  [registerType, { content: { shape: shapes.registerShape }, describe: describeRegistration }],
   [3, named("session", shapes.sessionShape, "ID")],
   [4, { content: { shape: shapes.legacyAclShape }, describe: describeLegacyAcl }],
   [5, named("tombstone", shapes.tombstoneShape, "Key")],

@@ -104,7 +104,7 @@ export type RecordVisitor = {
   readonly other?: (record: OtherRecord, raw?: Uint8Array) => void;
   /**
    * Gets each record before `other`. If it returns true, the record isn't decoded and counts as valid, so the visitor
-   * must have seen the same one decoded.
+   * must know that the same one has been decoded before.
    */
   readonly recognizes?: (raw: Uint8Array, offset: number) => boolean;
 };

@@ -6,13 +6,17 @@ import type { ThreadOutput } from "./output.ts";
 import { createPulledBytes } from "./pulled-bytes.ts";
 
 /** Compares two archives while their bytes arrive, and outputs one line per difference. */
-export function startCompareJob({ limits, version, primary }: CompareJob, output: ThreadOutput): Job {
+export function startCompareJob(
+  { limits, version, primary, withoutCatalog }: CompareJob,
+  output: ThreadOutput,
+): Job {
   const sides = [createPulledBytes(), createPulledBytes()] as const;
   const lines = createDifferenceLines();
   const compared = compareArchives(sides[0].bytes, sides[1].bytes, {
     includeChurn: true,
     version,
     primary,
+    withoutCatalog,
     onDifference: (difference) => {
       output.put(lines.next(difference));
       return output.drained();

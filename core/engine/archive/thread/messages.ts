@@ -25,6 +25,7 @@ export type CompareJob = {
   /** The Consul version of the second archive, if known. */
   readonly version?: string | undefined;
   readonly primary?: Primary | null | undefined;
+  readonly withoutCatalog?: boolean;
 };
 
 /** Verifies an archive and collects the facts that a restore needs. */

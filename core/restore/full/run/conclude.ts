@@ -1,4 +1,5 @@
 import { type Outcome, readPrimary } from "#core/engine/consul/index.ts";
+import { allEnded } from "#core/kernel/all-ended.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import {
   type ExaminationResult,
@@ -18,7 +19,7 @@ import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
-import { countRemoved, removedOf } from "./removed.ts";
+import { type Counted, countRemoved, removedOf } from "./removed.ts";
 import { repairAndKeep } from "./repair.ts";
 import { findReplacedWorkloads } from "./replaced-workloads.ts";
 import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
@@ -40,7 +41,6 @@ export function createConclusion(deps: RunDeps) {
     await waitForLeader(restoring);
     const fresh = createFresh(deps, row);
     const { outcome, tokenAfter } = await compare(restoring, fresh).finally(fresh.discard);
-    if (outcome.state === "succeeded") await countRemoved(deps, restoring);
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
     if (outcome.state === "succeeded")
       await restoring.job.write(() => deps.repairs.check(row.id, tokenAfter));
@@ -88,11 +88,13 @@ export function createConclusion(deps: RunDeps) {
     const words = "Comparing a new snapshot with the restored one";
     const { found, outcome } = await steps.take("compared", words, async (say) => {
       const { signal } = job;
-      const [found, workloads] = await Promise.all([
+      // The stored snapshots are read while Consul writes the new one.
+      const [found, workloads, counted] = await allEnded([
         examine(about, { clock, signal, say: steps.log }),
         findReplacedWorkloads(deps, row, job.progress.safetyOutline),
+        countRemoved(deps, restoring),
       ]);
-      const outcome = await keepFinding(restoring, found, workloads);
+      const outcome = await keepFinding(restoring, found, workloads, counted);
       say(outcome.text);
       if (!("problem" in found) && found.tokenAt > 0)
         await steps.log("Consul rejected the first token, so Snapkeep used another one.");
@@ -137,6 +139,7 @@ export function createConclusion(deps: RunDeps) {
     { row, job }: Restoring,
     found: ExaminationResult | Unexamined,
     workloads: WorkloadImpact | undefined,
+    counted: Counted,
   ): Promise<Outcome> {
     if ("problem" in found) {
       const seen = `could not be compared: ${found.problem}`;
@@ -145,9 +148,11 @@ export function createConclusion(deps: RunDeps) {
     const { verdict, snapshot, safety } = found;
     if (isProvenBefore(row) && verdict === "neither") return stillProven(row, `has ${holds[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
-    const verdictJson = JSON.stringify({ snapshot, safety, workloads });
+    const outcome = fromExamination(row, found);
+    const removed = outcome.state === "succeeded" ? counted : {};
+    const verdictJson = JSON.stringify({ snapshot, safety, workloads, ...removed });
     await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
-    return fromExamination(row, found);
+    return outcome;
   }
 
   async function lookAt(row: RestoreRecord, token: string | undefined, count?: CheckCounter) {

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { compareRecords } from "#core/engine/archive/changes/index.ts";
+import { readInThread } from "#core/engine/archive/thread/index.ts";
 import { lossKinds } from "#core/inspect/changes/names.ts";
-import { runComparison } from "#core/inspect/comparisons/index.ts";
-import { toAppError } from "#core/kernel/errors.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { RemovedRecords } from "../contract.ts";
@@ -12,12 +12,12 @@ import { countedKinds, describeReplaced, replacedIn } from "../preflight/replace
 import type { RestoreRecord } from "../store.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 
-type Deps = Pick<RunDeps, "store" | "snapshots" | "contents" | "checks">;
+type Deps = Pick<RunDeps, "snapshots" | "contents">;
 type Sides = readonly [StoredArchive, StoredArchive];
 
 const stored = storedJson(
   "the comparison after a restore",
-  z.looseObject({
+  z.object({
     wasEmpty: z.boolean().optional(),
     replaced: z
       .array(z.object({ kind: z.enum(lossKinds), removed: z.number(), changed: z.number() }))
@@ -25,13 +25,16 @@ const stored = storedJson(
   }),
 );
 
+/** The fields that a successful restore saves with its verdict. Without them, the numbers are unknown. */
+export type Counted = ReturnType<typeof stored.read>;
+
 /**
- * Counts what a successful restore has removed, and saves that with its verdict. The preflight can't know it, because
- * applications keep writing. If this fails, the numbers are unknown, and the result stands.
+ * Counts what the restore has removed if it was successful. The preflight can't know that, because applications keep
+ * writing. A failure only shows in the restore's log.
  */
-export async function countRemoved(deps: Deps, { row, job, steps }: Restoring): Promise<void> {
-  const { store, snapshots } = deps;
-  if (row.safetySnapshotId === null) return;
+export async function countRemoved(deps: Deps, { row, job, steps }: Restoring): Promise<Counted> {
+  const { snapshots } = deps;
+  if (row.safetySnapshotId === null) return {};
   try {
     const sides = [
       await snapshots.stored(row.safetySnapshotId),
@@ -39,22 +42,27 @@ export async function countRemoved(deps: Deps, { row, job, steps }: Restoring): 
     ] as const;
     const { safetyOutline } = job.progress;
     const wasEmpty = safetyOutline !== undefined && isEmpty(safetyOutline);
-    const replaced = replacedIn(
-      await (wasEmpty
-        ? countInIndexes(deps, sides)
-        : countInArchives(deps, sides, `removed-${row.id}`, job.signal)),
-    );
-    const verdict = stored.read((await store.find(row.id))?.verdictJson ?? "");
-    await store.update(row.id, { verdictJson: JSON.stringify({ ...verdict, replaced, wasEmpty }) });
+    const kinds = await (wasEmpty ? countInIndexes(deps, sides) : countInArchives(sides, job.signal));
+    return { replaced: replacedIn(kinds), wasEmpty };
   } catch (error) {
     job.signal.throwIfAborted();
     await steps.log(`Could not count the removed records: ${sentence(toAppError(error).userMessage)}`);
+    return {};
   }
 }
 
-async function countInArchives({ checks }: Deps, sides: Sides, id: string, signal: AbortSignal) {
-  const work = { id, sides, primary: null, results: checks, signal };
-  return (await runComparison(work).finally(() => checks.remove(id))).summary.kinds;
+async function countInArchives([safety, restored]: Sides, signal: AbortSignal) {
+  const { result } = await readInThread(
+    { kind: "compare", withoutCatalog: true },
+    [() => safety.store.open(safety.id), () => restored.store.open(restored.id)],
+    { signal },
+  );
+  if (result.summary !== null) return result.summary.kinds;
+  const damage = result.reports.find(({ ok }) => !ok)?.findings[0]?.text;
+  throw new AppError({
+    code: "archive_invalid",
+    userMessage: damage ?? "The snapshot's keys aren't in order.",
+  });
 }
 
 /** An empty datacenter has no keys, whose values only the archives have. */
