@@ -4,7 +4,7 @@ import { isWatched } from "#app/_client/restore-facts.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
-/** The alert that explains why a monitored datacenter is down, as in the overview; null: none. */
+/** The open alert about an outage of a monitored datacenter, as in the overview; null: none. */
 export function useOutageAlert(row: RestoreDetail): AlertView | null {
   const isOn = isWatched(row);
   const { data } = useQuery({ ...alertsQuery, enabled: isOn });

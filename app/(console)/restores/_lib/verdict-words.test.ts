@@ -36,6 +36,7 @@ const base: VerdictFacts = {
   approval: null,
   outages: [],
   returnOf: null,
+  finishedAt: "2026-07-23T03:18:00Z",
   openRepairs: null,
 };
 const say = (change: Partial<VerdictFacts>) => {
@@ -203,6 +204,15 @@ describe("the verdict of a restore", () => {
     );
     expect(after.tone).toBe("good");
     expect(after.meaning).toContain("dc1 was down from 03:18:20 UTC to 03:19:05 UTC (No cluster leader).");
+  });
+  it.each([
+    ["before", "03:00", "dc1 was restored to 00:02:11 UTC"],
+    ["after", "03:19", "dc1 was unreachable"],
+  ])("with an alert from %s the restore, at %s, is headed: %s", (_, time, title) => {
+    const watched = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
+    const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
+    const alert = { ...dc, title: "dc1 in prod was unreachable.", since: `2026-07-23T${time}:00Z` };
+    expect(verdictWords(watched, times, alert as AlertView).title).toBe(title);
   });
   it("never says that nothing was replaced while that is not known", () => {
     for (const verdict of ["snapshot", "safety", "both", "neither", null] as const) {

@@ -25,6 +25,7 @@ export type VerdictFacts = Pick<
   | "againstSnapshot"
   | "approval"
   | "outages"
+  | "finishedAt"
   | "returnOf"
   | "openRepairs"
 >;
@@ -32,17 +33,16 @@ type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: strin
 
 /**
  * The first sentence on the page of a restore, and what it means for the data.
- * @param trouble the alert if the monitored datacenter is down
+ * @param alert the open alert about an outage of the monitored datacenter
  */
-export function verdictWords(
-  row: VerdictFacts,
-  times: Times,
-  trouble: AlertView | null = null,
-): VerdictWords {
+export function verdictWords(row: VerdictFacts, times: Times, alert: AlertView | null = null): VerdictWords {
   const { name, tone } = restoreState(row.state);
   const { title, meaning } = sentences(row, times);
+  const isDown = row.outages.at(-1)?.until === null;
+  // The alert of the outage that led to the restore stays open until Snapkeep has checked the records.
+  const trouble = alert !== null && (isDown || alert.since > (row.finishedAt ?? "")) ? alert : null;
   // Monitoring stopped before the datacenter was available again.
-  const isLeftDown = trouble === null && row.state === "succeeded" && row.outages.at(-1)?.until === null;
+  const isLeftDown = trouble === null && row.state === "succeeded" && isDown;
   const open = trouble === null ? openText(row) : null;
   if (open !== null) return { name: "warning", tone: "warn", title: `${title}, but ${open}`, meaning };
   if (isLeftDown) return { name: "warning", tone: "warn", title, meaning };
