@@ -1,5 +1,7 @@
+import { keyOf } from "#core/kernel/permission.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import { groupAlerts } from "./alert-groups.ts";
 import type { FleetRow, VerdictList } from "./contract.ts";
@@ -31,6 +33,13 @@ function rowOf(known: FullSituation): FleetRow {
 
 const gapsOf = ({ facts }: FleetRow): number => facts.filter(({ state }) => state === "gap").length;
 
+/** Saved alerts follow a new snapshot with a delay, in which they would contradict the row of their datacenter. */
+function isOutdated({ condition }: AlertView, known: FullSituation | undefined): boolean {
+  if (!known?.lastGood) return false;
+  const { overdueMs } = conditionOf(known.health, known.lastGood.takenAt, known.nowMs);
+  return condition === "no-snapshot" || (condition === "overdue" && overdueMs === null);
+}
+
 /** Everything that the overview of several datacenters and the navigation show. */
 export function fleetOf({ situations, unreached, alerts, sizes }: Fleet, limit?: number): VerdictList {
   const rows = situations
@@ -38,7 +47,9 @@ export function fleetOf({ situations, unreached, alerts, sizes }: Fleet, limit?:
     .sort((a, b) => worstFirst(a.verdict, b.verdict) || gapsOf(b) - gapsOf(a));
   const counts = countTones(rows.map(({ verdict }) => verdict));
   const heard = alerts.filter(({ silence }) => silence === null);
-  const groups = groupAlerts(heard, situations, sizes);
+  const known = new Map(situations.map((one) => [keyOf(one.health), one]));
+  const current = heard.filter((alert) => !isOutdated(alert, known.get(keyOf(alert))));
+  const groups = groupAlerts(current, situations, sizes);
   return {
     summary: summaryOf(counts, unreached),
     counts,

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
+import { fleetOf } from "./fleet.ts";
 import { verdictKinds } from "./names.ts";
 import { nowOf } from "./now.ts";
 import type { Situation } from "./situation.ts";
@@ -340,3 +341,22 @@ it.each([
   expect(actions[0]).toMatchObject({ label: "Restore everything…", ...action });
   expect(sentence.includes("last complete snapshot")).toBe(pick === "complete");
 });
+
+it.each([
+  ["no-snapshot", null, 1],
+  ["no-snapshot", at("03:13"), 0],
+  ["overdue", null, 1],
+  ["overdue", at("00:00"), 1],
+  ["overdue", at("03:13"), 0],
+  ["failing", at("03:13"), 1],
+])(
+  "with the alert %s and a good snapshot from %s, the overview has %i groups",
+  (condition, takenAt, count) => {
+    const lastGood = takenAt === null ? null : { id: "s-1", takenAt, archiveBytes: 1 };
+    const situations = [{ ...fine, facts: [], lastGood, lastVerifiedAt: takenAt }];
+    const alerts = [
+      { clusterId: "c-1", datacenter: "dc1", condition, detail: "", silence: null } as AlertView,
+    ];
+    expect(fleetOf({ situations, alerts, unreached: [], sizes: new Map() }).groups).toHaveLength(count);
+  },
+);
