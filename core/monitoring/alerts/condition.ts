@@ -101,12 +101,12 @@ export type AlertFinding = Where & ({ said: Said } | { said: "as before" });
  * What becomes of an open alert whose problem is no longer found.
  * - `works`: Snapkeep has seen it work again.
  * - `why`: it ends for another reason, which channels are told. null: nothing is resolved, so they get no message.
- *   A `title` replaces its last one.
+ *   A `title` or a `severity` replaces its last one.
  * - `stays`: the fault has turned into another or can't be checked. The alert gets these words, and no reminders.
  */
 export type Outcome =
   | "works"
-  | { why: string | null; title?: string }
+  | { why: string | null; title?: string; severity?: Severity }
   | { stays: Partial<Pick<OpenAlert, "severity" | "title" | "detail" | "actionJson">> };
 export type OpenAlert = Scope &
   Pick<Said, "severity" | "title" | "detail"> & { key: string; since: Date; actionJson: string | null };

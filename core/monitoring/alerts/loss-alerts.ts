@@ -55,12 +55,15 @@ export const afterLoss: OutcomeRule = async (alert, known) => {
   const loss = await known.ask.losses.ofAlert(alert.key);
   // It was forgotten after 30 days, and its records may still be missing.
   if (loss === null) return { why: null };
-  if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.` };
+  // The severity falls as records come back, but a receiver that routes by it has to close the incident that it opened.
+  const severity = loss.level === "critical" ? "critical" : alert.severity;
+  if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.`, severity };
   // The title has shrunk with each record that came back. The resolution and the evidence are about all of them.
   const [dc, original] = [datacenterOf(alert, known), originalPartsOf(loss)];
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
     why: endWords(loss),
+    severity,
     ...(hasShrunk && { title: `${nameOf(dc)} has lost ${lossWords(original)}.` }),
   };
 };

@@ -79,8 +79,13 @@ export async function noteAlerts(
     else if (outcome !== "works" && "stays" in outcome)
       open.push({ ...(await update(alert, outcome.stays)), sends: "nothing" });
     else {
-      const { why, title = alert.title } = outcome === "works" ? { why: alert.detail } : outcome;
-      const row = await store.updateAlert(alert.id, { endedAt: now, title, detail: why ?? alert.detail }, tx);
+      const {
+        why,
+        title = alert.title,
+        severity = alert.severity,
+      } = outcome === "works" ? { why: alert.detail } : outcome;
+      const end = { endedAt: now, title, severity, detail: why ?? alert.detail };
+      const row = await store.updateAlert(alert.id, end, tx);
       if (why === null) continue;
       log.info({ alarm: alert.key }, `resolved: ${title}`);
       ended.push(outcome === "works" ? { ...row, detail: worksText } : row);

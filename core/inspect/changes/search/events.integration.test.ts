@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import {
+  alerts,
   call,
   channel,
   check,
@@ -67,6 +68,19 @@ it("names the whole loss in the resolution if the records came back in steps", a
   expect(await usual()).toMatchObject([
     { type: "alarm.resolved", title: expect.stringContaining("20 keys") },
   ]);
+});
+
+it("resolves a critical loss as critical, although its records came back in steps", async () => {
+  const usual = await channel("usual");
+  await remove("");
+  await checkTwice();
+  expect(await usual()).toMatchObject(critical);
+  await Promise.all([fill("app/", 100), fill("payments/routes/eu/", 30), fill("payments/routes/us/", 30)]);
+  await check();
+  expect(await alerts()).toMatchObject([{ severity: "warning" }]);
+  await fill("payments/limits/", 20);
+  await check();
+  expect(await usual()).toMatchObject([{ type: "alarm.resolved", severity: "critical" }]);
 });
 
 it("closes the incident when only young keys are missing, and sends the next deletion", async () => {
