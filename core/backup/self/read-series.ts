@@ -3,6 +3,7 @@ import { createReadStream } from "node:fs";
 import { Readable } from "node:stream";
 import { examineCopy } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { anchorsName, databaseName, isHeldName, keyName } from "./held.ts";
 import { isSentName } from "./held-files.ts";
 import { applyPart, type Reading, type ReadPart } from "./read-part.ts";
@@ -96,9 +97,7 @@ export async function readFiles({ driver, series, newFiles }: Reading, { about, 
 
 /** An older backup is no answer to a full disk. */
 export const isDiskFull = (error: unknown): boolean =>
-  error instanceof Error &&
-  "code" in error &&
-  ["storage_full", "ENOSPC", "EDQUOT"].includes(String(error.code));
+  isOutOfSpace(error) || (isAppError(error) && error.code === "storage_full");
 
 export const reasonOf = (error: unknown): string =>
   isAppError(error) ? error.userMessage : `${error instanceof Error ? error.message : String(error)}.`;

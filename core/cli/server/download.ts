@@ -4,9 +4,9 @@ import path from "node:path";
 import { assertFree } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { download } from "../commands/server.ts";
-import { type ExitCode, exitCodes, OutputFailed, UsageError } from "../exit.ts";
+import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
-import { isWriteError, openNewFile, unwritableText } from "../new-file.ts";
+import { openNewFile } from "../new-file.ts";
 import { assertLatestIsNamed } from "../sources/find-archive.ts";
 import { visible } from "../visible-text.ts";
 import { damagedText, findLatestId, findOnServer } from "./find-on-server.ts";
@@ -29,13 +29,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const handle = await openNewFile(partial);
   process.once("exit", () => rmSync(partial, { force: true }));
   try {
-    if (!(await saveTo(handle)).isIntact) {
+    if (!(await saveTo(handle, file)).isIntact) {
       await complain(io, `${damagedText(snapshot)} Nothing was saved.`);
       return exitCodes.found;
     }
     await handle.sync();
-  } catch (error) {
-    throw isWriteError(error) ? new OutputFailed(visible(unwritableText(file, error))) : error;
   } finally {
     await handle.close();
   }

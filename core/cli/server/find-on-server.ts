@@ -3,8 +3,9 @@ import type { FileHandle } from "node:fs/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
-import { UsageError } from "../exit.ts";
+import { OutputFailed, UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
+import { unwritableText } from "../new-file.ts";
 import { formatTime } from "../numbers.ts";
 import { choiceText } from "../sources/choice-text.ts";
 import { visible } from "../visible-text.ts";
@@ -18,12 +19,18 @@ export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo
   const snapshot = await api<SnapshotDetail>(path);
   return {
     snapshot,
-    /** The server checks the permission, and writes the audit entry of a download. */
-    async saveTo(file: FileHandle): Promise<{ isIntact: boolean }> {
+    /**
+     * The server checks the permission, and writes the audit entry of a download.
+     * @param file the path for error messages
+     * @throws OutputFailed or RequestFailed
+     */
+    async saveTo(handle: FileHandle, file: string): Promise<{ isIntact: boolean }> {
       const hash = createHash("sha256");
       for await (const chunk of requestBytes(flags, `${path}/archive`)) {
         hash.update(chunk);
-        await file.appendFile(chunk);
+        await handle.appendFile(chunk).catch((error: unknown) => {
+          throw new OutputFailed(visible(unwritableText(file, error)));
+        });
         io.progress.add(id, chunk.length, snapshot.archiveBytes);
       }
       io.progress.hide();

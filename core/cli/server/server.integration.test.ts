@@ -125,16 +125,15 @@ describe("on another host", () => {
     });
   });
 
-  it("download explains a full disk, and leaves no file", async () => {
+  it("download and verify explain a full disk, and leave no file", async () => {
     const token = await createTokenInProcess(server.dataFolder, "restorer", ["--name", "full-disk"]);
     const options = {
       env: { SNAPKEEP_ADDR: server.origin, SNAPKEEP_TOKEN: token },
       startedBy: makeFileLimit(512).startedBy,
     };
-    expect(await fixture.run(["download", id, "full.snap"], options)).toMatchObject({
-      code: 2,
-      errors: expect.stringContaining("There isn't enough space in "),
-    });
+    const explained = { code: 2, errors: expect.stringContaining("There isn't enough space in ") };
+    expect(await fixture.run(["download", id, "full.snap"], options)).toMatchObject(explained);
+    expect(await fixture.run(["verify", id], options)).toMatchObject(explained);
     expect(readdirSync(fixture.folder).filter((name) => name.startsWith("full.snap"))).toEqual([]);
   });
 

@@ -20,7 +20,7 @@ export async function fromServer(id: string, flags: ServerFlags, io: CommandIo):
   // This also keeps the garbage collector from closing the file, which Node reports as an error.
   process.once("exit", () => void handle.close());
   await unlink(file);
-  const { isIntact } = await saveTo(handle);
+  const { isIntact } = await saveTo(handle, file);
   if (!isIntact) throw new RequestFailed(damagedText(snapshot), false);
 
   async function* read(): AsyncGenerator<Buffer> {

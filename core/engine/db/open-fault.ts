@@ -1,6 +1,7 @@
 import { statfsSync, statSync } from "node:fs";
 import path from "node:path";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { userName } from "#core/kernel/owner.ts";
 
 /** SQLite's error code from the driver: `SQLITE_BUSY`, `SQLITE_IOERR_WRITE`. */
@@ -39,7 +40,7 @@ export function fullDiskFault(cause: unknown): AppError | null {
 /** SQLite reports some of these as disk errors, for example if its log can't grow. */
 function isFull(file: string, cause: unknown): boolean {
   const code = codeOf(cause);
-  if (code === "SQLITE_FULL" || code === "ENOSPC" || code === "EDQUOT") return true;
+  if (code === "SQLITE_FULL" || isOutOfSpace(cause)) return true;
   if (!/^SQLITE_(IOERR|CANTOPEN)/.test(code)) return false;
   try {
     return statfsSync(path.dirname(file)).bavail === 0;
