@@ -5,6 +5,7 @@ import type { Page } from "@playwright/test";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { desktop, phone } from "./support/accessible.ts";
 import { stored, take, takeInDialog } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -121,6 +122,13 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await page.waitForURL((url) => /\/restores\/r-/.test(url.pathname) && !url.pathname.endsWith(first));
   await expect(page.getByRole("heading", { name: /^dc1 was rolled back to / })).toBeVisible();
   expect(await readKey(world.dc1, key)).toBeNull();
+  await expect(page.getByText(/^The rollback removed /)).toBeVisible();
+  await page.setViewportSize(phone);
+  await expect(page.getByRole("link", { name: /^Monitoring dc1/ })).toBeVisible();
+  const title = page.getByRole("navigation", { name: "Breadcrumb" }).getByText("Rollback of dc1");
+  const isCut = (one: Element) => one.scrollWidth > one.clientWidth || one.scrollHeight > one.clientHeight;
+  expect(await title.evaluate(isCut)).toBe(false);
+  await page.setViewportSize(desktop);
   await page.getByRole("button", { name: "End monitoring" }).click();
   await expect(page.getByRole("button", { name: "Take snapshot…" })).toBeVisible();
 
