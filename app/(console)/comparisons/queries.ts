@@ -11,8 +11,8 @@ import type {
 } from "#core/inspect/comparisons/contract.ts";
 import type { DifferenceFocus, DifferenceList } from "#core/restore/differences/contract.ts";
 
-const watchMs = 500;
-const keepMs = 5 * 60_000;
+/** A request can run a failed comparison again, and a forgotten tab must not keep filling the disk. */
+const pollMs = { running: 500, ready: 5 * 60_000, failed: false } as const;
 const pageRows = 200;
 
 /** Suggestions for the other side of a comparison. */
@@ -24,7 +24,7 @@ export const othersQuery = (datacenter: string | null) =>
  */
 export const comparisonQuery = (id: string) => ({
   ...apiQuery<Comparison>("comparisons", apiPath`/comparisons/${id}`, {
-    every: (comparison) => (comparison?.state === "running" ? watchMs : keepMs),
+    every: (comparison) => pollMs[comparison?.state ?? "ready"],
   }),
   staleTime: ({ state }: { state: { data: Comparison | undefined } }) =>
     state.data?.state === "ready" ? 60_000 : 0,

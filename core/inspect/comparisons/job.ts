@@ -78,9 +78,13 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
   async function compare(job: Job<Entry>, asked: ComparisonRequest): Promise<string> {
     const { progress: entry, signal } = job;
     entry.archives ??= [await archiveOf(job, "a", asked), await archiveOf(job, "b", asked)];
-    if (asked.canWait?.()) return "not compared yet";
+    if (asked.canWait?.()) {
+      entry.isPostponed = true;
+      return "not compared yet";
+    }
     const [a, b] = entry.archives;
     entry.phase = "comparing";
+    entry.bytesDone = 0;
     entry.bytesTotal = (await a.store.stat(a.id))?.bytes ?? 0;
     entry.bytesTotal += (await b.store.stat(b.id))?.bytes ?? 0;
     const onBytes = (bytes: number) => {

@@ -23,7 +23,8 @@ export type Entry = {
   failureText: string | null;
   bytesDone: number;
   bytesTotal: number;
-  /** null in a ready comparison: it waits until someone opens it. */
+  /** It runs whenever someone opens it, until it has a summary. */
+  isPostponed: boolean;
   summary: CompareSummary | null;
   sections: readonly DifferenceSection[];
   archives: readonly [StoredArchive, StoredArchive] | null;
@@ -43,7 +44,7 @@ export function createRegister(
     entries.delete(entry.id);
     await release(entry);
   };
-  // The phase decides, because a postponed comparison is `ready` while it runs: its readers wait instead of failing.
+  // The phase decides, because a postponed comparison keeps its state while it runs: its readers wait instead of failing.
   const settled = () => [...entries.values()].filter((entry) => entry.phase === "done");
   const tidy = (): void => {
     const nowMs = clock.monotonicMs();
@@ -72,6 +73,7 @@ export function createRegister(
         failureText: null,
         bytesDone: 0,
         bytesTotal: 0,
+        isPostponed: false,
         summary: null,
         sections: [],
         archives: null,

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { renameSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { memberOf } from "#testing/data/archive-reader.ts";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
@@ -168,4 +169,22 @@ it("a postponed comparison reaches all its readers, however many others begin wh
   const readers = Promise.all([comparisons.open(postponed.id), comparisons.open(postponed.id)]);
   await Promise.all(Array.from({ length: 12 }, () => comparisons.prepare({ a: stored, b: dc1 }, "ada")));
   expect((await readers).map(({ summary }) => summary?.identical)).toEqual([true, true]);
+});
+
+it.each([
+  [true, "ready"],
+  [false, "failed"],
+])("a comparison that couldn't be stored runs again if it was postponed: %s", async (canWait, state) => {
+  const { comparisons } = services;
+  const results = path.join(fixture.folder, "results");
+  renameSync(results, `${results}-away`);
+  writeFileSync(results, "not a folder");
+  const b = await addArchive(`then-${state}`, writeArchive({ records: keysIn(3) }));
+  const prepared = await comparisons.prepare({ a: stored, b }, "ada", { canWait: () => canWait });
+  await prepared.start(null);
+  expect((await comparisons.open(prepared.id)).failureText).toContain("results");
+  rmSync(results);
+  renameSync(`${results}-away`, results);
+  const again = await comparisons.open(prepared.id);
+  expect([again.state, again.summary !== null]).toEqual([state, canWait]);
 });

@@ -79,7 +79,7 @@ export function createComparisonService(deps: ComparisonDeps) {
   /** Like `get`, but first runs a comparison that has waited for a reader of its summary or differences. */
   async function open(id: string): Promise<Comparison> {
     const entry = register.get(id);
-    if (entry.state !== "ready" || entry.summary !== null) return get(id);
+    if (!entry.isPostponed || entry.state === "running" || entry.summary !== null) return get(id);
     const { input } = entry;
     await (jobs.get(id) ?? jobs.start(id, { progress: entry, run: (job) => run(job, { input }, null) })).done;
     return get(id);
