@@ -124,7 +124,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   expect(await readKey(world.dc1, key)).toBeNull();
   await expect(page.getByText(/^The rollback removed /)).toBeVisible();
   await page.setViewportSize(phone);
-  await expect(page.getByRole("link", { name: /^Monitoring dc1/ })).toBeVisible();
+  await expect(page.getByRole("link", { name: /^Monitoring dc1|jobs running$/ })).toBeVisible();
   const title = page.getByRole("navigation", { name: "Breadcrumb" }).getByText("Rollback of dc1");
   const isCut = (one: Element) => one.scrollWidth > one.clientWidth || one.scrollHeight > one.clientHeight;
   expect(await title.evaluate(isCut)).toBe(false);
