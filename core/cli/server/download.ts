@@ -4,9 +4,9 @@ import path from "node:path";
 import { assertFree } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { download } from "../commands/server.ts";
-import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import { type ExitCode, exitCodes, OutputFailed, UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
-import { openNewFile } from "../new-file.ts";
+import { openNewFile, unwritableText } from "../new-file.ts";
 import { assertLatestIsNamed } from "../sources/find-archive.ts";
 import { visible } from "../visible-text.ts";
 import { damagedText, findLatestId, findOnServer } from "./find-on-server.ts";
@@ -33,7 +33,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       await complain(io, `${damagedText(snapshot)} Nothing was saved.`);
       return exitCodes.found;
     }
-    await handle.sync();
+    // A network share may only report a full disk now.
+    await handle.sync().catch((error: unknown) => {
+      throw new OutputFailed(visible(unwritableText(file, error)));
+    });
   } finally {
     await handle.close();
   }
