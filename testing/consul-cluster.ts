@@ -144,8 +144,8 @@ async function tryStart(options: ClusterOptions): Promise<ConsulCluster> {
     await waitForLeader(servers);
     const token = acl?.management === "bootstrapped" ? await bootstrapAcl(servers) : configured;
     const cluster = toCluster({ datacenter, address }, servers, token);
-    // Without a token, consistent reads are impossible.
-    if (acl?.management !== "none") await cluster.waitUntilReady();
+    if (acl?.management === "none") await waitUntilEstablished(cluster.target());
+    else await cluster.waitUntilReady();
     return cluster;
   } catch (error) {
     await Promise.all(servers.map((server) => server.stop()));
@@ -219,6 +219,16 @@ async function knownLeader(target: ConsulTarget): Promise<string | null> {
   const answer = await askConsul(target, "GET", "/v1/status/leader", undefined, 2_000);
   const address: unknown = answer.status === 200 ? JSON.parse(answer.text) : "";
   return typeof address === "string" && address !== "" ? address : null;
+}
+
+/**
+ * A new leader accepts an ACL bootstrap and a restore while it still sets itself up, and the restore then waits for
+ * that. It serves consistent reads only afterwards. Without a token, this read returns an empty list.
+ */
+async function waitUntilEstablished(target: ConsulTarget): Promise<void> {
+  await waitFor("the leader to serve consistent reads", () =>
+    callConsul<unknown[]>(target, "GET", "/v1/catalog/nodes?consistent"),
+  );
 }
 
 /** A newly elected leader refuses consistent reads, and a new ACL system knows no token yet. */

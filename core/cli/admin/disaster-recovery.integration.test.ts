@@ -161,10 +161,6 @@ describe.each(["2. Restore", "With Consul alone"])("docs/disaster-recovery.md, %
   let bootstrapToken = "";
   const said = new Map<string, string>();
 
-  beforeAll(async () => {
-    fresh = await startConsulCluster({ acl: { management: "none" } });
-    folder = newFolder();
-  });
   afterAll(() => fresh?.stop());
 
   /** The block with the values of this test, and with what a user would set or type. */
@@ -203,6 +199,11 @@ describe.each(["2. Restore", "With Consul alone"])("docs/disaster-recovery.md, %
     });
 
   it("runs from its first command to its last", { timeout: 240_000 }, async () => {
+    // ACLs can be bootstrapped only once, so each try needs its own servers.
+    await fresh?.stop();
+    fresh = await startConsulCluster({ acl: { management: "none" } });
+    folder = newFolder();
+    said.clear();
     writeFileSync(path.join(folder, "old-token"), `${left.managementToken}\n`);
     writeFileSync(path.join(folder, "kit.txt"), recoveryKey);
     const shell = openShell(folder);
