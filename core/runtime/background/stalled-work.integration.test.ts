@@ -1,5 +1,8 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
+import { type RunRound, supervision } from "#core/kernel/round-state.ts";
+import type { WorkerName } from "#core/kernel/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { hideTable, refuseWrites } from "#testing/faults/refuse-writes.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
@@ -16,28 +19,76 @@ beforeEach(() => void vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"
 afterEach(() => void vi.useRealTimers());
 afterAll(() => consul?.stop());
 
+/** Observes the rounds of the next runtime that starts. */
+function observeRounds() {
+  const running = new Set<WorkerName>();
+  const current = new AsyncLocalStorage<WorkerName>();
+  const observed =
+    (name: WorkerName, runRound: RunRound): RunRound =>
+    (work) => {
+      running.add(name);
+      return current.run(name, runRound, work).finally(() => running.delete(name));
+    };
+  const spy = vi.spyOn(supervision, "run").mockImplementation(({ enroll }, startWorkers) => {
+    spy.mockRestore();
+    if (enroll === undefined) throw new Error("A round began before the workers started.");
+    return supervision.run({ enroll: (name) => observed(name, enroll(name)) }, startWorkers);
+  });
+  onTestFinished(() => {
+    spy.mockRestore();
+    current.disable();
+  });
+  return { running, current };
+}
+
 async function start() {
   let passedMs = 0;
-  const disk = { responds: Promise.resolve() };
+  let diskResponds: Promise<void> | null = null;
+  const { running, current } = observeRounds();
   const receiver = await startWebhookReceiver();
   onTestFinished(receiver.stop);
   const snapkeep = await startRuntime({
     consulAddress: consul.server.httpAddress,
     clock: { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs },
-    aroundStore: (store) => ({ ...store, freeBytes: () => disk.responds.then(store.freeBytes) }),
+    aroundStore: (store) => ({
+      ...store,
+      async freeBytes() {
+        // Retention would hang some minutes after the check of alerts, and cause a second message.
+        if (current.getStore() !== "retention") await diskResponds;
+        return store.freeBytes();
+      },
+    }),
   });
   onTestFinished(snapkeep.remove);
   await snapkeep.take();
-  await snapkeep.execute("alerts.saveChannel", { name: "chat", config: receiver.config, only: ["workers"] });
+  await snapkeep.execute("alerts.saveChannel", {
+    name: "chat",
+    config: receiver.config,
+    only: ["workers"],
+    repeatHours: 0,
+  });
   return {
     ...snapkeep,
-    disk,
+    /** Makes pages and the check of alerts wait for the disk. @returns the function that ends this. */
+    holdDisk(): () => void {
+      let release = (): void => undefined;
+      diskResponds = new Promise((resolve) => {
+        release = resolve;
+      });
+      onTestFinished(() => release());
+      return () => {
+        diskResponds = null;
+        release();
+      };
+    },
     receiver,
     verdict: async () =>
       (await snapkeep.execute("datacenters.get", { clusterId, datacenter: "dc1" })).verdict,
     /** Lets the workers run, three minutes at a time, until the expectation holds. */
     runUntil: (expectation: () => unknown) =>
       waitFor("the workers", async () => {
+        // The clock waits for real work, which would otherwise seem to hang on a busy host.
+        expect([...running].filter((name) => name !== "alerts" || diskResponds === null)).toEqual([]);
         passedMs += 3 * minuteMs;
         vi.advanceTimersByTime(3 * minuteMs);
         await expectation();
@@ -89,12 +140,8 @@ it("a search for losses that keeps failing reaches the channel, and is tried aga
 });
 
 it("a check of alerts that hangs reaches pages, channels and /healthz", async () => {
-  const { disk, execute, receiver, runtime, runUntil, verdict } = await start();
-  let release = (): void => undefined;
-  disk.responds = new Promise((resolve) => {
-    release = resolve;
-  });
-  onTestFinished(release);
+  const { execute, holdDisk, receiver, runtime, runUntil, verdict } = await start();
+  const release = holdDisk();
   await runUntil(() => expect(receiver.received).toEqual([saying({ kind: "raised", title })]));
   expect((await execute("alerts.list", {})).alarms).toContainEqual(saying({ title, endedAt: null }));
   expect(await verdict()).toMatchObject({ tone: "warning", label: "Background work stopped" });
