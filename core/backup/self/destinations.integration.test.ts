@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SaveDestinationInput } from "#core/backup/destinations/contract.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -23,6 +23,7 @@ import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { startAzureServer } from "#testing/servers/azure-server.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -47,7 +48,7 @@ const clock = { nowMs: () => Date.now() + passedMs, monotonicMs: () => performan
 const start = (dataFolder: string, env: Record<string, string> = {}) =>
   startRuntime({ consulAddress: consul.server.httpAddress, clock, dataFolder, env });
 
-/** The destination: a folder of this host, or a bucket with the variables for its programs. */
+/** The destination: a folder of this host, or a bucket or container with the variables for its programs. */
 type TestDestination = {
   config: SaveDestinationInput["config"];
   address: string;
@@ -72,6 +73,16 @@ const destinations = {
       },
     };
   },
+  async container(name: string): Promise<TestDestination> {
+    const { endpoint, accountKey, createContainer, stop } = await startAzureServer();
+    onTestFinished(stop);
+    await createContainer(name);
+    return {
+      config: { kind: "azure", account: endpoint, container: name, key: accountKey },
+      address: `azure://${path.basename(endpoint)}/${name}/snapkeep/`,
+      env: { AZURE_STORAGE_CONNECTION_STRING: `BlobEndpoint=${endpoint};AccountKey=${accountKey}` },
+    };
+  },
 };
 
 /** Writes a value, takes and copies a snapshot, and backs up the database, ten minutes after the last time. */
@@ -91,7 +102,7 @@ async function encrypt(snapkeep: TestRuntime, id: string, file: string): Promise
   writeFileSync(file, `# recovery kit\r\n${recoveryKey.toLowerCase()}\r\n`);
 }
 
-/** For a bucket, the command has a process of its own, so that it doesn't see the developer's variables for AWS. */
+/** For a cloud, the command has a process of its own, so that it doesn't see the developer's variables. */
 async function restore(dataFolder: string, { config, address, env }: TestDestination, more: string[] = []) {
   const args = ["backup", "--restore", address, ...more];
   if (config?.kind === "folder") return runInProcess(dataFolder, args);
@@ -106,11 +117,12 @@ const cases = [
   { kind: "folder", isEncrypted: false, hasSecret: true, needs: "secret" },
   { kind: "bucket", isEncrypted: true, hasSecret: true, needs: "kit and secret" },
   { kind: "bucket", isEncrypted: false, hasSecret: false, needs: "key" },
+  { kind: "container", isEncrypted: true, hasSecret: false, needs: "kit" },
 ] as const;
 
 describe("the host is lost, and all that is left is a destination", () => {
   it.each(cases)("a $kind that needs the $needs", async ({ kind, isEncrypted, hasSecret, needs }) => {
-    const name = `loss-${needs.replaceAll(" ", "-")}`;
+    const name = `loss-${kind}-${needs.replaceAll(" ", "-")}`;
     const destination = await destinations[kind](name);
     const env = hasSecret ? secret : {};
     const lost = newDataFolder();

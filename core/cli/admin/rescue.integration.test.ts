@@ -63,6 +63,21 @@ it("the manual's commands rescue the data from one of three servers that have ne
   expect(readdirSync(path.join(leader.dataFolder, "raft", "snapshots"))).toEqual([]);
 });
 
+it("since Consul 1.22, a start with peers.json drops the config entries in the log if no agent responds", async () => {
+  const dead = await startConsulServer();
+  onTestFinished(dead.stop);
+  await callConsul(dead.target(), "PUT", "/v1/config", { Kind: "service-defaults", Name: "web" });
+  await writeKey(dead.target(), "after-the-entry", "rescued");
+  await dead.server.kill();
+  // As in an ordinary start, Consul asks the server's own API, which isn't up while it reads the log.
+  const alone = startOnCopy.replace('ADDR="$socket"', `ADDR=${dead.server.httpAddress}`);
+  expect(alone).not.toBe(startOnCopy);
+  await rescue(dead.server, `${alone}\n${pack}`);
+  expect(await restored("after-the-entry")).toBe("rescued");
+  const entries = await callConsul(rebuilt.target(), "GET", "/v1/config/service-defaults");
+  expect(entries).toHaveLength(isAtLeast(dead.server.version, 1, 22) ? 0 : 1);
+});
+
 it("without starting Consul, they pack the latest snapshot of a dead server", async () => {
   const dead = await startConsulServer();
   onTestFinished(dead.stop);

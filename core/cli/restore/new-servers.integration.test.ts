@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { createConsulCertificates } from "#testing/consul/consul-tls.ts";
 import { holdLock, lookUp, newAddress, oldAddress } from "#testing/consul/rebuilt-cluster.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
-import { callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
+import { askConsul, callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 
 let fixture: CommandFixture;
@@ -101,4 +101,23 @@ it("restores over TLS with Consul's variables, names the clients to join, and ke
   // The comparison had only the token of the new server's configuration.
   expect(out, errors).toMatch(/^dc1: restored$/m);
   expect(out).toContain(`consul join ${oldAddress}`);
+});
+
+it("a running client serves the restored data only after it is joined to a server at a new address", async () => {
+  const lost = await startConsulServer({ acl, dev: true, address: oldAddress });
+  onTestFinished(lost.stop);
+  const client = await startConsulClient(lost, "client-1", { performance: { rpc_hold_timeout: "100ms" } });
+  onTestFinished(() => client.stop());
+  await writeKey(lost.target(), "setting", "restored");
+  await fixture.write("stranded.snap", await fetchArchive(lost.target()));
+  await lost.server.kill();
+  const fresh = await startConsulServer({ acl, dev: true, extraConfig: { node_name: "new-server" } });
+  onTestFinished(fresh.stop);
+  const env = { CONSUL_HTTP_ADDR: fresh.server.httpAddress, CONSUL_HTTP_TOKEN: acl.managementToken };
+  const { out, errors } = await fixture.run(["restore", "stranded.snap", "--confirm", "dc1"], { env });
+  expect(out, errors).toMatch(/^dc1: restored$/m);
+  const application = fresh.target(client);
+  expect((await askConsul(application, "GET", "/v1/kv/setting")).status).toBe(500);
+  await callConsul(fresh.target(), "PUT", `/v1/agent/join/${oldAddress}:${client.ports.serfLan}`);
+  await expect.poll(() => readKey(application, "setting")).toBe("restored");
 });
