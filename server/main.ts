@@ -1,7 +1,7 @@
+import "./garbage-collection.ts";
 import { AsyncLocalStorage } from "node:async_hooks";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { setFlagsFromString } from "node:v8";
 import next from "next";
 import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -16,11 +16,6 @@ import { listenForMetrics } from "./metrics.ts";
 import { setupTokenLines } from "./setup-token.ts";
 import { startStandby } from "./start-standby.ts";
 import { createStaticFiles } from "./static-files.ts";
-
-// V8 otherwise lets garbage grow to a multiple of the data in use, which a long job reaches.
-setFlagsFromString("--heap-growing-percent=20");
-// The young generation is too small to share among threads, which spin while they wait for each other on a busy host.
-setFlagsFromString("--no-parallel-scavenge");
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 /** In a build, all files are beside the program. Otherwise they are in the checkout. */
