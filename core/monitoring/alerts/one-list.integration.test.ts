@@ -148,6 +148,16 @@ describe("of restores and drills", () => {
     expect(await shown(snapkeep, userWith("viewer", { clusterId, datacenter: "dc2" }))).not.toContain(
       "critical restore",
     );
+    const retry = await fixture.input();
+    await fixture.mark("still kept");
+    await fixture.proxy.use(
+      { kind: "cut-request", when: "before-body" },
+      { method: "PUT", path: "/v1/snapshot" },
+    );
+    expect(await fixture.restore(retry)).toMatchObject({ state: "failed", verdict: "safety" });
+    await fixture.proxy.clear();
+    await snapkeep.runtime.watch();
+    expect(await shown(snapkeep)).toContain("critical restore");
     received = [];
     expect(await fixture.restore()).toMatchObject({ state: "succeeded" });
     await snapkeep.runtime.watch();

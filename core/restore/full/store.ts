@@ -30,6 +30,11 @@ export function createRestoreStore(db: Database) {
     sendNumber: number,
     { tx = prisma }: { tx?: Tx } = {},
   ) => tx.restore.count({ where: { clusterId, datacenter, sendNumber: { gt: sendNumber } } });
+  async function isFollowedBy(row: RestoreRecord, states: RestoreState[]): Promise<boolean> {
+    const { clusterId, datacenter, sendNumber } = row;
+    const later = { clusterId, datacenter, sendNumber: { gt: sendNumber ?? 0 } };
+    return (await prisma.restore.count({ where: { ...later, state: { in: states } } })) > 0;
+  }
   const preflightOf = async ({ preflightId }: Pick<RestoreRecord, "preflightId">) =>
     preflightId === null ? null : prisma.restorePreflight.findUnique({ where: { id: preflightId } });
   return {
@@ -61,8 +66,8 @@ export function createRestoreStore(db: Database) {
     waiting: async () => prisma.restore.findMany({ where: { state: "waiting" }, omit }),
     watching: () => prisma.restore.findMany({ where: { phase: "watching", state: "succeeded" }, omit }),
     /**
-     * Restores since then with an unknown result. Excludes those followed by a later restore, and those where the data
-     * was the same before.
+     * Restores since then with an unknown result. Excludes those where the data was the same before, and those followed by
+     * a restore that has succeeded or is unknown itself. One that still runs or has failed settles nothing.
      */
     async unsettled(since: Date): Promise<RestoreRecord[]> {
       const where = { startedAt: { gt: since }, state: { in: ["interrupted", "unknown"] } } as const;
@@ -70,16 +75,15 @@ export function createRestoreStore(db: Database) {
         ({ verdict }) => verdict !== "both",
       );
       const isLast = await Promise.all(
-        found.map(async (row) => row.sendNumber === null || (await sentSince(row, row.sendNumber)) === 0),
+        found.map(
+          async (row) => row.sendNumber === null || !(await isFollowedBy(row, ["succeeded", "unknown"])),
+        ),
       );
       return found.filter((_, index) => isLast[index]);
     },
     withOpenRepairs: async () => prisma.restore.findMany({ where: { openRepairsJson: { not: null } }, omit }),
     /** Whether a later restore has replaced the data of the same datacenter. */
-    async isSucceededSince({ clusterId, datacenter, sendNumber }: RestoreRecord): Promise<boolean> {
-      const later = { clusterId, datacenter, sendNumber: { gt: sendNumber ?? 0 } };
-      return (await prisma.restore.count({ where: { ...later, state: "succeeded" } })) > 0;
-    },
+    isSucceededSince: (row: RestoreRecord): Promise<boolean> => isFollowedBy(row, ["succeeded"]),
     /** The checks of a restore's preflight. A rollback has none. */
     linesOf: (row: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> =>
       preflightOf(row).then(storedLines),
