@@ -130,6 +130,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   expect(await title.evaluate(isCut)).toBe(false);
   await page.setViewportSize(desktop);
   await page.getByRole("button", { name: "End monitoring" }).click();
+  await expect(page.getByText("dc1 after the rollback")).toBeVisible();
   await expect(page.getByRole("button", { name: "Take snapshot…" })).toBeVisible();
 
   await page.goto("/audit");

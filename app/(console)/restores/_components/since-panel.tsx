@@ -20,11 +20,12 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
   const last = row.samples.at(-1);
   if (first === undefined || last === undefined) return null;
   const chart = checksChart(row.samples, appliedAt(row), times);
+  const when = row.phase === "done" ? "after" : "since";
   return (
     <Panel>
       <PanelHeader
-        title={`${datacenterLabel(row)} since the ${row.returnOf === null ? "restore" : "rollback"}`}
-        actions={row.watch !== null && <WatchBadge watch={row.watch} />}
+        title={`${datacenterLabel(row)} ${when} the ${row.returnOf === null ? "restore" : "rollback"}`}
+        actions={row.watch !== null && <WatchBadge watch={row.watch} isLive={isWatched(row)} />}
       />
       <Facts className={layout.facts} facts={factsOf(row, first, last)} />
       <p className={`fs12 t3 ${classes.sinceHint}`}>A restore never lowers the raft index.</p>
@@ -33,11 +34,12 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
   );
 }
 
-function WatchBadge({ watch }: { watch: "steady" | "unsettled" }) {
+/** After the monitoring, this page knows nothing about the current state. */
+function WatchBadge({ watch, isLive }: { watch: "steady" | "unsettled"; isLive: boolean }) {
   return watch === "steady" ? (
-    <StateBadge state="ok" word="Stable" />
+    <StateBadge state="ok" word={isLive ? "Stable" : "Was stable"} />
   ) : (
-    <StateBadge state="warning" word="Unstable" />
+    <StateBadge state="warning" word={isLive ? "Unstable" : "Was unstable"} />
   );
 }
 
@@ -48,7 +50,7 @@ function factsOf(row: RestoreDetail, first: RestoreSample, last: RestoreSample) 
   const index =
     first.raftIndex === null || first.raftIndex === latest
       ? formatNumber(latest)
-      : `${formatNumber(first.raftIndex)}, now ${formatNumber(latest)}`;
+      : `${formatNumber(first.raftIndex)}, then ${formatNumber(latest)}`;
   const leader =
     last.leader === null ? (
       <span className="c-bad">{last.problem ?? "No cluster leader"}</span>
