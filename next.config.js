@@ -5,6 +5,8 @@ const config = {
   reactStrictMode: true,
   // server/ compresses, after it has looked at the HTML.
   compress: false,
+  // No page uses next/image, so its endpoint would only be something to attack.
+  images: { unoptimized: true },
   typescript: { ignoreBuildErrors: true },
   // These pages have moved, and links to them stand in tickets and chats. Next hands the query on.
   redirects: async () => [

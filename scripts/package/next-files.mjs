@@ -9,7 +9,7 @@ const require = createRequire(import.meta.url);
 const unused = [
   /\.(?:map|d\.ts|md)$/,
   /\.development\.js$/,
-  /node_modules\/(?:@img|@next\/swc[^/]*|sharp|typescript|postcss|browserslist|caniuse-lite|playwright|@playwright)\//,
+  /node_modules\/(?:@img|@next\/(?:swc|safe-image-optimization)[^/]*|sharp|typescript|postcss|browserslist|caniuse-lite|playwright|@playwright)\//,
   /next\/dist\/(?:esm|next-devtools)\//,
   /next\/dist\/compiled\/(?:babel|terser|amphtml-validator|css|postcss|sass|cssnano|browserslist|next-devtools)/,
   /next\/dist\/compiled\/@babel\/(?!runtime)/,
