@@ -1,3 +1,4 @@
+import { cleanText } from "#core/kernel/clean-text.ts";
 import type { RecordKind } from "./records/visitor.ts";
 
 type Words = { title: string; one: string; many: string };
@@ -29,6 +30,15 @@ export function kindWords(kind: RecordKind, typeName: string): Words {
 /** The name of a row in a table of record types. */
 export const kindTitle = ({ kind, typeName }: { kind: RecordKind; typeName: string }): string =>
   kindWords(kind, typeName || kind).title;
+
+/**
+ * `contractor (3f2a91c0)`: a token for users, who have to tell whose it is. Consul's CLI accepts the start of an
+ * AccessorID. A token without a description has its whole AccessorID.
+ */
+export function tokenLabel(accessorId: string, description: string): string {
+  const text = cleanText(description, 120);
+  return text === "" ? accessorId : `${text} (${accessorId.slice(0, 8)})`;
+}
 
 const builtInPolicies = ["00000000-0000-0000-0000-000000000001", "00000000-0000-0000-0000-000000000002"];
 
