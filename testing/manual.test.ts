@@ -128,9 +128,8 @@ it("lists every alert by its name on the pages", () => {
 });
 
 it("lists every check of the preflight, and every warning of a partial restore", () => {
-  const [full, partial] = readPage("restores.md")
-    .split("\n## Partial restore\n")
-    .map((part) => [...part.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name).toSorted());
+  const [full, partial] = ["restores.md", "partial-restores.md"]
+    .map((page) => [...readPage(page).matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name).toSorted());
   expect(full).toEqual(preflightNames.toSorted());
   expect(partial).toEqual(partialRestore.shape.warnings.element.shape.name.options.toSorted());
 });

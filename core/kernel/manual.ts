@@ -17,4 +17,4 @@ export const isExplained = (code: string): code is ExplainedCode =>
 
 /** The row of a check in the manual's table. */
 export const checkHref = (table: "preflight" | "warnings-of-a-plan", name: string): string =>
-  `/manual/restores#${table}-${name}`;
+  `/manual/${table === "preflight" ? "restores" : "partial-restores"}#${table}-${name}`;

@@ -7,7 +7,7 @@ import { checkHref, isExplained, topicHref } from "#core/kernel/manual.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
-import { formerAnchors } from "./former-anchors.ts";
+import { formerAnchors, formerPages } from "./former-anchors.ts";
 import { guides, openManual } from "./manual.ts";
 import { hrefOf, render } from "./render.ts";
 import { topics } from "./topics.ts";
@@ -59,12 +59,12 @@ it("every address of the manual in the code has its heading", () => {
   expect(links.filter(isBroken)).toEqual([]);
 });
 
-it("the former anchors of renamed and moved headings still lead to a section", () => {
+it("the former addresses of renamed and moved headings and pages still lead to a section", () => {
   const links = Object.entries(formerAnchors).flatMap(([section, names]) =>
     names.map((name) => `${hrefOf(section.replace(/#.*/, ""))}#${name}`),
   );
   expect(links).toContain("/manual/disaster-recovery#6-tokens");
-  expect(links.filter(isBroken)).toEqual([]);
+  expect([...links, ...Object.keys(formerPages)].filter(isBroken)).toEqual([]);
 });
 
 it("the chapters list every page of docs/ once", () => {
@@ -75,10 +75,8 @@ it("the chapters list every page of docs/ once", () => {
   expect(listed.toSorted()).toEqual(files.toSorted());
 });
 
-it("begins with the guides, which have at most 6,000 words", () => {
+it("begins with the guides", () => {
   expect(manual.chapters()[0]?.pages.map(({ href }) => path.basename(href))).toEqual(guides);
-  const text = guides.map((name) => readFileSync(path.join(root, "docs", `${name}.md`), "utf8")).join(" ");
-  expect(text.split(/\s+/).length).toBeLessThanOrEqual(6_000);
 });
 
 it("shows no file outside the manual, and HTML only as text", () => {

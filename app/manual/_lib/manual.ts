@@ -17,8 +17,8 @@ export const guides = [
 ];
 
 const reference = {
-  "Alerts and restores": ["troubleshooting", "datacenters", "alerts", "changes", "restores"],
-  "Snapshots and copies": ["schedules", "destinations", "protect-copies", "clouds", "scripts"],
+  "Alerts and restores": ["troubleshooting", "datacenters", "alerts", "changes", "restores", "partial-restores", "drills"],
+  "Snapshots and copies": ["schedules", "destinations", "clouds", "scripts"],
   Installation: [
     "install",
     "upgrade",
@@ -28,8 +28,8 @@ const reference = {
     "postgresql",
     "two-hosts",
   ],
-  Security: ["access", "audit-log", "security", "asvs"],
-  Interfaces: ["cli", "api", "settings", "settings-file"],
+  Security: ["access", "audit-log", "security"],
+  Interfaces: ["cli", "api", "settings"],
 };
 
 const titleOf = (markdown: string): string => /^# (.+)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? "";

@@ -1,5 +1,6 @@
 import type { ExplainedCode } from "#core/kernel/manual.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import { formerPages } from "./former-anchors.ts";
 
 const alert: Record<AlertView["condition"], string> = {
   "no-snapshot": "/manual/troubleshooting#no-recent-snapshot",
@@ -12,13 +13,13 @@ const alert: Record<AlertView["condition"], string> = {
   loss: "/manual/changes#losses",
   size: "/manual/changes#growth",
   clock: "/manual/alerts#what-raises-an-alert",
-  drill: "/manual/restores#drills",
-  proof: "/manual/restores#drills",
+  drill: "/manual/drills",
+  proof: "/manual/drills",
   restore: "/manual/restores#how-it-ends",
   repairs: "/manual/restores#new-servers",
-  approval: "/manual/restores#approval",
+  approval: "/manual/access#approvals",
   copies: "/manual/destinations#how-copies-are-made",
-  locks: "/manual/protect-copies#object-lock",
+  locks: "/manual/destinations#object-lock",
   store: "/manual/troubleshooting#snapshots-fail",
   records: "/manual/troubleshooting#snapkeeps-database",
   backup: "/manual/own-backups#in-destinations",
@@ -27,7 +28,7 @@ const alert: Record<AlertView["condition"], string> = {
   exposure: "/manual/destinations#what-a-destination-contains",
   certificate: "/manual/connections#renewed-tokens-and-certificates",
   token: "/manual/connections#renewed-tokens-and-certificates",
-  settings: "/manual/settings-file",
+  settings: "/manual/settings#settings-from-a-file",
   proxy: "/manual/install#behind-a-proxy",
 };
 
@@ -48,9 +49,10 @@ const error: Record<ExplainedCode, string> = {
   internal: "/manual/troubleshooting#errors-in-the-console",
 };
 
-/** Where each address of `topicHref` leads. */
-export const topics: ReadonlyMap<string, string> = new Map(
-  Object.entries({ alert, error }).flatMap(([kind, sections]) =>
+/** Where each address of `topicHref` leads, and each released page that was merged into another. */
+export const topics: ReadonlyMap<string, string> = new Map([
+  ...Object.entries({ alert, error }).flatMap(([kind, sections]) =>
     Object.entries(sections).map(([name, section]) => [`/manual/${kind}/${name}`, section] as const),
   ),
-);
+  ...Object.entries(formerPages),
+]);

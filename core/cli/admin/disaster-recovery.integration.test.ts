@@ -215,7 +215,7 @@ describe.each(["2. Restore", "With Consul alone"])("docs/disaster-recovery.md, %
       "3. Join the clients",
       "Snapkeep from archives",
     ];
-    const all = readCommands("disaster-recovery.md");
+    const all = ["disaster-recovery.md", "own-backups.md"].flatMap(readCommands);
     const blocks = sections.flatMap((name) => all.filter(({ section }) => section === name));
     expect(blocks.map(({ section }) => section)).toEqual(sections);
     for (const block of blocks) {

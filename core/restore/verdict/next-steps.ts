@@ -81,13 +81,13 @@ const steps = {
     title: "If an application is still denied, wait 30 seconds",
     text: "Client agents cache tokens, policies and roles for that long, unless acl.token_ttl, acl.policy_ttl or acl.role_ttl is set. Then restart the applications that have stopped trying.",
     command: null,
-    manual: "/manual/restores#after-a-partial-restore",
+    manual: "/manual/partial-restores#after-a-partial-restore",
   },
   cachedIntentions: {
     title: "If the service mesh still refuses connections, restart the client agent",
     text: "The servers have the intentions again, but a client agent can keep its cached refusal. Restart the Consul agent on each node that runs the destination service.",
     command: null,
-    manual: "/manual/restores#after-a-partial-restore",
+    manual: "/manual/partial-restores#after-a-partial-restore",
   },
 } as const satisfies Record<string, ExplainedStep>;
 

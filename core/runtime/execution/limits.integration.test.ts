@@ -176,7 +176,7 @@ it("an operation without a limit reads no archive, nor has it read", async () =>
 });
 
 it("the manual lists the right limits", () => {
-  const manual = readFileSync(new URL("../../../docs/access.md", import.meta.url), "utf8");
+  const manual = readFileSync(new URL("../../../docs/api.md", import.meta.url), "utf8");
   for (const { words, each, all } of Object.values(limits))
     expect(manual).toContain(`| ${words} | ${each} | ${all} |`);
 });
