@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { pageKeyBytesFull, toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import {
+  isAclKind,
   type PartialRestoreItem,
   type PartialRestoreItemsPage,
   partialRestoreActions,
@@ -32,6 +33,16 @@ export async function readItems(
     nameBytes += item.id.length;
   }
   return { rows, nextCursor: null };
+}
+
+/** The labels of the ACL records that a plan creates, by their identity in the snapshot. */
+export async function readCreatedAcls(files: PartialRestoreFiles, id: string): Promise<Map<string, string>> {
+  const labels = new Map<string, string>();
+  for await (const { text } of files.lines(id, "items")) {
+    const item = parsePlanItem(text);
+    if (item.action === "create" && isAclKind(item.kind)) labels.set(item.id, item.label);
+  }
+  return labels;
 }
 
 function toRow(item: PlanItem, result: ItemResult | undefined): PartialRestoreItem {

@@ -2,7 +2,8 @@ import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { PlannedSelection, Selection } from "./contract.ts";
+import { someOf } from "#core/kernel/words.ts";
+import type { PartialRestore, PlannedSelection, Selection } from "./contract.ts";
 
 type ExactRecords = {
   /** The hashes of the keys' names. */
@@ -14,6 +15,9 @@ type ExactRecords = {
 };
 /** `missing` is null if the exact records aren't known. */
 export type StoredLossRecords = Datacenter & {
+  snapshotId: string | null;
+  /** The policies and roles that users have marked as intended in other losses of its cluster. */
+  intendedAcls: readonly { id: string; markedAt: Date | null }[];
   hasEnded: boolean;
   markedBy: string | null;
   missing: ExactRecords | null;
@@ -27,6 +31,8 @@ export type LossRecords = {
   hasEntryItem: (identity: string, name: string) => boolean;
   /** It counts issued tokens, but can't tell them from those that their issuer has revoked. */
   hasIssuedTokens: boolean;
+  /** The IDs of the policies and roles that stay deleted, even if one of its records needs them. */
+  intendedAclIds: readonly string[];
   /** What the plan says about it. */
   notes: string[];
 };
@@ -36,6 +42,7 @@ const withOneAnswer = (answer: boolean, ...notes: string[]): LossRecords => ({
   hasRecord: () => answer,
   hasEntryItem: () => answer,
   hasIssuedTokens: answer,
+  intendedAclIds: [],
   notes,
 });
 export const allRecords = withOneAnswer(true);
@@ -44,9 +51,13 @@ const endedNote = "This loss has ended, because its records are back or a user h
 const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan has everything that is missing in the selection. Check that nothing in it was deleted on purpose.";
 
-function toLossRecords({ hasEnded, missing }: StoredLossRecords): LossRecords {
+function toLossRecords({ hasEnded, missing, intendedAcls }: StoredLossRecords): LossRecords {
   if (hasEnded) return withOneAnswer(false, endedNote);
-  if (missing === null) return withOneAnswer(true, inexactNote);
+  const intendedAclIds = intendedAcls.map(({ id }) => id);
+  if (missing === null) {
+    const hasRecord = (_: string, identity: string) => !intendedAclIds.includes(identity);
+    return { ...withOneAnswer(true, inexactNote), hasRecord, intendedAclIds };
+  }
   const keys = createNameSet();
   keys.addHashes(missing.keys);
   const records = groupBy(
@@ -63,6 +74,7 @@ function toLossRecords({ hasEnded, missing }: StoredLossRecords): LossRecords {
       return lost.every(({ isItem }) => !isItem) || lost.some(({ names }) => names.at(-1) === name);
     },
     hasIssuedTokens: missing.shortfalls.some(({ kind }) => kind === "acl-token"),
+    intendedAclIds,
     notes: [],
   };
 }
@@ -70,16 +82,29 @@ function toLossRecords({ hasEnded, missing }: StoredLossRecords): LossRecords {
 const lossIdsOf = (selections: readonly PlannedSelection[]): Set<string> =>
   new Set(selections.flatMap((one) => ("lossId" in one && one.lossId) || []));
 
-/** A plan can wait for a day. @throws AppError `conflict` if a user has marked one of its losses as intended. */
+/**
+ * A plan can wait for a day.
+ * @param readCreatedAcls the labels of the ACL records that the plan creates, by their ID in the snapshot.
+ * @throws AppError `conflict` if a user has since marked one of its losses as intended, or a policy or role that it creates.
+ */
 export async function assertNotIntended(
-  selections: readonly PlannedSelection[],
+  { selections, plannedAt }: Pick<PartialRestore, "selections" | "plannedAt">,
   findLoss: FindLoss,
+  readCreatedAcls: () => Promise<ReadonlyMap<string, string>>,
 ): Promise<void> {
-  for (const id of lossIdsOf(selections)) {
-    const markedBy = (await findLoss(id))?.markedBy;
-    if (markedBy)
+  for (const lossId of lossIdsOf(selections)) {
+    const { markedBy = null, intendedAcls = [] } = (await findLoss(lossId)) ?? {};
+    if (markedBy !== null)
       throw conflict(
         `${markedBy} has marked this loss as intended. To restore its records anyway, select them in the snapshot.`,
+      );
+    const newMarks = intendedAcls.filter(({ markedAt }) => (markedAt?.getTime() ?? 0) >= Date.parse(plannedAt));
+    if (newMarks.length === 0) continue;
+    const createdAcls = await readCreatedAcls();
+    const labels = newMarks.flatMap(({ id }) => createdAcls.get(id) ?? []);
+    if (labels.length > 0)
+      throw conflict(
+        `The deletion of ${someOf(labels)} was marked as intended after this plan was created. Create a new plan.`,
       );
   }
 }

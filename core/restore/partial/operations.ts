@@ -120,7 +120,8 @@ export function createPartialRestoreOperations(deps: {
       target: (_, input) => bothTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) => {
-        await assertNotIntended((await partialRestores.get(input.id)).selections, deps.findLoss);
+        const plan = await partialRestores.get(input.id);
+        await assertNotIntended(plan, deps.findLoss, () => partialRestores.createdAcls(plan.id));
         const { cause } = context.request;
         const isApproved = cause?.kind === "approval" && cause.state === input.id;
         const by = { ...startedBy(context), isApproved };

@@ -103,6 +103,8 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       compared.push(found);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
+      for (const intended of isWritten(found) ? acls.intendedNeedsOf(record) : [])
+        remarks.push({ label, why: ` is restored without ${intended}, whose deletion was marked as intended.` });
       const needs = needsOf(record.kind, body, acls.snapshot);
       const ofRoles = needs.flatMap((one) => lostPoliciesOf(one, acls.snapshot, acls.live));
       for (const policy of ofRoles) lost.add(policy);

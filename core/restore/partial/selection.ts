@@ -36,6 +36,8 @@ export type Choice = {
   mayAddEntryItem: (identity: string, name: string) => boolean;
   /** The records that were selected one by one, by `recordKey`. */
   records: ReadonlySet<string>;
+  /** The IDs of the policies and roles that are only restored if they are selected, and not because a record needs them. */
+  intendedAclIds: readonly string[];
   notes: readonly string[];
   deletions: Deletions;
 };
@@ -82,6 +84,7 @@ export function toChoice(
           changing.wantsRecord("config-entry", identity) && loss.hasEntryItem(identity, name),
       ),
     records: plain.all.records,
+    intendedAclIds: lost.flatMap(({ loss }) => loss.intendedAclIds),
     notes: [...new Set(lost.flatMap(({ loss }) => loss.notes))],
     deletions: { keys: [], configEntries: [] },
   };

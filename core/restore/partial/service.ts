@@ -29,7 +29,7 @@ import type {
 } from "./contract.ts";
 import { createPartialRestoreFiles } from "./files.ts";
 import { createGuard, type RestoresThere } from "./guard.ts";
-import { readItems } from "./items.ts";
+import { readCreatedAcls, readItems } from "./items.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
 import { nothingMissing } from "./missing.ts";
 import { createPlanCleanup } from "./plan-cleanup.ts";
@@ -125,6 +125,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     },
     items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readItems(files, input),
+    createdAcls: (id: string) => readCreatedAcls(files, id),
 
     /** Writes the row. Call `start` after the commit. */
     async preparePlan(input: PlanRequest, by: StartedBy, tx: Tx): Promise<Prepared> {

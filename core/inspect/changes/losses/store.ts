@@ -10,6 +10,7 @@ import { storedCounts } from "../count-store.ts";
 import { type LossLevel, lossLevels } from "../names.ts";
 import type { LossRecord } from "../store.ts";
 import { createAgesStore } from "./ages-store.ts";
+import { aclIdsIn, withAclIds } from "./intended-acls.ts";
 import { endedAt, type Followed, rankOf, type StoredLoss } from "./loss.ts";
 import { storedMissing, toMissingJson } from "./missing.ts";
 import { createSearchStore } from "./search-store.ts";
@@ -25,6 +26,10 @@ const listed = { orderBy: newestFirst, omit: { missingJson: true } } as const;
 const large = { fallsJson: { not: "[]" } };
 const stillLarge = { ...large, endedAt: null, largeUntil: null };
 const marked = { markedBy: { not: null } };
+const markedWithAcls = {
+  ...marked,
+  OR: ["acl-policy", "acl-role"].map((kind) => ({ partsJson: { contains: `"${kind}"` } })),
+};
 const openAndCritical = { endedAt: null, level: "critical" } as const;
 
 const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
@@ -75,6 +80,30 @@ const toRow = ({ parts, originalParts, lostCounts, counts, missing: _, ...loss }
 export function createLossStore(db: Database) {
   const { prisma, transaction } = db;
 
+  /** All datacenters of a cluster use the policies and roles of its primary. */
+  async function intendedAclsIn(clusterId: string) {
+    const rows = await prisma.loss.findMany({
+      where: { clusterId, ...markedWithAcls },
+      select: { partsJson: true, endedAt: true },
+    });
+    return rows.flatMap(({ partsJson, endedAt }) =>
+      aclIdsIn(storedParts.readOr(partsJson, [])).map((id) => ({ id, markedAt: endedAt })),
+    );
+  }
+
+  /** The marks that an open loss still needs, because its snapshot may have their policies and roles. */
+  async function neededMarkIds(seenUntil: Date): Promise<string[]> {
+    const ids: string[] = [];
+    const marks = await prisma.loss.findMany({
+      where: { seenAt: { lte: seenUntil }, fallsJson: "[]", ...markedWithAcls },
+      select: { id: true, clusterId: true, startedAt: true },
+    });
+    for (const { id, clusterId, startedAt } of marks)
+      if ((await prisma.loss.count({ where: { clusterId, endedAt: null, snapshotAt: { lte: startedAt } } })) > 0)
+        ids.push(id);
+    return ids;
+  }
+
   return {
     ...createSearchStore(db),
     ages: createAgesStore(db),
@@ -112,10 +141,12 @@ export function createLossStore(db: Database) {
     async recordsOf(id: string) {
       const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] } });
       if (row === null) return null;
-      const { clusterId, datacenter, endedAt, markedBy, missingJson } = row;
+      const { clusterId, datacenter, snapshotId, endedAt, markedBy, missingJson } = row;
       return {
         clusterId,
         datacenter,
+        snapshotId,
+        intendedAcls: await intendedAclsIn(clusterId),
         hasEnded: endedAt !== null,
         markedBy,
         missing: storedMissing.readOr(missingJson, null),
@@ -202,7 +233,10 @@ export function createLossStore(db: Database) {
       const { id, clusterId, datacenter } = loss;
       const end = endedAt(loss, { at: new Date(clock.nowMs()), seenAt: new Date(clock.seenMs()) });
       const exact = loss.missingInId === null ? {} : { missingJson: null };
-      await tx.loss.update({ where: { id }, data: { ...by, ...end, ...exact }, select: { id: true } });
+      const stored = await tx.loss.findUnique({ where: { id }, select: { missingJson: true } });
+      const parts = withAclIds(loss.parts, storedMissing.readOr(stored?.missingJson ?? null, null));
+      const data = { ...by, ...end, ...exact, partsJson: JSON.stringify(parts) };
+      await tx.loss.update({ where: { id }, data, select: { id: true } });
       await tx.snapshotChange.updateMany({
         where: { clusterId, datacenter, removalId: id },
         data: { removalId: null },
@@ -210,7 +244,8 @@ export function createLossStore(db: Database) {
     },
     /** Forgets the losses that no longer keep a snapshot. Large ones stay as a history, without their records. */
     async forget(seenUntil: Date): Promise<void> {
-      const where = { seenAt: { lte: seenUntil }, fallsJson: "[]", NOT: openAndCritical };
+      const id = { notIn: await neededMarkIds(seenUntil) };
+      const where = { id, seenAt: { lte: seenUntil }, fallsJson: "[]", NOT: openAndCritical };
       // Each write is announced to the open pages.
       if ((await prisma.loss.count({ where })) > 0) await prisma.loss.deleteMany({ where });
       const restored = {

@@ -53,10 +53,15 @@ export function planLinks(holders: readonly WantedRecord[], linking: Linking, no
   });
 }
 
-/** The names of the tokens and roles whose write erases links to deleted records that the plan doesn't restore. */
-export function losingLinks(written: readonly WantedRecord[], { live, targets }: Linking): string[] {
+/** The names of the tokens and roles whose write erases links to deleted records that someone may still want back. */
+export function losingLinks(
+  written: readonly WantedRecord[],
+  { live, targets }: Linking,
+  intendedIds: ReadonlySet<string>,
+): string[] {
+  const isSettled = (id: string): boolean => targets.has(id) || intendedIds.has(id);
   return written
-    .filter((holder) => live.deadLinksOf(holder).some((ids) => !ids.some((id) => targets.has(id))))
+    .filter((holder) => live.deadLinksOf(holder).some((ids) => !ids.some(isSettled)))
     .map(labelOf);
 }
 

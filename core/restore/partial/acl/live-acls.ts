@@ -28,6 +28,8 @@ export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts,
   };
   return {
     ...acls,
+    /** An ID, and those that its policy or role had before Snapkeep restored it. */
+    withOldIds,
     /** The AccessorID of the token with each secret. */
     accessors: new Map(tokens.map(({ identity, fields }) => [textIn(fields, "SecretID"), identity])),
 

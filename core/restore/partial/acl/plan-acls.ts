@@ -2,6 +2,7 @@ import { ownerOf, recordName } from "#core/engine/archive/index.ts";
 import { readDatacenters } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
+import { isAclKind } from "../contract.ts";
 import type { Wanted, WantedRecord } from "../plan-archive.ts";
 import type { NewItem } from "../plan-item.ts";
 import { because, type Compared, isWritten, type LeftOut } from "../plan-record.ts";
@@ -10,7 +11,8 @@ import { expiryMsOf } from "../records/acl-token.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { localAgentOf, noLocalAgentText } from "../records/local-agent.ts";
 import { type Choice, recordKey } from "../selection.ts";
-import { nameOf, toAclSet } from "./acl-set.ts";
+import { nameOf } from "./acl-set.ts";
+import { withoutIntended } from "./intended.ts";
 import { losingLinks, planLinks, unlinkedNotes } from "./links.ts";
 import type { LiveAcls } from "./live-acls.ts";
 import { findRenames } from "./renames.ts";
@@ -28,15 +30,15 @@ const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
 /** What the plan of ACL records needs to know beyond a single record. */
 export async function createAclPlanner(sources: AclSources, choice: Choice, wanted: Wanted) {
   const { reading, nowMs } = sources;
-  const snapshot = toAclSet(wanted.acls);
   // A token that can only read may create the plan, so the rest is planned without the live records.
-  const read = wanted.records.some((one) => snapshot.get(one.kind, one.identity) !== undefined)
+  const read = wanted.records.some((record) => isAclKind(record.kind) && ownerOf(record) !== "elsewhere")
     ? await sources.readLiveAcls().catch((error: unknown) => {
         if (!isAppError(error) || !error.code.startsWith("consul_") || reading.signal.aborted) throw error;
         return error.userMessage;
       })
     : null;
   const live = typeof read === "string" ? null : read;
+  const { snapshot, intendedIds, intendedNeedsOf } = withoutIntended(wanted, choice, live);
   const sets = live === null ? [snapshot] : [snapshot, live];
   const { names, liveNames, renameLinks } = findRenames(snapshot, live, choice);
   const hasAgent = !sets.some((set) => set.holders.some(isLocal)) || (await localAgentOf(reading)) !== null;
@@ -68,6 +70,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     problem: typeof read === "string" ? read : null,
     names,
     renameLinks,
+    intendedNeedsOf,
 
     /** null: only Consul's API knows. Snapshots of some versions lack auth methods, and rules have no names. */
     exists(record: WantedRecord): boolean | null {
@@ -126,7 +129,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       return {
         links,
         unlinked: hasAgent ? [] : needed.filter(({ holder }) => isLocal(holder)).map(({ label }) => label),
-        losing: losingLinks([...reset, ...links.map(({ holder }) => holder)], linking),
+        losing: losingLinks([...reset, ...links.map(({ holder }) => holder)], linking, intendedIds),
         notes: [
           ...(links.length < needed.length
             ? [`${leftOut} links back, because ${noLocalAgentText(reading)}.`]

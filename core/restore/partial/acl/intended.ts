@@ -1,0 +1,28 @@
+import type { Wanted, WantedRecord } from "../plan-archive.ts";
+import { endpointOf } from "../records/index.ts";
+import type { Choice } from "../selection.ts";
+import { toAclSet } from "./acl-set.ts";
+import type { LiveAcls } from "./live-acls.ts";
+import { needsOf } from "./needs.ts";
+
+/**
+ * Takes the policies and roles whose deletion was marked as intended out of a snapshot, unless they are selected or exist
+ * again. A link to them is then like any other link to a deleted record, and isn't restored.
+ */
+export function withoutIntended({ acls, records }: Wanted, choice: Choice, live: LiveAcls | null) {
+  const withOldIds = (id: string): string[] => live?.withOldIds(id) ?? [id];
+  const intendedIds = new Set(choice.intendedAclIds.flatMap(withOldIds));
+  for (const id of [...(live?.names.keys() ?? [])].flatMap(withOldIds)) intendedIds.delete(id);
+  for (const { identity } of records) intendedIds.delete(identity);
+  const whole = toAclSet(acls);
+  const isIntended = ({ identity }: WantedRecord): boolean => intendedIds.has(identity);
+  return {
+    snapshot: intendedIds.size === 0 ? whole : toAclSet(acls.filter((record) => !isIntended(record))),
+    intendedIds,
+    /** The labels of the intended policies and roles that a record had in the snapshot. */
+    intendedNeedsOf: ({ kind, fields }: WantedRecord): string[] =>
+      needsOf(kind, endpointOf(kind).toBody(fields, whole.names), whole)
+        .filter(isIntended)
+        .map((needed) => endpointOf(needed.kind).label(needed.fields)),
+  };
+}
