@@ -1,5 +1,5 @@
 import type { LiveState, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { lossWords } from "#core/inspect/changes/names.ts";
+import { lossWords, shownNames } from "#core/inspect/changes/names.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { changes } from "../commands/records.ts";
@@ -90,7 +90,7 @@ const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Fol
 
 function lossCellsOf({ datacenter, parts, firstSeenAt, snapshot }: Loss): string[][] {
   return parts.map((part) => {
-    const where = part.place === null ? part.names.slice(0, 3).join(", ") : part.place.text || "all keys";
+    const where = part.place === null ? shownNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
     return [datacenter, lossWords([part]), timeOf(firstSeenAt), snapshot.snapshotId, visible(where)];
   });
 }

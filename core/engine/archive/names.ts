@@ -31,12 +31,15 @@ export function kindWords(kind: RecordKind, typeName: string): Words {
 export const kindTitle = ({ kind, typeName }: { kind: RecordKind; typeName: string }): string =>
   kindWords(kind, typeName || kind).title;
 
+/** A token's description as one line for a list. */
+export const shortDescription = (description: string): string => cleanText(description, 120);
+
 /**
  * `contractor (3f2a91c0)`: a token for users, who have to tell whose it is. Consul's CLI accepts the start of an
  * AccessorID. A token without a description has its whole AccessorID.
  */
 export function tokenLabel(accessorId: string, description: string): string {
-  const text = cleanText(description, 120);
+  const text = shortDescription(description);
   return text === "" ? accessorId : `${text} (${accessorId.slice(0, 8)})`;
 }
 

@@ -1,4 +1,5 @@
 // Texts and lists, without zod, because the browser imports this file.
+import { tokenLabel } from "#core/engine/archive/names.ts";
 import { allOf } from "#core/kernel/words.ts";
 
 /** The effect of a loss, lowest first. A small one is a notice that is only listed, without a headline or an alert. */
@@ -68,6 +69,12 @@ export function lossWords(parts: readonly { kind: LossKind; count: number }[]): 
   });
   return allOf(words);
 }
+
+type Named = { names: readonly string[]; descriptions?: readonly string[] | undefined };
+
+/** The names of missing records as users read them: a token has its description. */
+export const shownNames = ({ names, descriptions }: Named): string[] =>
+  names.map((name, at) => tokenLabel(name, descriptions?.[at] ?? ""));
 
 type Hit = { text: string; missing: object | null };
 

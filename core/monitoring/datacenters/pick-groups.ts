@@ -1,4 +1,4 @@
-import { type ComingBack, lossWords, type MissingPart } from "#core/inspect/changes/contract.ts";
+import { type ComingBack, lossWords, type MissingPart, shownNames } from "#core/inspect/changes/contract.ts";
 import { createRoutine } from "#core/inspect/changes/index.ts";
 import { someOf } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
@@ -17,19 +17,20 @@ function noteOf({ kind, selections }: MissingPart): string {
 const exactLossOf = ({ selections }: MissingPart): string | undefined => selections[0]?.lossId;
 
 function missingGroup(part: ComingBack["parts"][number], pickedId: string | undefined): PickGroup {
-  const { kind, place: keyPath, count, names, selections, lossId } = part;
-  const [name] = names;
+  const { kind, place: keyPath, count, names, descriptions, selections, lossId } = part;
+  const [name] = shownNames(part);
   const isSingle = keyPath === null ? count === 1 && name !== undefined : !keyPath.isFolder;
   const text = keyPath?.text ?? (isSingle ? name : undefined) ?? "";
   const countText = lossWords([part]);
   return {
     id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? ""}`,
-    title: text !== "" ? named(text) : say(keyPath === null ? someOf(names, 2) : "Keys in all folders"),
+    title: text !== "" ? named(text) : say(keyPath === null ? someOf(shownNames(part), 2) : "Keys in all folders"),
     count,
     countText,
     selections,
     note: noteOf(part),
     names: isSingle ? [] : namesInside(keyPath?.text ?? "", names),
+    ...(!isSingle && descriptions !== undefined && { descriptions }),
     isPreselected: pickedId !== undefined && exactLossOf(part) === pickedId,
   };
 }
@@ -84,10 +85,14 @@ function joined(id: string, title: string, parts: readonly MissingPart[]): PickG
   const selections = parts.flatMap((part) => part.selections);
   const isTooMany = selections.length > selectionsMax / 2;
   const names = parts.flatMap(({ place: keyPath, names }) => (keyPath === null ? names : [keyPath.text]));
+  const descriptions = parts.flatMap(
+    (part) => part.descriptions ?? (part.place === null ? part.names.map(() => "") : [""]),
+  );
   const group = {
     id: `missing:${id}`,
     title: say(title),
     names,
+    ...(parts.some((part) => part.descriptions !== undefined) && { descriptions }),
     isPreselected: false,
     count: parts.reduce((sum, { count }) => sum + count, 0),
     countText: lossWords(parts),

@@ -105,6 +105,8 @@ export const pickGroup = z.object({
   note: z.string(),
   /** The first names, without the folder. Empty if they are unknown. */
   names: z.array(z.string()),
+  /** Only for tokens: the description of each of `names`, which are AccessorIDs. */
+  descriptions: z.array(z.string()).optional(),
   isPreselected: z.boolean(),
   /** For the plan of a partial restore. Empty: only a full restore brings it back. */
   selections: z.array(selection),

@@ -3,6 +3,7 @@ import { keyName } from "#core/inspect/contents/contract.ts";
 import { consulToken } from "#core/kernel/consul-token.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
+  exceptionsMax,
   partialRestoreActions,
   partialRestoreResults,
   partialRestoreStates,
@@ -22,6 +23,8 @@ const onlyMissing = z.boolean().optional();
  * and services that an existing config entry has lost.
  */
 const lossId = z.string().min(1).max(200).optional();
+/** The identities of records to leave out, such as the AccessorID of a token that was revoked on purpose. */
+const except = z.array(z.string().min(1).max(20_000)).max(exceptionsMax).optional();
 export const selection = z.union([
   /** A key's bytes in base64url, as the contents pages name keys. */
   z.object({ keyId: z.string().min(1).max(200_000), onlyMissing, lossId }),
@@ -30,7 +33,7 @@ export const selection = z.union([
   z.object({ kind: z.enum(restorableKinds), identity: z.string().min(1).max(20_000), onlyMissing, lossId }),
   /** All missing records of a kind. Strict, so that an invalid identity doesn't select them all. */
   z
-    .strictObject({ kind: z.enum(restorableKinds), onlyMissing, lossId })
+    .strictObject({ kind: z.enum(restorableKinds), onlyMissing, lossId, except })
     .refine(
       (one) => one.onlyMissing === true || one.lossId !== undefined,
       "Add an identity, or set onlyMissing",
@@ -101,6 +104,8 @@ const planWarning = z.object({
   todo: z.string(),
   /** The text of its checkbox. */
   accept: z.string(),
+  /** Only for `deleted_tokens`: the first 200, by description. */
+  tokens: z.array(z.object({ accessorId: z.string(), description: z.string() })).optional(),
 });
 export type PlanWarning = z.infer<typeof planWarning>;
 

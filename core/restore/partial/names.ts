@@ -46,6 +46,9 @@ export const shareWithoutApproval = 0.2;
 /** Consul's limit for operations per transaction. */
 export const transactionOpsMax = 64;
 export const selectionsMax = 200;
+export const exceptionsMax = 1_000;
+/** A warning is stored in the plan's row, so it names only so many records. The plan's list has all. */
+export const warnedNamesMax = 200;
 /** How long the values are kept after applying. Without them, undoing isn't possible. */
 export const valuesKeptDays = 30;
 /** How long the values of an unapplied plan are kept. */

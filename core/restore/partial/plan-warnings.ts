@@ -1,9 +1,10 @@
 import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
+import { shortDescription, tokenLabel } from "#core/engine/archive/names.ts";
 import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
-import type { PlanWarning } from "./contract.ts";
+import { type PlanWarning, warnedNamesMax } from "./contract.ts";
 import {
   changedAcls,
   deletedEntryItems,
@@ -137,13 +138,21 @@ async function ownToken({ reading, records: { restored, acls } }: PlanFacts): Pr
 }
 
 function deletedTokens({ records }: PlanFacts): Words {
-  const count = records.restored.filter(({ kind, live }) => kind === "acl-token" && live === null).length;
-  if (count === 0) return null;
+  const tokens = records.restored
+    .filter(({ kind, live }) => kind === "acl-token" && live === null)
+    .map(({ identity, wanted }) => ({
+      accessorId: identity,
+      description: shortDescription(textIn(wanted.body, "Description")),
+    }))
+    .sort((a, b) => a.description.localeCompare(b.description, "en", { numeric: true }));
+  if (tokens.length === 0) return null;
+  const labels = tokens.map(({ accessorId, description }) => tokenLabel(accessorId, description));
   return {
-    title: `${countOf(count, "deleted token becomes", "deleted tokens become")} valid again`,
-    detail: "Everyone who has the old secret gets access. A token may have been deleted because it leaked.",
-    todo: "Review the tokens in the plan.",
+    title: `${countOf(tokens.length, "deleted token becomes", "deleted tokens become")} valid again`,
+    detail: `${someOf(labels, 10)}. Everyone who has the old secret gets access. A token may have been deleted because it leaked.`,
+    todo: "Leave out each token that was revoked on purpose.",
     accept: "None of these tokens was revoked on purpose",
+    tokens: tokens.slice(0, warnedNamesMax),
   };
 }
 

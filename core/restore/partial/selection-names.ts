@@ -9,7 +9,8 @@ export function selectionNames(selections: readonly PlannedSelection[]): string[
     if ("keyId" in one) return cleanText(Buffer.from(one.keyId, "base64url").toString("utf8"));
     if ("prefix" in one) return one.prefix === "" ? "all keys" : `${cleanText(one.prefix)}*`;
     if ("identity" in one) return `${one.kind} ${cleanText(one.identity)}`;
-    return `every ${one.lossId === undefined ? "missing" : "lost"} ${one.kind}`;
+    const except = one.except?.length ? ` except ${cleanText(one.except.join(", "))}` : "";
+    return `every ${one.lossId === undefined ? "missing" : "lost"} ${one.kind}${except}`;
   });
 }
 

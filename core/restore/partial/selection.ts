@@ -103,14 +103,15 @@ function toMatcher(selections: readonly Selection[]) {
   const records = new Set(
     selections.flatMap((one) => ("identity" in one ? recordKey(one.kind, one.identity) : [])),
   );
-  const kinds = new Set<string>(
-    selections.flatMap((one) => ("kind" in one && !("identity" in one) ? one.kind : [])),
+  const wholeKinds = selections.flatMap((one) =>
+    "kind" in one && !("identity" in one) ? { kind: one.kind, except: new Set(one.except) } : [],
   );
   return {
     records,
     wantsKey: toKeys(selections).wantsKey,
     wantsRecord: (kind: string, identity: string) =>
-      kinds.has(kind) || records.has(recordKey(kind, identity)),
+      records.has(recordKey(kind, identity)) ||
+      wholeKinds.some((whole) => whole.kind === kind && !whole.except.has(identity)),
   };
 }
 

@@ -3,6 +3,7 @@
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useState } from "react";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -19,6 +20,7 @@ type Props = { picked: PickedSnapshot; dc: Datacenter; onChoose: () => void };
 /** What Snapkeep knows without a comparison: the missing names. */
 export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose }: Props) {
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [leftOutTokens, setLeftOutTokens] = useState<readonly string[]>([]);
   const [token, setToken] = useState("");
   const plan = usePlan();
   const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? isPreselected;
@@ -26,11 +28,19 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
     setChoices(new Map(choices).set(group.id, !isChosen(group)));
     onChoose();
   };
-  const selections = comesBack.filter(isChosen).flatMap((group) => group.selections);
+  const toggleToken = (accessorId: string) => {
+    const others = leftOutTokens.filter((id) => id !== accessorId);
+    setLeftOutTokens(others.length < leftOutTokens.length ? others : [...others, accessorId]);
+    onChoose();
+  };
+  const selections = withoutTokens(
+    comesBack.filter(isChosen).flatMap((group) => group.selections),
+    leftOutTokens,
+  );
   const unusable = whyNotRestorable(snapshot);
   return (
     <>
-      <Groups title="Would come back" groups={comesBack} isChosen={isChosen} onToggle={toggle} />
+      <Groups title="Would come back" groups={comesBack} isChosen={isChosen} onToggle={toggle} leftOutTokens={leftOutTokens} onToggleToken={toggleToken} />
       {note !== "" && <p className={split.note}>{note}</p>}
       {comesBack.length > 0 && (
         <div className={css.way}>

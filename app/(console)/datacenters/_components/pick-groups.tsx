@@ -5,13 +5,23 @@ import { useState } from "react";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { shownNames } from "#core/inspect/changes/names.ts";
 import type { PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { PhraseText } from "./phrase-text.tsx";
 import css from "./picked.module.css";
 
 const firstNames = 6;
 
-type Choice = { isChosen: (group: PickGroup) => boolean; onToggle: (group: PickGroup) => void };
+type Choice = {
+  isChosen: (group: PickGroup) => boolean;
+  onToggle: (group: PickGroup) => void;
+  /** The AccessorIDs of the tokens that the user has deselected in their groups. */
+  leftOutTokens: readonly string[];
+  onToggleToken: (accessorId: string) => void;
+};
+
+const hasOnlyTokens = ({ selections }: PickGroup): boolean =>
+  selections.length > 0 && selections.every((selection) => "kind" in selection && selection.kind === "acl-token");
 
 export function Groups({
   title,
@@ -24,7 +34,7 @@ export function Groups({
       <h3>{title}</h3>
       <ul aria-label={title}>
         {groups.map((group, at) => (
-          <Group key={group.id} group={group} startsOpen={at === 0 && group.isPreselected} {...choice} />
+          <Group key={group.id} group={group} startsOpen={group.isPreselected && (at === 0 || hasOnlyTokens(group))} {...choice} />
         ))}
       </ul>
     </div>
@@ -32,12 +42,8 @@ export function Groups({
 }
 
 /** A folder or records of one type. Without a checkbox, only a full restore brings it back. */
-function Group({
-  group,
-  startsOpen,
-  isChosen,
-  onToggle,
-}: Choice & { group: PickGroup; startsOpen: boolean }) {
+function Group({ group, startsOpen, ...choice }: Choice & { group: PickGroup; startsOpen: boolean }) {
+  const { isChosen, onToggle, leftOutTokens } = choice;
   const [isOpen, setOpen] = useState(startsOpen);
   const { countText, note, names, selections } = group;
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;
@@ -51,7 +57,7 @@ function Group({
       {selections.length === 0 ? (
         <span className={css.fixed}>{title}</span>
       ) : (
-        <PlainCheckbox checked={isChosen(group)} onToggle={() => onToggle(group)}>
+        <PlainCheckbox checked={isChosen(group)} some={isChosen(group) && names.some((name) => leftOutTokens.includes(name))} onToggle={() => onToggle(group)}>
           {title}
         </PlainCheckbox>
       )}
@@ -63,21 +69,33 @@ function Group({
         </button>
       )}
       {note !== "" && <p className={css.more}>{note}</p>}
-      {isOpen && names.length > 0 && <Names group={group} />}
+      {isOpen && names.length > 0 && <Names group={group} {...choice} />}
     </li>
   );
 }
 
-function Names({ group: { names, count } }: { group: PickGroup }) {
+function Names({ group, isChosen, leftOutTokens, onToggleToken }: Choice & { group: PickGroup }) {
+  const { names, count } = group;
+  const labels = shownNames(group);
+  const hasBoxes = hasOnlyTokens(group) && isChosen(group);
   const [isAll, setAll] = useState(false);
   const shown = isAll ? names : names.slice(0, firstNames);
   return (
     <ul className={`${css.more} ${css.names}`}>
-      {shown.map((name) => (
-        <li key={name}>
-          <KeyName text={name} className="" />
-        </li>
-      ))}
+      {shown.map((name, at) => {
+        const label = <KeyName text={labels[at] ?? name} className="" />;
+        return (
+          <li key={name}>
+            {hasBoxes ? (
+              <PlainCheckbox checked={!leftOutTokens.includes(name)} onToggle={() => onToggleToken(name)}>
+                {label}
+              </PlainCheckbox>
+            ) : (
+              label
+            )}
+          </li>
+        );
+      })}
       {count > shown.length && (
         <li>
           {shown.length < names.length ? (

@@ -27,6 +27,7 @@ import { ItemsPanel } from "./items-panel.tsx";
 import { PartialRestoreFacts } from "./partial-restore-facts.tsx";
 import { PartialRestoreRail } from "./partial-restore-rail.tsx";
 import { PartialRestoreVerdict } from "./partial-restore-verdict.tsx";
+import { TokensPanel } from "./tokens-panel.tsx";
 import { UndoPanel } from "./undo-panel.tsx";
 
 // Loaded on demand: each belongs to one state of a partial restore.
@@ -57,7 +58,7 @@ export function PartialRestoreDetail({ id }: { id: string }) {
         />
       )}
       {row === undefined && !query.isError && <RestoreWaiting />}
-      {row !== undefined && <Detail row={row} />}
+      {row !== undefined && <Detail key={row.id} row={row} />}
     </>
   );
 }
@@ -77,6 +78,7 @@ function Detail({ row }: { row: OnePartialRestore }) {
         <div className={layout.column}>
           {row.approvalText !== null && <PendingApprovals />}
           <PartialRestoreVerdict row={row} />
+          {row.canApply && <TokensPanel row={row} />}
           <NextSteps steps={row.nextSteps} />
           {row.state !== "planning" && <ItemsPanel row={row} />}
           <Announcement

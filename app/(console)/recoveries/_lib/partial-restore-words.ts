@@ -187,7 +187,8 @@ export function selectionWords(selection: PlannedSelection, keyText: (keyId: str
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
   if ("keyId" in selection) return keyText(selection.keyId);
   if ("identity" in selection) return `${kindWords[selection.kind]} ${selection.identity}`;
-  return `${kindWords[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all of the loss"}`;
+  const except = selection.except?.length ? `, except ${formatNumber(selection.except.length)}` : "";
+  return `${kindWords[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all of the loss"}${except}`;
 }
 
 /** Decodes the name of a key from its ID. Invalid bytes are replaced. */

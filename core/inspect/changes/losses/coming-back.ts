@@ -17,6 +17,7 @@ import {
   toKeyParts,
 } from "./missing-parts.ts";
 import { namedRecords, type RecordKind, recordNamesIn } from "./record-names.ts";
+import { withDescriptions } from "./token-descriptions.ts";
 
 type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
 
@@ -59,6 +60,7 @@ export async function findComingBack(
   const others = await toKeyParts(missing, joinPaths(await missing.paths()), counted);
   for (const kind of kindsLeft) others.push(...(await recordParts(kind, sides)));
   parts.push(...of(null, others));
+  for (const [at, part] of parts.entries()) parts[at] = await withDescriptions(part, picked);
   const count = parts.reduce((sum, part) => sum + part.count, 0);
   const keys = live.get("kv");
   if (keys === undefined) return { comparedWith: "snapshot", count, parts, newerKeys: null };

@@ -13,6 +13,7 @@ import {
   toKeyParts,
 } from "./missing-parts.ts";
 import type { RecordKind } from "./record-names.ts";
+import { withDescriptions } from "./token-descriptions.ts";
 
 /** A plan takes 200 selections, and the other types need some of them. */
 const entriesMax = 20;
@@ -43,7 +44,7 @@ export async function toParts(
       missing.shortfalls.filter((one) => one.kind === kind),
     );
     const of = index === null ? (before.find((one) => one.kind === kind)?.of ?? 0) : index.count(kind);
-    parts.push({ ...part, of: Math.max(of, part.count) });
+    parts.push(await withDescriptions({ ...part, of: Math.max(of, part.count) }, index, before));
   }
   return parts.sort(byKindAndSize);
 }

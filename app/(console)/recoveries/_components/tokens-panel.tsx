@@ -1,0 +1,74 @@
+"use client";
+
+import { useRouter } from "next/navigation";
+import { useState } from "react";
+import { useAction } from "#app/_client/use-action.ts";
+import { withoutTokens } from "#app/_client/without-tokens.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { tokenLabel } from "#core/engine/archive/names.ts";
+import type { PartialRestore } from "#core/restore/partial/contract.ts";
+import { warnedNamesMax } from "#core/restore/partial/names.ts";
+import { planPartialRestore } from "../actions.ts";
+import classes from "./partial-restores.module.css";
+
+const title = "Tokens that become valid again";
+
+/** Leaving a token out creates the new plan at once, so that the page never shows a choice that its plan doesn't have. */
+export function TokensPanel({ row }: { row: PartialRestore }) {
+  const router = useRouter();
+  const [token, setToken] = useState("");
+  const selections = row.selections.flatMap((selection) => ("differences" in selection ? [] : [selection]));
+  const plan = useAction(
+    (accessorId: string) =>
+      planPartialRestore({
+        snapshotId: row.snapshotId,
+        clusterId: row.clusterId ?? "",
+        datacenter: row.datacenter,
+        selections: withoutTokens(selections, [accessorId]),
+        ...(token === "" ? {} : { token }),
+      }),
+    // The back button must not lead to the plan with the token.
+    ({ id }) => router.replace(`/recoveries/${id}`),
+  );
+  const tokens = row.warnings.flatMap((warning) => warning.tokens ?? []);
+  if (tokens.length === 0) return null;
+  const isFromList = selections.length === 0;
+  return (
+    <Panel aria-label={title}>
+      <PanelHeader title={title} sub={tokens.length < warnedNamesMax ? undefined : `The first ${warnedNamesMax}`} />
+      <ul className={`lines ${classes.tokens}`}>
+        {tokens.map(({ accessorId, description }) => (
+          <li key={accessorId}>
+            <KeyName text={tokenLabel(accessorId, description)} className="grow" />
+            {!isFromList && (
+              <GuardedButton
+                permission="restore.run"
+                scopes={[row]}
+                size="xs"
+                aria-label={`Leave out ${tokenLabel(accessorId, description)}`}
+                reason={withoutTokens(selections, [accessorId]).length === 0 ? "The plan has nothing else" : null}
+                loading={plan.isPending || plan.isSuccess}
+                onClick={() => plan.mutate(accessorId)}
+              >
+                Leave out
+              </GuardedButton>
+            )}
+          </li>
+        ))}
+      </ul>
+      <div className={classes.more}>
+        <p className="fs12 t3">
+          {isFromList
+            ? "To leave a token out, go back and deselect it in the list of differences."
+            : "Leaving a token out opens a new plan without it."}
+        </p>
+        {!isFromList && <OwnToken value={token} onChange={setToken} purpose="the new plan" />}
+        {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+      </div>
+    </Panel>
+  );
+}

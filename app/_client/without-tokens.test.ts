@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import type { Selection } from "#core/restore/partial/contract.ts";
+import { withoutTokens } from "./without-tokens.ts";
+
+const token = (identity: string): Selection => ({ kind: "acl-token", identity });
+const allTokens = { kind: "acl-token", lossId: "l-1" } as const;
+const others: Selection[] = [{ prefix: "a" }, { kind: "acl-policy", identity: "a" }, token("b")];
+
+it.each<[string, Selection[], string[], Selection[]]>([
+  ["drops the selection of a token, and no other", [token("a"), ...others], ["a"], others],
+  ["makes an exception from all tokens", [allTokens], ["a"], [{ ...allTokens, except: ["a"] }]],
+  ["keeps earlier exceptions", [{ ...allTokens, except: ["b"] }], ["a"], [{ ...allTokens, except: ["b", "a"] }]],
+  ["changes nothing without a token", [allTokens], [], [allTokens]],
+])("%s", (_, selections, accessorIds, expected) => {
+  expect(withoutTokens(selections, accessorIds)).toEqual(expected);
+});

@@ -1,0 +1,24 @@
+import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { textOf } from "#core/engine/archive/index.ts";
+import { shortDescription } from "#core/engine/archive/names.ts";
+import type { MissingPart } from "../contract.ts";
+
+/**
+ * Adds whose the tokens of a part are.
+ * @param index of the snapshot that has them. If it can't be read, the parts from before have the descriptions.
+ */
+export async function withDescriptions<Part extends MissingPart>(
+  part: Part,
+  index: ContentsIndex | null,
+  before: readonly MissingPart[] = [],
+): Promise<Part> {
+  if (part.kind !== "acl-token") return part;
+  const byAccessorId = new Map(
+    before.flatMap(({ names, descriptions = [] }) => descriptions.map((text, at) => [names[at], text] as const)),
+  );
+  if (index !== null)
+    for await (const { identity, fields } of recordsOf(index, "acl-token", (id) => part.names.includes(id)))
+      byAccessorId.set(identity, shortDescription(textOf(fields, "Description")));
+  return { ...part, descriptions: part.names.map((name) => byAccessorId.get(name) ?? "") };
+}
