@@ -8,6 +8,7 @@ import { archiveFindingCodes } from "#core/engine/archive/contract.ts";
 import { unknownVariables } from "#core/kernel/env.ts";
 import { errorTable } from "#core/kernel/errors.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
+import { renderMetrics } from "#core/monitoring/metrics/index.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
 import { partialRestore } from "#core/restore/partial/contract.ts";
 import { valuesKeptDays } from "#core/restore/partial/names.ts";
@@ -125,6 +126,23 @@ it("lists every alert by its name on the pages", () => {
   expect(Object.values(conditions).flatMap(({ label }) => (manual.includes(label) ? [] : [label]))).toEqual(
     [],
   );
+});
+
+it("lists every metric, and no other", async () => {
+  const { text } = await renderMetrics([], {
+    version: "1.0.0",
+    commit: null,
+    jobs: {},
+    alarms: {},
+    conditions: [],
+    storeFreeBytes: 1,
+    storeDiskBytes: 1,
+    storedBytes: 0,
+    stored: 0,
+    http: {},
+  });
+  const listed = readPage("alerts.md").match(/(?<=^\| `)snapkeep_\w+/gm);
+  expect(listed?.toSorted()).toEqual(text.match(/(?<=^# TYPE )\w+/gm)?.toSorted());
 });
 
 it("lists every check of the preflight, and every warning of a partial restore", () => {

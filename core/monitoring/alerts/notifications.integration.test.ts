@@ -2,8 +2,10 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
+import { webhooks } from "#core/runtime/api/webhooks.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul } from "#testing/consul-http.ts";
+import { readPage } from "#testing/manual.ts";
 import { lostWebhookFields, type WebhookRequest } from "#testing/released-fields.ts";
 import { administrator, clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 
@@ -69,7 +71,7 @@ const look = async (hours = 0) => {
   await snapkeep.runtime.watch();
 };
 
-it("a webhook gets every header and field that a release has sent", async () => {
+it("a webhook gets every header and field that a release has sent, as the API and the manual describe them", async () => {
   await snapkeep.runtime.summarize();
   await addHook({ config: { kind: "webhook", url, secret, summaries: "on" } });
   await look(26);
@@ -77,6 +79,12 @@ it("a webhook gets every header and field that a release has sent", async () => 
   await snapkeep.runtime.summarize();
   await look();
   expect(lostWebhookFields(requests)).toEqual([]);
+  const examples = [...readPage("alerts.md").matchAll(/^```json\n(.*?)^```/gms)];
+  expect(examples).toHaveLength(2);
+  // Parsing drops the fields that a schema lacks.
+  const described = webhooks.alert.body.or(webhooks.snapshot.body);
+  for (const body of [...requests.map(({ body }) => body), ...examples.map(([, json = ""]) => JSON.parse(json))])
+    expect(described.parse(body)).toEqual(body);
 });
 
 describe("an alert", () => {

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { errorTable } from "#core/kernel/errors.ts";
 import type { Operations } from "../operations.ts";
 import type { Endpoint } from "./endpoints.ts";
+import { webhookHeaders, webhooks } from "./webhooks.ts";
 
 type Json = Record<string, unknown>;
 type JsonObject = { properties?: Record<string, Json>; required?: string[] } & Json;
@@ -43,6 +44,7 @@ function documentOf({ operations, endpoints, version, baseUrl }: Described): Jso
     tags: [...new Set(endpoints.map(({ tag }) => tag))].map((name) => ({ name })),
     // First, because this adds to the components.
     paths: liftDefinitions(paths, schemas),
+    webhooks: Object.fromEntries(Object.entries(webhooks).map(([name, webhook]) => [name, toWebhook(webhook)])),
     components: {
       securitySchemes: {
         token: { type: "http", scheme: "bearer", description: "An API token: skt_…" },
@@ -51,6 +53,20 @@ function documentOf({ operations, endpoints, version, baseUrl }: Described): Jso
       responses: { Problem: problemResponse },
     },
   };
+}
+
+function toWebhook({ summary, body }: { summary: string; body: z.ZodType }): Json {
+  const parameters = Object.entries(webhookHeaders).map(([name, description]) => ({
+    name,
+    in: "header",
+    required: true,
+    description,
+    schema: { type: "string" },
+  }));
+  // The schema of an input allows unknown fields, and later versions can add some.
+  const content = { "application/json": { schema: toSchema(body, "input") } };
+  const responses = { "2XX": { description: "Received. After a failure, Snapkeep sends the message again." } };
+  return { post: { summary, security: [], parameters, requestBody: { required: true, content }, responses } };
 }
 
 type AnyOperation = Operations[keyof Operations];
