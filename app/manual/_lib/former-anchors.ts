@@ -4,7 +4,9 @@
  */
 export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/audit-log.md#audit-log": ["find-an-answer"],
+  "docs/benchmarks.md#30000-keys": ["a-usual-datacenter"],
   "docs/changes.md#what-changed-and-losses": ["what-changed-and-removed-records"],
+  "docs/clouds.md#aws-azure-google-and-other-s3-services": ["azure-google-and-other-s3-services"],
   "docs/destinations.md#encryption": ["protect-copies-encryption-and-object-lock"],
   "docs/destinations.md#wrong-location": ["on-hold"],
   "docs/disaster-recovery.md#disaster-recovery": [
@@ -54,6 +56,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
     "warnings-of-a-plan-links",
   ],
   "docs/schedules.md#schedules-and-retention": ["approval"],
+  "docs/upgrade-from-0-1.md#what-to-do": ["subjects-of-notifications", "log-messages"],
   "docs/upgrade.md#from-010-to-100": [
     "what-to-do",
     "what-behaves-differently",
