@@ -17,7 +17,15 @@ export const guides = [
 ];
 
 const reference = {
-  "Alerts and restores": ["troubleshooting", "datacenters", "alerts", "changes", "restores", "partial-restores", "drills"],
+  "Alerts and restores": [
+    "troubleshooting",
+    "datacenters",
+    "alerts",
+    "changes",
+    "restores",
+    "partial-restores",
+    "drills",
+  ],
   "Snapshots and copies": ["schedules", "destinations", "clouds", "scripts"],
   Installation: [
     "install",

@@ -83,7 +83,10 @@ it("a webhook gets every header and field that a release has sent, as the API an
   expect(examples).toHaveLength(2);
   // Parsing drops the fields that a schema lacks.
   const described = webhooks.alert.body.or(webhooks.snapshot.body);
-  for (const body of [...requests.map(({ body }) => body), ...examples.map(([, json = ""]) => JSON.parse(json))])
+  for (const body of [
+    ...requests.map(({ body }) => body),
+    ...examples.map(([, json = ""]) => JSON.parse(json)),
+  ])
     expect(described.parse(body)).toEqual(body);
 });
 

@@ -44,7 +44,9 @@ function documentOf({ operations, endpoints, version, baseUrl }: Described): Jso
     tags: [...new Set(endpoints.map(({ tag }) => tag))].map((name) => ({ name })),
     // First, because this adds to the components.
     paths: liftDefinitions(paths, schemas),
-    webhooks: Object.fromEntries(Object.entries(webhooks).map(([name, webhook]) => [name, toWebhook(webhook)])),
+    webhooks: Object.fromEntries(
+      Object.entries(webhooks).map(([name, webhook]) => [name, toWebhook(webhook)]),
+    ),
     components: {
       securitySchemes: {
         token: { type: "http", scheme: "bearer", description: "An API token: skt_…" },
@@ -65,7 +67,9 @@ function toWebhook({ summary, body }: { summary: string; body: z.ZodType }): Jso
   }));
   // The schema of an input allows unknown fields, and later versions can add some.
   const content = { "application/json": { schema: toSchema(body, "input") } };
-  const responses = { "2XX": { description: "Received. After a failure, Snapkeep sends the message again." } };
+  const responses = {
+    "2XX": { description: "Received. After a failure, Snapkeep sends the message again." },
+  };
   return { post: { summary, security: [], parameters, requestBody: { required: true, content }, responses } };
 }
 
