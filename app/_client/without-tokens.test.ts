@@ -9,7 +9,12 @@ const others: Selection[] = [{ prefix: "a" }, { kind: "acl-policy", identity: "a
 it.each<[string, Selection[], string[], Selection[]]>([
   ["drops the selection of a token, and no other", [token("a"), ...others], ["a"], others],
   ["makes an exception from all tokens", [allTokens], ["a"], [{ ...allTokens, except: ["a"] }]],
-  ["keeps earlier exceptions", [{ ...allTokens, except: ["b"] }], ["a"], [{ ...allTokens, except: ["b", "a"] }]],
+  [
+    "keeps earlier exceptions",
+    [{ ...allTokens, except: ["b"] }],
+    ["a"],
+    [{ ...allTokens, except: ["b", "a"] }],
+  ],
   ["changes nothing without a token", [allTokens], [], [allTokens]],
 ])("%s", (_, selections, accessorIds, expected) => {
   expect(withoutTokens(selections, accessorIds)).toEqual(expected);

@@ -90,7 +90,8 @@ const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Fol
 
 function lossCellsOf({ datacenter, parts, firstSeenAt, snapshot }: Loss): string[][] {
   return parts.map((part) => {
-    const where = part.place === null ? shownNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
+    const where =
+      part.place === null ? shownNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
     return [datacenter, lossWords([part]), timeOf(firstSeenAt), snapshot.snapshotId, visible(where)];
   });
 }

@@ -34,6 +34,7 @@ const texts = {
   /** The policy, role, binding rule, query or intention that an update names doesn't exist. */
   nothingToUpdate: /^cannot (?:find|modify non-existent)/i,
   configEntryNotFound: /^config entry not found/i,
+  connectDisabled: /Connect must be enabled/i,
   queryNotFound: /query not found/i,
   linkedPolicyNotFound: /no such ACL policy/i,
   authMethodWithoutName: /no Name is set/i,

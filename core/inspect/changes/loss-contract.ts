@@ -9,7 +9,7 @@ const restorableKind = z.enum(lossKinds).exclude(["kv", "node", "service"]);
 /** Narrows a selection to the records of this loss. */
 const lossId = z.string().optional();
 
-/** A selection for the plan of a partial restore. Without `onlyMissing`, it adds lost items to their config entries. */
+/** A selection for the plan of a partial restore. With a `lossId`, it only adds. */
 const missingSelection = z.union([
   z.object({ keyId: z.string(), onlyMissing, lossId }),
   z.object({ prefix: z.string(), onlyMissing, lossId }),

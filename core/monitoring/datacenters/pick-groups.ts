@@ -24,7 +24,8 @@ function missingGroup(part: ComingBack["parts"][number], pickedId: string | unde
   const countText = lossWords([part]);
   return {
     id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? ""}`,
-    title: text !== "" ? named(text) : say(keyPath === null ? someOf(shownNames(part), 2) : "Keys in all folders"),
+    title:
+      text !== "" ? named(text) : say(keyPath === null ? someOf(shownNames(part), 2) : "Keys in all folders"),
     count,
     countText,
     selections,

@@ -19,8 +19,8 @@ export * from "./names.ts";
 /** Existing keys and records stay unchanged, whatever their values. */
 const onlyMissing = z.boolean().optional();
 /**
- * Narrows the selection to the records of this loss, and only adds them. Without `onlyMissing`, that includes the sources
- * and services that an existing config entry has lost.
+ * Narrows the selection to the records of this loss, and only adds them, also to an existing config entry. With
+ * `onlyMissing`, the plan leaves out an intention or service whose surroundings have changed, instead of warning.
  */
 const lossId = z.string().min(1).max(200).optional();
 /** The identities of records to leave out, such as the AccessorID of a token that was revoked on purpose. */

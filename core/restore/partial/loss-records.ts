@@ -1,4 +1,6 @@
 import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
+import { isCutInIndex } from "#core/engine/archive/contents-index/index.ts";
+import { entryItemNames, type OtherRecord } from "#core/engine/archive/index.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
@@ -22,13 +24,19 @@ export type StoredLossRecords = Datacenter & {
   markedBy: string | null;
   missing: ExactRecords | null;
 };
+export type Entry = Pick<OtherRecord, "identity" | "fields">;
 export type FindLoss = (id: string) => Promise<StoredLossRecords | null>;
 
 /** Which of the selected records a plan may add for a loss. */
 export type LossRecords = {
   hasKey: (key: Uint8Array) => boolean;
   hasRecord: (kind: string, identity: string) => boolean;
-  hasEntryItem: (identity: string, name: string) => boolean;
+  /** Its sources and services among those of a snapshot's config entry. */
+  itemsOf: (entry: Entry) => string[];
+  /** Its records other than keys, if they are known. */
+  records: ExactRecords["records"];
+  /** How many keys the plan's snapshot should have of it. 0 for its own snapshot, which has all. */
+  keysToFind: number;
   /** It counts issued tokens, but can't tell them from those that their issuer has revoked. */
   hasIssuedTokens: boolean;
   /** The IDs of the policies and roles that stay deleted, even if one of its records needs them. */
@@ -40,7 +48,9 @@ export type LossRecords = {
 const withOneAnswer = (answer: boolean, ...notes: string[]): LossRecords => ({
   hasKey: () => answer,
   hasRecord: () => answer,
-  hasEntryItem: () => answer,
+  itemsOf: ({ fields }) => (answer ? entryItemNames(fields) : []),
+  records: [],
+  keysToFind: 0,
   hasIssuedTokens: answer,
   intendedAclIds: [],
   notes,
@@ -51,7 +61,8 @@ const endedNote = "This loss has ended, because its records are back or a user h
 const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan has everything that is missing in the selection. Check that nothing in it was deleted on purpose.";
 
-function toLossRecords({ hasEnded, missing, intendedAcls }: StoredLossRecords): LossRecords {
+function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
+  const { hasEnded, missing, intendedAcls } = loss;
   if (hasEnded) return withOneAnswer(false, endedNote);
   const intendedAclIds = intendedAcls.map(({ id }) => id);
   if (missing === null) {
@@ -67,12 +78,15 @@ function toLossRecords({ hasEnded, missing, intendedAcls }: StoredLossRecords): 
   return {
     hasKey: (key) => hasKey(keys, key),
     hasRecord: (kind, identity) => records.has(`${kind}:${identity}`),
-    hasEntryItem(identity, name) {
-      const lost = records.get(`config-entry:${identity}`);
-      if (lost === undefined) return false;
-      // A loss doesn't list the items of a very large entry.
-      return lost.every(({ isItem }) => !isItem) || lost.some(({ names }) => names.at(-1) === name);
+    itemsOf({ identity, fields }) {
+      const lost = records.get(`config-entry:${identity}`) ?? [];
+      const lostNames = new Set(lost.flatMap(({ isItem, names }) => (isItem ? names.slice(-1) : [])));
+      // A loss can't list the items of a very large entry.
+      const hasAll = lost.length > 0 && lostNames.size === 0 && isCutInIndex(fields);
+      return entryItemNames(fields).filter((name) => hasAll || lostNames.has(name));
     },
+    records: missing.records,
+    keysToFind: loss.snapshotId === snapshotId ? 0 : keys.size(),
     hasIssuedTokens: missing.shortfalls.some(({ kind }) => kind === "acl-token"),
     intendedAclIds,
     notes: [],
@@ -98,7 +112,9 @@ export async function assertNotIntended(
       throw conflict(
         `${markedBy} has marked this loss as intended. To restore its records anyway, select them in the snapshot.`,
       );
-    const newMarks = intendedAcls.filter(({ markedAt }) => (markedAt?.getTime() ?? 0) >= Date.parse(plannedAt));
+    const newMarks = intendedAcls.filter(
+      ({ markedAt }) => (markedAt?.getTime() ?? 0) >= Date.parse(plannedAt),
+    );
     if (newMarks.length === 0) continue;
     const createdAcls = await readCreatedAcls();
     const labels = newMarks.flatMap(({ id }) => createdAcls.get(id) ?? []);
@@ -115,7 +131,7 @@ export async function assertNotIntended(
  * @throws AppError `not_found`
  */
 export async function readLosses(
-  selections: readonly Selection[],
+  { selections, snapshotId }: { selections: readonly Selection[]; snapshotId: string },
   datacenters: readonly Parameters<typeof keyOf>[0][],
   findLoss: FindLoss,
 ): Promise<Map<string, LossRecords>> {
@@ -126,7 +142,7 @@ export async function readLosses(
       const userMessage = "The selected loss doesn't exist in this datacenter. Load its losses again.";
       throw new AppError({ code: "not_found", userMessage });
     }
-    losses.set(id, toLossRecords(loss));
+    losses.set(id, toLossRecords(loss, snapshotId));
   }
   return losses;
 }

@@ -51,7 +51,7 @@ export function createPartialRestoreOperations(deps: {
   };
   const choose = async (input: PlanInput) => {
     const datacenters = [input, await snapshots.scopeOf(input.snapshotId)];
-    return toChoice(input.selections, await readLosses(input.selections, datacenters, deps.findLoss));
+    return toChoice(input.selections, await readLosses(input, datacenters, deps.findLoss));
   };
   const seen = {
     permission: "restore.read" as const,

@@ -18,7 +18,9 @@ import {
 import type { ValueSink } from "./files.ts";
 import { isLock } from "./locks.ts";
 import type { StoredValue } from "./plan-item.ts";
+import { entryIn } from "./records/config-entry.ts";
 import type { PlainFields } from "./records/kind.ts";
+import { hasWildcard, type Intention, intentionsIn } from "./records/wildcards.ts";
 import { type Choice, listedName, nameOfKey } from "./selection.ts";
 
 export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
@@ -33,11 +35,13 @@ export type Wanted = {
   keys: Map<string, WantedKey>;
   /** All keys that a partial restore could write, selected or not. 0 if no key was selected. */
   allKeys: number;
-  /** The selected prefixes and single keys of which the snapshot has nothing. */
-  absent: { prefixes: Set<string>; keys: Set<string> };
+  /** The selected prefixes and single keys of which the snapshot has nothing, and how many keys of the losses it lacks. */
+  absent: { prefixes: Set<string>; keys: Set<string>; lostKeys: number };
   records: WantedRecord[];
   /** All ACL records, selected or not. Empty if none was selected. */
   acls: WantedRecord[];
+  /** All intentions with a wildcard, selected or not. */
+  wildcards: Intention[];
   /** The paths under which Vault stores its data. Empty if no key was selected. */
   vaults: string[];
   /** Keys of Enterprise's namespaces and partitions, which are left out. */
@@ -63,13 +67,18 @@ export async function readWanted(
   signal: AbortSignal,
 ): Promise<Wanted> {
   const [elsewhere, ambiguous] = [new Set<string>(), new Set<string>()];
-  const absent = { prefixes: new Set(choice.prefixes), keys: new Set(choice.keys) };
+  const absent = {
+    prefixes: new Set(choice.prefixes),
+    keys: new Set(choice.keys),
+    lostKeys: choice.keysToFind.reduce((sum, { count }) => sum + count, 0),
+  };
   const wanted: Wanted = {
     keys: new Map(),
     allKeys: 0,
     absent,
     records: [],
     acls: [],
+    wildcards: [],
     vaults: [],
     elsewhere,
     ambiguous,
@@ -83,6 +92,7 @@ export async function readWanted(
     vaults.take(record.key);
     absent.keys.delete(listedName(name));
     for (const prefix of absent.prefixes) if (name.startsWith(prefix)) absent.prefixes.delete(prefix);
+    for (const { has } of choice.keysToFind) if (isHere && has(record.key)) absent.lostKeys -= 1;
     if (!choice.wantsKey(name)) return;
     if (isHere ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
     if (!isHere) {
@@ -105,9 +115,15 @@ export async function readWanted(
   const other = (record: OtherRecord): void => {
     const isWanted = choice.wantsRecord(record);
     const isAcl = choice.hasAcls && isAclKind(record.kind);
-    const found = isWanted || isAcl ? toWantedRecord(record) : null;
-    if (found !== null && isWanted) wanted.records.push(found);
-    if (found !== null && isAcl) wanted.acls.push(found);
+    const hasIntentions = record.kind === "intention" || record.identity.startsWith("service-intentions/");
+    const found = isWanted || isAcl || hasIntentions ? toWantedRecord(record) : null;
+    if (found === null) return;
+    if (isWanted) wanted.records.push(found);
+    if (isAcl) wanted.acls.push(found);
+    if (hasIntentions) {
+      const body = found.kind === "intention" ? found.fields : entryIn(found.fields);
+      wanted.wildcards.push(...intentionsIn(body).filter(hasWildcard));
+    }
   };
   await pass(archive, choice.hasKeys ? { kv, other } : { other }, plan, signal);
   return { ...wanted, vaults: vaults.result() };

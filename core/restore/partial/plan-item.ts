@@ -16,8 +16,32 @@ const fields = z.custom<PlainFields>(
   (value) => typeof value === "object" && value !== null && !Array.isArray(value),
 );
 
+/** What surrounded a record in the snapshot. */
+const surroundings = z.object({
+  /** For a single source or service: its config entry, without the other items. */
+  entry: fields.nullable(),
+  /** The wildcard intentions that it takes precedence over. */
+  wildcards: z.array(
+    z.object({
+      name: z.string(),
+      peer: z.string(),
+      source: z.string(),
+      destination: z.string(),
+      effect: fields,
+    }),
+  ),
+  /** What differed at the time of the plan. `name` is that of a wildcard intention, or of a field of the entry. */
+  changes: z.array(z.object({ item: z.string(), type: z.enum(["deny", "setting"]), name: z.string() })),
+});
+export type Surroundings = z.infer<typeof surroundings>;
+
 /** The stored data of a record: the body to send, its current or previous ID, and what only its creation sets. */
-const storedRecord = z.object({ body: fields, ref: z.string(), atCreation: fields.exactOptional() });
+const storedRecord = z.object({
+  body: fields,
+  ref: z.string(),
+  atCreation: fields.exactOptional(),
+  surroundings: surroundings.exactOptional(),
+});
 export type StoredRecord = z.infer<typeof storedRecord>;
 
 /** An item of the plan, as stored in its line. */

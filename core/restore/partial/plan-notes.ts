@@ -15,6 +15,8 @@ export type PlanNotes = {
   refused: readonly string[];
   unreachable: readonly string[];
   missing: readonly string[];
+  /** Keys of a loss that another snapshot than its own lacks. Only their hashes are known. */
+  absentLostKeys: number;
   emptyPrefixes: readonly string[];
   /** Records without check-and-set in Consul. */
   withoutCas: number;
@@ -44,7 +46,7 @@ export const locksNote = (locks: readonly string[]): string =>
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */
 export function toNotes(notes: PlanNotes): string[] {
   const { locks, liveOnly, left, elsewhere, missing, emptyPrefixes, withoutCas } = notes;
-  const { ambiguous, hidden, refused, unreachable } = notes;
+  const { ambiguous, hidden, refused, unreachable, absentLostKeys } = notes;
   const lines: [number, string][] = [
     [locks.length, locksNote(locks)],
     [
@@ -53,6 +55,7 @@ export function toNotes(notes: PlanNotes): string[] {
     ],
     [left, `${keys(left, "isn't", "aren't")} missing in the live data and won't be changed.`],
     [missing.length, `${keys(missing.length, "you selected isn't", "you selected aren't")} in the snapshot.`],
+    [absentLostKeys, `${keys(absentLostKeys, "of the loss isn't", "of the loss aren't")} in the snapshot.`],
     [emptyPrefixes.length, `The snapshot has no keys that start with ${listed(emptyPrefixes)}.`],
     [hidden.length, leftOut(hidden, "because the ACL token can't read their current value")],
     [

@@ -2,13 +2,14 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { Appender } from "./files.ts";
 import { withMissingRules } from "./missing-rules.ts";
-import type { WantedRecord } from "./plan-archive.ts";
+import type { Wanted, WantedRecord } from "./plan-archive.ts";
 import type { NewItem, StoredRecord } from "./plan-item.ts";
 import type { Reading } from "./read-keys.ts";
 import { itemChangeWords } from "./records/entry-items.ts";
 import { differingFields, endpointOf, fitted, type LiveRecord, standOf } from "./records/index.ts";
 import { type PlainFields, textIn, without } from "./records/kind.ts";
 import { unwrittenFields } from "./records/unknown-fields.ts";
+import { compareSurroundings } from "./surroundings.ts";
 
 /** A record as it should be and as it is. */
 export type Compared = Omit<WantedRecord, "fields"> & {
@@ -27,6 +28,14 @@ export type LeftOut = {
   isNeedless?: boolean;
 };
 
+type Comparing = {
+  mayChange: boolean;
+  /** Whether that is known already. */
+  isMissing: boolean;
+  renameLinks: (body: PlainFields) => PlainFields;
+  wildcards: Wanted["wildcards"];
+};
+
 export const because = (reason: string, isNeedless = false): LeftOut => ({
   why: `, because ${sentence(reason)}`,
   isNeedless,
@@ -35,23 +44,22 @@ export const isWritten = ({ live, parts }: Compared): boolean => live === null |
 
 /**
  * Compares a record of the snapshot with the current one. null: it exists, and was only wanted in case it is missing.
- * @param how.isMissing whether that is known already.
  */
 export async function compareRecord(
   reading: Reading,
-  { fields, ...record }: WantedRecord,
+  selected: WantedRecord,
   full: PlainFields,
-  how: { mayChange: boolean; isMissing: boolean; renameLinks: (body: PlainFields) => PlainFields },
+  how: Comparing,
 ): Promise<Compared | LeftOut | null> {
+  const { fields, ...record } = selected;
   const endpoint = endpointOf(record.kind, record.isEntryItem);
   const ref = textIn(fields, "ID");
-  let live: LiveRecord | null;
-  try {
-    live = how.isMissing ? null : await endpoint.find(reading, full, ref);
-  } catch (error) {
+  async function unreadable(error: unknown): Promise<LeftOut> {
     if (!isAppError(error) || (error.code !== "consul_denied" && error.code !== "consul_error")) throw error;
     return { why: `: ${await withMissingRules(reading, error.userMessage, endpoint.rights(full))}` };
   }
+  let live = how.isMissing ? null : await endpoint.find(reading, full, ref).catch(unreadable);
+  if (live !== null && "why" in live) return live;
   if (live !== null && !how.mayChange) return null;
   live &&= { ...live, body: how.renameLinks(live.body) };
   const label = endpoint.label(full);
@@ -67,9 +75,11 @@ export async function compareRecord(
   if ("refusal" in fit) return because(fit.refusal);
   const body = without(fit.body, new Set(Object.keys(atCreation)));
   const parts = live === null ? [] : differingFields(body, live.body);
+  const surroundings = await compareSurroundings(reading, selected, body, how.wildcards).catch(unreadable);
+  if (surroundings !== null && "why" in surroundings) return surroundings;
   return {
     ...same,
-    wanted: { body, ref, atCreation },
+    wanted: { body, ref, atCreation, ...(surroundings !== null && { surroundings }) },
     parts,
     dropped: [...dropped, ...(writable?.dropped ?? [])],
   };

@@ -1,4 +1,4 @@
-import { entryItemNames, ownerOf } from "#core/engine/archive/index.ts";
+import { entryItemKind, entryItemNames, ownerOf, recordName } from "#core/engine/archive/index.ts";
 import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
@@ -24,6 +24,7 @@ import { filterItems } from "./records/entry-items.ts";
 import { differingFields, endpointOf, orderOf } from "./records/index.ts";
 import type { PlainFields } from "./records/kind.ts";
 import { type Choice, recordKey } from "./selection.ts";
+import { withoutWarnedItems } from "./unattended.ts";
 
 export type RecordSources = AclSources;
 export type PlannedRecords = Awaited<ReturnType<typeof planRecords>>;
@@ -48,8 +49,10 @@ export async function planRecords(sources: RecordSources, choice: Choice, wanted
     items.push({ ...toRecordItem(one, plan), ...acls.describe(one) });
     if (plan.isFull()) await plan.flush();
   }
-  const found = new Set(wanted.records.map(({ kind, identity }) => recordKey(kind, identity)));
-  const notInSnapshot = [...choice.records].filter((key) => !found.has(key));
+  const inSnapshot = new Set(wanted.records.flatMap(keysOf));
+  const notInSnapshot = [...new Set([...choice.records, ...choice.lostRecords])].filter(
+    (key) => !inSnapshot.has(key),
+  );
   const counted = [
     [notInSnapshot.length, "you selected isn't in the snapshot", "you selected aren't in the snapshot"],
     [existing, "isn't missing in the live data", "aren't missing in the live data"],
@@ -78,6 +81,10 @@ async function compareAll(planning: Planning, wanted: Wanted) {
   const compared: Compared[] = [];
   const remarks: Remark[] = [];
   const leftOut: string[] = [];
+  function leaveOut(label: string, { why, isNeedless }: LeftOut): void {
+    remarks.push({ label, why: ` is not included${why}` });
+    if (!isNeedless) leftOut.push(label);
+  }
   let existing = 0;
   // Grows in the loop. The value names the record that needs it.
   const queue = new Map<WantedRecord, string | null>(
@@ -89,7 +96,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
     const endpoint = endpointOf(record.kind, record.isEntryItem);
     const body = endpoint.toBody(record.fields, acls.names);
     const label = endpoint.label(body);
-    const found = await compare(planning, record, body);
+    const found = await compare(planning, record, body, wanted.wildcards);
     if (found === null) {
       const items = lostItemsOf(record, choice);
       for (const item of items) queue.set(item, null);
@@ -97,14 +104,20 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       // A needed record that exists isn't part of the plan, so it gets no links, unless a needed role has lost it.
       if (neededBy !== null && !lost.has(record)) queue.delete(record);
     } else if ("why" in found) {
-      remarks.push({ label, why: ` is not included${found.why}` });
-      if (!found.isNeedless) leftOut.push(label);
+      leaveOut(label, found);
     } else {
-      compared.push(found);
+      const { rest, warned } = isUnattended(record, choice)
+        ? withoutWarnedItems(found)
+        : { rest: found, warned: [] };
+      for (const item of warned) leaveOut(item.label, item);
+      if (rest !== null) compared.push(rest);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
       for (const intended of isWritten(found) ? acls.intendedNeedsOf(record) : [])
-        remarks.push({ label, why: ` is restored without ${intended}, whose deletion was marked as intended.` });
+        remarks.push({
+          label,
+          why: ` is restored without ${intended}, whose deletion was marked as intended.`,
+        });
       const needs = needsOf(record.kind, body, acls.snapshot);
       const ofRoles = needs.flatMap((one) => lostPoliciesOf(one, acls.snapshot, acls.live));
       for (const policy of ofRoles) lost.add(policy);
@@ -116,22 +129,33 @@ async function compareAll(planning: Planning, wanted: Wanted) {
 
 const isEntry = ({ kind, isEntryItem }: WantedRecord): boolean => kind === "config-entry" && !isEntryItem;
 
+/** A record and its items, as selections name them. */
+const keysOf = (record: WantedRecord): string[] => [
+  recordKey(record.kind, record.identity),
+  ...entryItemNames(record.fields).map((name) => recordKey(entryItemKind(record.fields), name)),
+];
+
+const isUnattended = ({ kind, identity, fields, isEntryItem }: WantedRecord, choice: Choice): boolean =>
+  isEntryItem
+    ? choice.isUnattended("config-entry", recordName("config-entry", fields))
+    : choice.isUnattended(kind, identity);
+
 /** A lost config entry comes back without the items that were deleted apart from it. */
 function withWantedItems(record: WantedRecord, choice: Choice): WantedRecord {
   if (!isEntry(record)) return record;
-  const Entry = filterItems(entryIn(record.fields), (name) => choice.wantsEntryItem(record.identity, name));
+  const names = choice.wantedItemsOf(record);
+  const Entry = filterItems(entryIn(record.fields), (name) => names.has(name));
   return { ...record, fields: { ...record.fields, Entry } };
 }
 
 const lostItemsOf = (record: WantedRecord, choice: Choice): WantedRecord[] =>
-  (isEntry(record) ? entryItemNames(record.fields) : [])
-    .filter((name) => choice.mayAddEntryItem(record.identity, name))
-    .map((name) => toEntryItem(record, name));
+  isEntry(record) ? [...choice.lostItemsOf(record)].map((name) => toEntryItem(record, name)) : [];
 
 async function compare(
   { reading, choice, acls, forwarding }: Planning,
   record: WantedRecord,
   body: PlainFields,
+  wildcards: Wanted["wildcards"],
 ): Promise<Compared | LeftOut | null> {
   const { kind, identity } = record;
   const mayChange = choice.mayChangeRecord(kind, identity);
@@ -153,6 +177,7 @@ async function compare(
       mayChange,
       isMissing: exists === false,
       renameLinks: acls.renameLinks,
+      wildcards,
     })
   );
 }

@@ -2,6 +2,7 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { countWrites, isAclKind, type Missing, type PlanWarning } from "./contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "./keys.ts";
@@ -88,11 +89,12 @@ export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned>
 /** What was selected but isn't in the plan, except locks, and what exists and was only wanted in case it is missing. */
 function missingOf(keys: KeyNotes, records: PlannedRecords, { elsewhere }: Wanted): Missing {
   const prefixes = keys.emptyPrefixes.map((prefix) => (prefix === "" ? "All keys" : prefix));
+  const lostKeys = keys.absentLostKeys > 0 ? [`${countOf(keys.absentLostKeys, "key")} of the loss`] : [];
   return toMissing([
     ["leftOut", [...records.leftOut, ...keys.refused]],
     ["hidden", keys.hidden],
     ["unsupported", [...keys.unreachable, ...[...elsewhere].map(labelOf)]],
-    ["notInSnapshot", [...records.notInSnapshot, ...keys.missing, ...prefixes]],
+    ["notInSnapshot", [...records.notInSnapshot, ...keys.missing, ...prefixes, ...lostKeys]],
   ]);
 }
 
@@ -133,6 +135,7 @@ async function planKeys(
     refused,
     unreachable,
     missing: [...wanted.absent.keys].map(labelOf),
+    absentLostKeys: wanted.absent.lostKeys,
     emptyPrefixes: [...wanted.absent.prefixes].map(labelOf),
   };
   return { written, writtenLocks, notes };

@@ -16,6 +16,7 @@ import {
 import { accepted, casAttemptsMax, isCasFailure } from "./records/kind.ts";
 import type { ItemResult } from "./results.ts";
 import { matchedText, movedSinceText, movedText, unknownIndexText } from "./run.ts";
+import { hasNewSurroundings } from "./surroundings.ts";
 
 export type RecordResult = ItemResult & {
   /** Consul doesn't respond, so each further record would only wait for that, too. */
@@ -63,6 +64,8 @@ export async function putRecord(
   if (item.action === "delete")
     return guarded(() => deleteAt(item.index, find, (live) => endpoint.remove(reading, live)));
   return guarded(async () => {
+    if (await hasNewSurroundings(reading, wanted))
+      return isBack(await find(), wanted) ? matched : { ...skipped, text: newSurroundingsText };
     const body = { ...wanted.body, ...wanted.atCreation };
     const found = await writeAt(item.index, find, (live) => endpoint.put(reading, body, live));
     if (found === null) return isBack(await find(), wanted) ? matched : skipped;
@@ -89,6 +92,8 @@ export async function putRecord(
 const deleted: ItemResult = { result: "applied", index: 0, text: "" };
 const matched: ItemResult = { result: "matched", index: 0, text: matchedText };
 const skipped: ItemResult = { result: "conflict", index: 0, text: movedText };
+const newSurroundingsText =
+  "Skipped. A wildcard intention or the settings of its config entry have changed since the plan was created.";
 
 /** A token with another secret helps no application. */
 function isBack(now: LiveRecord | null, { body, atCreation }: StoredRecord): boolean {

@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
+import { refusal } from "#testing/refusal.ts";
 import { type Selection, selection } from "./contract.ts";
-import { readLosses, type StoredLossRecords } from "./loss-records.ts";
+import { assertNotIntended, readLosses, type StoredLossRecords } from "./loss-records.ts";
 import { type Choice, toChoice } from "./selection.ts";
 
 const dc = { clusterId: "c-1", datacenter: "dc1" };
@@ -22,10 +23,16 @@ const selected: Selection[] = [
   { kind: "config-entry", identity: entry },
 ];
 
+const entryWith = (...sources: string[]) => ({
+  identity: entry,
+  fields: { Kind: "service-intentions", Entry: { Name: "db", Sources: sources.map((Name) => ({ Name })) } },
+});
+const openLoss = { ...dc, snapshotId: "s-1", intendedAcls: [], hasEnded: false, markedBy: null, missing };
+
 async function choose(loss: Partial<StoredLossRecords> | null, selections = selected): Promise<Choice> {
   const ofLoss = selections.map((one) => ({ ...one, lossId: "l-1" }));
-  const findLoss = async () => loss && { ...dc, hasEnded: false, markedBy: null, missing, ...loss };
-  return toChoice(ofLoss, await readLosses(ofLoss, [dc], findLoss));
+  const findLoss = async () => loss && { ...openLoss, ...loss };
+  return toChoice(ofLoss, await readLosses({ selections: ofLoss, snapshotId: "s-1" }, [dc], findLoss));
 }
 
 function addedBy(choice: Choice): string[] {
@@ -35,7 +42,7 @@ function addedBy(choice: Choice): string[] {
     ...Object.entries(tokens).flatMap(([identity, Description]) =>
       choice.wantsRecord({ kind: "acl-token", identity, fields: { Description } }) ? identity : [],
     ),
-    ...["web to db", "old to db"].filter((name) => choice.mayAddEntryItem(entry, name)),
+    ...choice.lostItemsOf(entryWith("web", "old")),
   ];
 }
 
@@ -64,12 +71,51 @@ it.each<[string, Partial<StoredLossRecords>, string[], RegExp]>([
   ]);
 });
 
-it("leaves an existing config entry alone with onlyMissing", async () => {
-  const choice = await choose(
-    {},
+it.each<[string, Selection[], string[]]>([
+  [
+    "with onlyMissing",
     selected.map((one) => ({ ...one, onlyMissing: true })),
-  );
-  expect(addedBy(choice)).toEqual(["app/lost", "lost"]);
+    ["app/lost", "lost", "web to db"],
+  ],
+  ["of all intentions", [{ kind: "intention" }], ["web to db"]],
+  ["with an exception", [{ kind: "acl-token", except: ["lost"] }], []],
+  ["with another exception", [{ kind: "acl-token", except: ["revoked"] }], ["lost"]],
+])("a loss's selection %s adds exactly its records", async (_, selections, expected) => {
+  expect(addedBy(await choose({}, selections))).toEqual(expected);
+});
+
+const wholeEntry = { kind: "config-entry", identity: entry, names: [entry] };
+const manySources = Array.from({ length: 3_000 }, (_, at) => `${at}`.padEnd(400, "x"));
+
+it.each([
+  ["one source", [wholeEntry, ...missing.records], ["web", "old"], 1],
+  ["no source, because they were deleted on purpose", [wholeEntry], ["web", "old"], 0],
+  ["too many sources for an index", [wholeEntry], manySources, manySources.length],
+])("a config entry whose loss has %s comes back with only those", async (_, records, sources, count) => {
+  const choice = await choose({ missing: { ...missing, records } });
+  expect(choice.wantedItemsOf(entryWith(...sources)).size).toBe(count);
+});
+
+it("a loss without exact records doesn't select a policy that was marked as intended", async () => {
+  const intendedAcls = [{ id: "intended", markedAt: null }];
+  const choice = await choose({ missing: null, intendedAcls }, [{ kind: "acl-policy" }]);
+  const isWanted = (identity: string) => choice.wantsRecord({ kind: "acl-policy", identity, fields: {} });
+  expect(["lost", "intended"].filter(isWanted)).toEqual(["lost"]);
+});
+
+const markOf = (id: string, atMs: number) => ({ intendedAcls: [{ id, markedAt: new Date(atMs) }] });
+
+it.each<[string, Partial<StoredLossRecords>, RegExp]>([
+  ["nothing was marked", {}, /^ok$/],
+  ["its loss was marked", { markedBy: "bob" }, /bob has marked this loss/],
+  ["a policy that it creates was marked since", markOf("p-1", 2_000), /ACL policy wide was marked/],
+  ["another policy was marked since", markOf("p-2", 2_000), /^ok$/],
+  ["it selects a policy that was marked before", markOf("p-1", 0), /^ok$/],
+])("a waiting plan is only applied if that is still right: %s", async (_, loss, expected) => {
+  const plan = { selections: [{ prefix: "", lossId: "l-1" }], plannedAt: new Date(1_000).toISOString() };
+  const findLoss = async () => ({ ...openLoss, ...loss });
+  const readCreatedAcls = async () => new Map([["p-1", "ACL policy wide"]]);
+  expect(await refusal(assertNotIntended(plan, findLoss, readCreatedAcls))).toMatch(expected);
 });
 
 it("a loss names its locks, but selects no token individually", async () => {

@@ -3,7 +3,7 @@ import { type OtherRecord, ownerOf } from "#core/engine/archive/index.ts";
 import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind, type PlannedSelection, type Selection } from "./contract.ts";
-import { allRecords, type LossRecords } from "./loss-records.ts";
+import { allRecords, type Entry, type LossRecords } from "./loss-records.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const nameOfKey = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
@@ -30,10 +30,16 @@ export type Choice = {
   mayChangeRecord: (kind: string, identity: string) => boolean;
   /** Whether only a loss selects the record. */
   isOnlyLost: (kind: string, identity: string) => boolean;
-  /** Whether a config entry is written with this source or service. */
-  wantsEntryItem: (identity: string, name: string) => boolean;
-  /** Whether that item is added to an existing entry, which otherwise stays as it is. */
-  mayAddEntryItem: (identity: string, name: string) => boolean;
+  /** Whether only a loss selects the record, and only with `onlyMissing`, as programs do. */
+  isUnattended: (kind: string, identity: string) => boolean;
+  /** The sources and services that a config entry is written with. */
+  wantedItemsOf: (entry: Entry) => ReadonlySet<string>;
+  /** Those that are added to the entry if it exists. It otherwise stays as it is. */
+  lostItemsOf: (entry: Entry) => ReadonlySet<string>;
+  /** The selected records of losses, by `recordKey`. That of a source or service has its name. */
+  lostRecords: ReadonlySet<string>;
+  /** The keys of losses that another snapshot than their own may lack. */
+  keysToFind: readonly { count: number; has: (key: Uint8Array) => boolean }[];
   /** The records that were selected one by one, by `recordKey`. */
   records: ReadonlySet<string>;
   /** The IDs of the policies and roles that are only restored if they are selected, and not because a record needs them. */
@@ -74,15 +80,17 @@ export function toChoice(
       parts.some(({ all, loss }) => all.wantsRecord(record.kind, record.identity) && isIn(loss, record)),
     mayChangeRecord: plain.changing.wantsRecord,
     isOnlyLost: (kind, identity) => !plain.all.wantsRecord(kind, identity),
-    wantsEntryItem: (identity, name) =>
-      parts.some(
-        ({ all, loss }) => all.wantsRecord("config-entry", identity) && loss.hasEntryItem(identity, name),
+    isUnattended: (kind, identity) =>
+      !plain.all.wantsRecord(kind, identity) &&
+      !lost.some(
+        ({ changing, loss }) => changing.wantsRecord(kind, identity) && loss.hasRecord(kind, identity),
       ),
-    mayAddEntryItem: (identity, name) =>
-      lost.some(
-        ({ changing, loss }) =>
-          changing.wantsRecord("config-entry", identity) && loss.hasEntryItem(identity, name),
-      ),
+    wantedItemsOf: (entry) => itemsOf(parts, entry),
+    lostItemsOf: (entry) => itemsOf(lost, entry),
+    lostRecords: new Set(lost.flatMap(selectedRecordsOf)),
+    keysToFind: lost.flatMap(({ all, loss }) =>
+      all.hasKeys && loss.keysToFind > 0 ? { count: loss.keysToFind, has: loss.hasKey } : [],
+    ),
     records: plain.all.records,
     intendedAclIds: lost.flatMap(({ loss }) => loss.intendedAclIds),
     notes: [...new Set(lost.flatMap(({ loss }) => loss.notes))],
@@ -92,6 +100,21 @@ export function toChoice(
 
 const isIn = (loss: LossRecords, record: SelectedRecord): boolean =>
   ownerOf(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);
+
+const itemsOf = (parts: readonly Part[], entry: Entry): Set<string> =>
+  new Set(
+    parts.flatMap(({ all, loss }) =>
+      all.wantsRecord("config-entry", entry.identity) ? loss.itemsOf(entry) : [],
+    ),
+  );
+
+const selectedRecordsOf = ({ all, loss }: Part): string[] =>
+  loss.records.flatMap(({ kind, identity, names, isItem }) => {
+    if (!all.wantsRecord(isItem ? "config-entry" : kind, identity)) return [];
+    return recordKey(kind, isItem ? (names.at(-1) ?? "") : identity);
+  });
+
+type Part = ReturnType<typeof toPart>;
 
 /** The selections of one loss, or those without a loss. */
 function toPart(selections: readonly Selection[], loss: LossRecords) {
@@ -104,13 +127,20 @@ function toMatcher(selections: readonly Selection[]) {
     selections.flatMap((one) => ("identity" in one ? recordKey(one.kind, one.identity) : [])),
   );
   const wholeKinds = selections.flatMap((one) =>
-    "kind" in one && !("identity" in one) ? { kind: one.kind, except: new Set(one.except) } : [],
+    "kind" in one && !("identity" in one) ? { ...one, except: new Set(one.except) } : [],
   );
+  // A loss calls them intentions, also since Consul 1.9 keeps them in config entries.
+  const hasLostIntentions = wholeKinds.some(
+    ({ kind, lossId }) => kind === "intention" && lossId !== undefined,
+  );
+  const { prefixes, keys, wantsKey } = toKeys(selections);
   return {
     records,
-    wantsKey: toKeys(selections).wantsKey,
+    hasKeys: prefixes.length + keys.size > 0,
+    wantsKey,
     wantsRecord: (kind: string, identity: string) =>
       records.has(recordKey(kind, identity)) ||
+      (hasLostIntentions && kind === "config-entry" && identity.startsWith("service-intentions/")) ||
       wholeKinds.some((whole) => whole.kind === kind && !whole.except.has(identity)),
   };
 }

@@ -40,7 +40,14 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
   const unusable = whyNotRestorable(snapshot);
   return (
     <>
-      <Groups title="Would come back" groups={comesBack} isChosen={isChosen} onToggle={toggle} leftOutTokens={leftOutTokens} onToggleToken={toggleToken} />
+      <Groups
+        title="Would come back"
+        groups={comesBack}
+        isChosen={isChosen}
+        onToggle={toggle}
+        leftOutTokens={leftOutTokens}
+        onToggleToken={toggleToken}
+      />
       {note !== "" && <p className={split.note}>{note}</p>}
       {comesBack.length > 0 && (
         <div className={css.way}>

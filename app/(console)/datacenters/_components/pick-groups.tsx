@@ -21,7 +21,8 @@ type Choice = {
 };
 
 const hasOnlyTokens = ({ selections }: PickGroup): boolean =>
-  selections.length > 0 && selections.every((selection) => "kind" in selection && selection.kind === "acl-token");
+  selections.length > 0 &&
+  selections.every((selection) => "kind" in selection && selection.kind === "acl-token");
 
 export function Groups({
   title,
@@ -34,7 +35,12 @@ export function Groups({
       <h3>{title}</h3>
       <ul aria-label={title}>
         {groups.map((group, at) => (
-          <Group key={group.id} group={group} startsOpen={group.isPreselected && (at === 0 || hasOnlyTokens(group))} {...choice} />
+          <Group
+            key={group.id}
+            group={group}
+            startsOpen={group.isPreselected && (at === 0 || hasOnlyTokens(group))}
+            {...choice}
+          />
         ))}
       </ul>
     </div>
@@ -57,7 +63,11 @@ function Group({ group, startsOpen, ...choice }: Choice & { group: PickGroup; st
       {selections.length === 0 ? (
         <span className={css.fixed}>{title}</span>
       ) : (
-        <PlainCheckbox checked={isChosen(group)} some={isChosen(group) && names.some((name) => leftOutTokens.includes(name))} onToggle={() => onToggle(group)}>
+        <PlainCheckbox
+          checked={isChosen(group)}
+          some={isChosen(group) && names.some((name) => leftOutTokens.includes(name))}
+          onToggle={() => onToggle(group)}
+        >
           {title}
         </PlainCheckbox>
       )}

@@ -39,7 +39,10 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
   const isFromList = selections.length === 0;
   return (
     <Panel aria-label={title}>
-      <PanelHeader title={title} sub={tokens.length < warnedNamesMax ? undefined : `The first ${warnedNamesMax}`} />
+      <PanelHeader
+        title={title}
+        sub={tokens.length < warnedNamesMax ? undefined : `The first ${warnedNamesMax}`}
+      />
       <ul className={`lines ${classes.tokens}`}>
         {tokens.map(({ accessorId, description }) => (
           <li key={accessorId}>
@@ -50,7 +53,9 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
                 scopes={[row]}
                 size="xs"
                 aria-label={`Leave out ${tokenLabel(accessorId, description)}`}
-                reason={withoutTokens(selections, [accessorId]).length === 0 ? "The plan has nothing else" : null}
+                reason={
+                  withoutTokens(selections, [accessorId]).length === 0 ? "The plan has nothing else" : null
+                }
                 loading={plan.isPending || plan.isSuccess}
                 onClick={() => plan.mutate(accessorId)}
               >

@@ -7,7 +7,7 @@ export { isSameNamespace, keyIdIn, parseKeyId, type WantedKey } from "./key-name
 export { keysBelow } from "./kv-reader.ts";
 export { pageKeyBytesFull } from "./limits.ts";
 export { type ContentsIndex, openContentsIndex } from "./open.ts";
-export { hasCutValue, isCutValue } from "./record-json.ts";
+export { hasCutValue, isCutInIndex, isCutValue } from "./record-json.ts";
 export { isLongKey, longKeyStart, shortKey } from "./short-key.ts";
 export {
   type ContentsIndexWriter,

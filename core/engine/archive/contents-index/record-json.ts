@@ -18,6 +18,9 @@ export function isCutValue(value: unknown): value is CutValue {
 /** The same for fields as JSON, at any depth. */
 export const hasCutValue = (json: string): boolean => json.includes('{"cut":true');
 
+/** Whether an index leaves out a part of these fields. */
+export const isCutInIndex = (fields: RecordFields): boolean => hasCutValue(encodeFields(fields));
+
 // JSON has no bytes, no integers beyond 2^53, no NaN and no -0. Each is written as an object whose first key is "$". An
 // object with its own key "$" is written as pairs, so that nothing is ambiguous.
 

@@ -16,4 +16,6 @@ export const withAclIds = (parts: readonly MissingPart[], missing: Missing | nul
 export const aclIdsIn = (parts: readonly MissingPart[]): string[] =>
   parts
     .flatMap(({ selections }) => selections)
-    .flatMap((selection) => ("identity" in selection && isLinkable(selection.kind) ? selection.identity : []));
+    .flatMap((selection) =>
+      "identity" in selection && isLinkable(selection.kind) ? selection.identity : [],
+    );

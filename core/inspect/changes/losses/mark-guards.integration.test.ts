@@ -10,6 +10,8 @@ import {
 import { refusal } from "#testing/refusal.ts";
 import { createLossHolds } from "./holds.ts";
 import { createMarkOperations } from "./mark-operations.ts";
+import { together, toMissingJson } from "./missing.ts";
+import { selectionsOf } from "./missing-parts.ts";
 import { createLossStore } from "./store.ts";
 
 let fixture: ApprovalFixture;
@@ -64,6 +66,43 @@ it.each<[string, string | null, LossChange, "none" | "second-person"]>([
   const input = { id: "m-1", reason: "a cleanup", count: 20 };
   await refusal(fixture.act(user("ada"), async (act) => operations["losses.markIntended"].run(act, input)));
   expect(await fixture.prisma.loss.findFirst()).toMatchObject({ markedBy });
+});
+
+const policyIds = Array.from({ length: 21 }, (_, at) => `p-${at}`);
+const lackingPolicies = {
+  partsJson: JSON.stringify([
+    {
+      kind: "acl-policy",
+      place: null,
+      count: 21,
+      of: 99,
+      names: [],
+      selections: selectionsOf("acl-policy", policyIds),
+    },
+  ]),
+  missingJson: toMissingJson({
+    ...together([]),
+    records: policyIds.map((id) => ({ kind: "acl-policy", identity: id, names: [id], isNeeded: true })),
+  }),
+};
+
+it.each<[string, number, LossChange]>([
+  ["is open", 21, {}],
+  ["is of another datacenter of its cluster", 21, { datacenter: "dc2" }],
+  ["is over", 0, { endedAt: at(0) }],
+  ["has a later snapshot", 0, { snapshotAt: at(1) }],
+  ["is of another cluster", 0, { clusterId: "c-other" }],
+])("beside a loss that %s, an old mark keeps the IDs of %i policies", async (_, count, change) => {
+  const store = createLossStore(fixture.db);
+  await addLoss({ ...lackingPolicies, level: "warning", missingInId: "s-2" });
+  await addLoss({ id: "m-2", snapshotAt: at(0), seenAt: at(9), ...change });
+  const loss = (await store.find("m-1")) ?? expect.unreachable();
+  await store.transaction((tx) =>
+    store.mark(loss, { markedBy: "ada", reason: "" }, fixture.services.clock, tx),
+  );
+  await store.forget(at(1));
+  expect((await store.recordsOf("m-2"))?.intendedAcls).toHaveLength(count);
+  expect(await fixture.prisma.loss.count({ where: { id: "m-1" } })).toBe(Math.min(count, 1));
 });
 
 it.each<[string, boolean, LossChange]>([

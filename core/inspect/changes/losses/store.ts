@@ -99,7 +99,9 @@ export function createLossStore(db: Database) {
       select: { id: true, clusterId: true, startedAt: true },
     });
     for (const { id, clusterId, startedAt } of marks)
-      if ((await prisma.loss.count({ where: { clusterId, endedAt: null, snapshotAt: { lte: startedAt } } })) > 0)
+      if (
+        (await prisma.loss.count({ where: { clusterId, endedAt: null, snapshotAt: { lte: startedAt } } })) > 0
+      )
         ids.push(id);
     return ids;
   }

@@ -15,7 +15,9 @@ export async function withDescriptions<Part extends MissingPart>(
 ): Promise<Part> {
   if (part.kind !== "acl-token") return part;
   const byAccessorId = new Map(
-    before.flatMap(({ names, descriptions = [] }) => descriptions.map((text, at) => [names[at], text] as const)),
+    before.flatMap(({ names, descriptions = [] }) =>
+      descriptions.map((text, at) => [names[at], text] as const),
+    ),
   );
   if (index !== null)
     for await (const { identity, fields } of recordsOf(index, "acl-token", (id) => part.names.includes(id)))

@@ -7,6 +7,8 @@ import { commonFolder } from "./missing-parts.ts";
 /** `isRestorable`: whether its snapshot is good. */
 export type ShownLoss = StoredLoss & { isRestorable: boolean };
 
+type LossSelection = MissingPart["selections"][number];
+
 export const heldBy = (snapshotId: string | null, at: Date | null) =>
   snapshotId === null || at === null ? null : { snapshotId, takenAt: at.toISOString() };
 
@@ -20,8 +22,18 @@ export function toLosses(newestFirst: readonly ShownLoss[], nowMs: number): Loss
     .sort((a, b) => Number(b.leads) - Number(a.leads) || rankOf(b.severity) - rankOf(a.severity));
 }
 
+/** A user reads the warnings of these plans, so they also have the intentions and services that need one. */
+function toLossSelection(selection: LossSelection, lossId: string): LossSelection {
+  const hasItems =
+    "kind" in selection && (selection.kind === "config-entry" || selection.kind === "intention");
+  return hasItems ? { ...selection, onlyMissing: false, lossId } : { ...selection, lossId };
+}
+
 const withLossId = (parts: readonly MissingPart[], lossId: string): MissingPart[] =>
-  parts.map((part) => ({ ...part, selections: part.selections.map((one) => ({ ...one, lossId })) }));
+  parts.map((part) => ({
+    ...part,
+    selections: part.selections.map((selection) => toLossSelection(selection, lossId)),
+  }));
 
 const folderOf = (parts: readonly MissingPart[]): string | null =>
   commonFolder(parts.flatMap((part) => part.place ?? [])).text || null;

@@ -32,7 +32,7 @@ export const releasedLosses = (
   }),
 });
 
-/** `GET /losses` promises that its selections change nothing that exists, not even by adding to a config entry. */
+/** Programs apply these selections without reading warnings. With `onlyMissing`, a plan leaves out the items that need one. */
 function toReleasedLoss(today: Loss): z.infer<typeof releasedLoss> {
   const parts = today.parts.map((part) => ({
     ...part,

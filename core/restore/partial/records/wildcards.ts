@@ -1,0 +1,91 @@
+// Of the intentions that match a connection, Consul only applies the most specific one. So a restored `web to db` decides
+// instead of a `web to *` that someone has added since the snapshot.
+import { entryItemName, recordName } from "#core/engine/archive/index.ts";
+import { consulSays } from "#core/engine/consul/index.ts";
+import type { Reading } from "../read-keys.ts";
+import { getOne } from "./ask.ts";
+import { differingFields } from "./differences.ts";
+import { listIn, type PlainFields, pick, textIn } from "./kind.ts";
+
+/** `peer` is empty for a local source. `effect` has the action, or the permissions of HTTP requests. */
+export type Intention = {
+  name: string;
+  peer: string;
+  source: string;
+  destination: string;
+  effect: PlainFields;
+};
+
+const wildcard = "*";
+const effectOf = (fields: PlainFields): PlainFields => pick(fields, ["Action", "Permissions"]);
+
+/** The intentions of a config entry, or a single one. Other records have none. */
+export function intentionsIn(body: PlainFields): Intention[] {
+  if ("SourceName" in body) {
+    const peer = textIn(body, "SourcePeer") || textIn(body, "SourceSamenessGroup");
+    const [source, destination] = [textIn(body, "SourceName"), textIn(body, "DestinationName")];
+    const name = `${peer && `${peer}/`}${recordName("intention", body)}`;
+    return [{ name, peer, source, destination, effect: effectOf(body) }];
+  }
+  return listIn(body, "Sources").map((item) => ({
+    name: entryItemName(body, item),
+    peer: textIn(item, "Peer") || textIn(item, "SamenessGroup"),
+    source: textIn(item, "Name"),
+    destination: textIn(body, "Name"),
+    effect: effectOf(item),
+  }));
+}
+
+export const isDeny = ({ effect }: Intention): boolean => effect.Action === "deny";
+const allowsAll = ({ effect }: Intention): boolean => effect.Action === "allow";
+export const hasWildcard = ({ source, destination }: Intention): boolean =>
+  source === wildcard || destination === wildcard;
+
+/** An exact destination counts more than an exact source. */
+const precedenceOf = ({ source, destination }: Intention): number =>
+  (destination === wildcard ? 0 : 2) + (source === wildcard ? 0 : 1);
+
+const covers = (outer: Intention, inner: Intention): boolean =>
+  outer.peer === inner.peer &&
+  [wildcard, inner.source].includes(outer.source) &&
+  [wildcard, inner.destination].includes(outer.destination);
+
+/** The connections that both match, if the first one takes precedence there. Otherwise null. */
+export function overrideOf(first: Intention, second: Intention): Intention | null {
+  const shared = { ...first, source: first.source === wildcard ? second.source : first.source };
+  return precedenceOf(first) > precedenceOf(second) && covers(second, shared) ? shared : null;
+}
+
+/**
+ * The wildcard intentions that deny connections or requests which an intention would allow, and that are newer than it.
+ * @param live all that match its destination now.
+ * @param older the wildcard intentions of its snapshot.
+ */
+export function newerDenies(
+  restored: Intention,
+  live: readonly Intention[],
+  older: readonly Intention[],
+): Intention[] {
+  const isOld = (deny: Intention) =>
+    older.some(({ name, effect }) => name === deny.name && differingFields(effect, deny.effect).length === 0);
+  return live.filter((deny) => {
+    const shared = allowsAll(deny) ? null : overrideOf(restored, deny);
+    if (shared === null || isOld(deny)) return false;
+    // Nothing changes if these connections are allowed already, or if the restored intention doesn't decide them.
+    const deciding = live
+      .filter((other) => covers(other, shared))
+      .reduce((best, other) => (precedenceOf(other) > precedenceOf(best) ? other : best), deny);
+    return !allowsAll(deciding) && precedenceOf(deciding) < precedenceOf(restored);
+  });
+}
+
+/** Unlike the list of all intentions, this needs only the permission for the destination, and hides none. */
+export async function readIntentionsTo(reading: Reading, destination: string): Promise<Intention[]> {
+  try {
+    const path = `/v1/connect/intentions/match?by=destination&name=${encodeURIComponent(destination)}`;
+    return listIn(await getOne(reading, path), destination).flatMap(intentionsIn);
+  } catch (error) {
+    if (consulSays("connectDisabled", error)) return [];
+    throw error;
+  }
+}
