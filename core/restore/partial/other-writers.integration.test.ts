@@ -44,7 +44,7 @@ it("merges a lost service into a gateway that keeps changing, and the undo takes
   const restores = await takeGood();
   await write(service("web"), null);
   const [loss] = (await check()).losses;
-  expect((await restores.plan(loss?.selections ?? [])).counts).toMatchObject({ create: 0, update: 0 });
+  expect((await restores.plan(loss?.selections ?? [])).counts).toMatchObject({ create: 1, update: 0 });
 
   const { id } = await restores.planLoss();
   expect(await restores.items(id)).toMatchObject([
