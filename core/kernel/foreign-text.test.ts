@@ -51,9 +51,30 @@ describe("a secret that another server repeats is removed", () => {
     );
   });
 
-  it("and words that only look like one stay", () => {
-    const said = "Permission denied: token with AccessorID '1' lacks permission 'acl:write'";
+  it.each([
+    ["Authorization: Bearer word", "Authorization: [redacted]"],
+    ["Authorization: SharedKey account:Ab+1=", "Authorization: [redacted]"],
+    ["X-Amz-Security-Token: IQoJb3\\/x", "X-Amz-Security-Token: [redacted]"],
+    ["?sig=word", "?sig=[redacted]"],
+    ['{"What":"key \\"a?sig=1\\" is gone"}', '{"What":"key \\"a?sig=[redacted]\\" is gone"}'],
+  ])("by its name in %s", (said, redacted) => {
+    expect(withoutSecrets(said, [])).toBe(redacted);
+  });
+
+  it.each([
+    "Permission denied: token with AccessorID '1' lacks permission 'acl:write'",
+    "requests that require authorization: ACL not found",
+    "error validating signature: failed to verify id token",
+  ])("and words that only look like one stay: %s", (said) => {
     expect(withoutSecrets(said, ["", " ", null, undefined, "hunter2"])).toBe(said);
+  });
+
+  it.each([
+    ["leader", "No cluster leader for leader 7", "No cluster leader for [redacted] 7"],
+    ["leader 7", "No cluster leader 7", "No cluster [redacted]"],
+    ["7 No cluster leader", "7 No cluster leader", "[redacted]"],
+  ])("unless %j is within a recognized phrase", (password, said, redacted) => {
+    expect(withoutSecrets(said, [password], ["No cluster leader"])).toBe(redacted);
   });
 });
 

@@ -11,21 +11,41 @@ const lettersLeast = 4;
  */
 const partLettersLeast = 6;
 
-/** Credentials by the names they have in requests. Only the service's library knows their values. */
+/**
+ * Credentials by the names they have in requests. Only the service's library knows their values. A value ends before an
+ * escaped quote, so that JSON stays valid.
+ */
 const namedCredential =
-  /((?:x-amz-(?:security-token|signature|credential)|x-consul-token|authorization|\bsig|\bsignature)["']?\s*[:=]\s*["']?)(?:(?:basic|bearer|digest)\s+)?[^\s"'&<>,;]+/gi;
+  /((?:x-amz-(?:security-token|signature|credential)|x-consul-token|authorization|\bsig|\bsignature)["']?\s*[:=]\s*["']?)((?:(?:basic|bearer|digest|sharedkey)\s+)?(?:\\[^\s"]|[^\s"'&<>,;\\])+)/gi;
+/** No library generates such a credential, but sentences go on like this: "error validating signature: invalid key". */
+const plainWord = /^(?:[A-Z]?[a-z]{1,14}|[A-Z]{2,4})[.:]?$/;
+
+export type Secrets = readonly (string | null | undefined)[];
 
 /**
  * Returns another server's text without the secrets that Snapkeep sent to it: in plain text, percent-encoded,
  * escaped for JSON or HTML, and in the Base64 of a header. Every text from another server must pass through
- * here before it is stored, shown or logged.
+ * here before it is stored, shown or logged. Recognize an error first, because any word can be a secret.
+ * @param phrases the server's own words that were recognized in the text. They stay whole: "No cluster leader" doesn't
+ * repeat the password "leader", and "No cluster [redacted]" would give it away.
  */
-export function withoutSecrets(text: string, secrets: readonly (string | null | undefined)[]): string {
-  const known = secrets.filter((secret): secret is string => Boolean(secret?.trim()));
-  const longestFirst = known.flatMap((secret) => [secret, ...inBase64(secret)]);
+export function withoutSecrets(text: string, secrets: Secrets, phrases: readonly string[] = []): string {
+  const values = secrets.filter((secret): secret is string => Boolean(secret?.trim()));
+  const longestFirst = values.flatMap((secret) => [secret, ...inBase64(secret)]);
   const patterns = longestFirst.sort((a, b) => b.length - a.length).map(toPattern);
-  const clean = patterns.length === 0 ? text : text.replace(new RegExp(patterns.join("|"), "g"), removed);
-  return clean.replace(namedCredential, `$1${removed}`);
+  const isInPhrase = (start: number, end: number): boolean =>
+    phrases.some((phrase) =>
+      text.slice(Math.max(0, end - phrase.length), start + phrase.length).includes(phrase),
+    );
+  const clean =
+    patterns.length === 0
+      ? text
+      : text.replace(new RegExp(patterns.join("|"), "g"), (secret, start: number) =>
+          isInPhrase(start, start + secret.length) ? secret : removed,
+        );
+  return clean.replace(namedCredential, (whole, name: string, value: string) =>
+    name.endsWith(": ") && plainWord.test(value) ? whole : `${name}${removed}`,
+  );
 }
 
 function toPattern(secret: string): string {
@@ -91,7 +111,7 @@ export function addressSecrets(address: string): string[] {
  */
 export function foreignFailure(
   own: Pick<AppErrorInit, "code" | "userMessage" | "retryable">,
-  foreign: { said: string; secrets: readonly (string | null | undefined)[]; cause?: unknown },
+  foreign: { said: string; secrets: Secrets; cause?: unknown },
 ): AppError {
   const clean = (text: string) => withoutSecrets(text, foreign.secrets);
   const { cause } = foreign;

@@ -12,6 +12,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
   growth: { of: async () => null, largestIn: async () => null },
   losses: {
     alerting: async () => [],
+    isSearched: async () => true,
     ofAlert: async () => null,
     of: async (dc) => ({
       ...dc,

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { withoutSecrets } from "#core/kernel/foreign-text.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
 import { readList } from "./lists.ts";
+import { redactAnswer } from "./redact-answer.ts";
 
 export const authMethodName = z.object({ name: z.string(), type: z.string() });
 type AuthMethodName = z.output<typeof authMethodName>;
@@ -44,7 +44,7 @@ export async function sendAuthMethod(
   const path = `/v1/acl/auth-method?${inDatacenter(where)}`;
   const body = JSON.stringify(wanted);
   const { status, text } = await client.change(path, { method: "PUT", body, token: where.token });
-  return { status, text: status === 200 ? "" : withoutSecrets(text, textsIn(method.Config)) };
+  return { status, text: status === 200 ? "" : redactAnswer(text, textsIn(method.Config)) };
 }
 
 /** @throws AppError with Consul's words, without the secrets in the method's Config. */

@@ -108,6 +108,8 @@ const rows: readonly Row[] = [
   },
 ];
 
+export const refusalPatterns: readonly RegExp[] = rows.map(({ said }) => said);
+
 /**
  * @param isSnapshot whether the refused request was one to `/v1/snapshot`.
  * @returns null if the text isn't one of Consul's refusals.

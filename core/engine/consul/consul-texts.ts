@@ -1,7 +1,7 @@
 import { isAppError } from "#core/kernel/errors.ts";
 
 /** Each agent that forwards a request adds this: a client, a follower, and a server that asks another datacenter. */
-const forwarded = /rpc error making call: /gi;
+export const forwarded = /rpc error making call: /gi;
 
 /** An error as the server that handled the request wrote it. */
 export const withoutForwarding = (text: string): string => text.replace(forwarded, "").trim();
@@ -40,9 +40,17 @@ const texts = {
   authMethodWithoutName: /no Name is set/i,
   legacyIntentionRefused: /legacy/i,
   checkNotFound: /unknown check|associated TTL/i,
+  /** Go's text, and those of gateways that end TLS. */
+  needsHttps: /HTTP request (?:was sent )?to (?:an )?HTTPS|plain HTTP to an SSL/i,
 } satisfies Record<string, RegExp>;
 
+const unknownPath = /invalid config key "([^"]+)"/g;
+const unknownName = /json: unknown field "([^"]+)"/;
+
 export type ConsulText = keyof typeof texts;
+
+/** Everything that this file looks for in a response. */
+export const textPatterns: readonly RegExp[] = [...Object.values(texts), unknownPath, unknownName];
 
 /**
  * Whether Consul has responded with this error, through however many agents.
@@ -55,6 +63,6 @@ export function consulSays(name: ConsulText, said: unknown): boolean {
 
 /** The fields of a request that this Consul doesn't know: all paths for a config entry, otherwise the first name. */
 export function unknownFieldsIn(text: string): { paths: string[]; name: string | undefined } {
-  const paths = [...text.matchAll(/invalid config key "([^"]+)"/g)].map(([, path = ""]) => path);
-  return { paths, name: /json: unknown field "([^"]+)"/.exec(text)?.[1] };
+  const paths = [...text.matchAll(unknownPath)].map(([, path = ""]) => path);
+  return { paths, name: unknownName.exec(text)?.[1] };
 }

@@ -3,7 +3,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { faultWords, innermostFault, type NetworkFault } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { toRefusal } from "./consul-refusals.ts";
-import { withoutForwarding } from "./consul-texts.ts";
+import { consulSays, withoutForwarding } from "./consul-texts.ts";
 import { type ConsulAnswer, foreignWords, gatewayWords } from "./gateway-answers.ts";
 import { isRateLimited, RateLimitError } from "./rate-limit.ts";
 import { closedAfterHandshake, tlsWords } from "./tls-faults.ts";
@@ -15,7 +15,7 @@ export function fromAnswer(answer: ConsulAnswer): AppError {
   const fail = (code: AppError["code"], words: string, retryable = false) =>
     isRateLimited(answer) ? new RateLimitError(words) : new AppError({ code, userMessage: words, retryable });
 
-  if (/HTTP request (?:was sent )?to (?:an )?HTTPS|plain HTTP to an SSL/i.test(said)) {
+  if (consulSays("needsHttps", said)) {
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
   }
   const refusal = foreignWords(text) === null ? toRefusal(said, answer.isSnapshot ?? false) : null;

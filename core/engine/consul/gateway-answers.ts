@@ -14,7 +14,7 @@ export type ConsulAnswer = {
 };
 
 /** Envoy, and the gateways and meshes that are based on it, use plain text. */
-const envoyText = /^(?:upstream |no healthy upstream|RBAC: access denied|stream timeout|no route )/i;
+export const envoyText = /^(?:upstream |no healthy upstream|RBAC: access denied|stream timeout|no route )/i;
 /** Consul never answers these. */
 const gatewayStatuses = new Set([407, 413, 502, 504]);
 

@@ -37,6 +37,7 @@ export { isBeforeWork } from "./no-work.ts";
 export { type Primary, readPrimary, readWriteTarget, type WriteTarget } from "./primary.ts";
 export { isRateLimited, RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
 export { type ListedResource, readFullyReadable } from "./readable.ts";
+export { redactAnswer } from "./redact-answer.ts";
 export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "./renewal.ts";
 export { type Right, readRights } from "./rights.ts";
 export { assertUnchanged, type Outcome, sendArchive } from "./send-archive.ts";

@@ -2,12 +2,13 @@ import { isDeepStrictEqual } from "node:util";
 import { type Dispatcher, request } from "undici";
 import { basicAuth } from "#core/kernel/basic-auth.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { addressSecrets, withoutSecrets } from "#core/kernel/foreign-text.ts";
+import { addressSecrets, type Secrets } from "#core/kernel/foreign-text.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ConsulAddress, parseConsulAddress } from "./address.ts";
 import { assertLiteral, type ConsulConnection } from "./connection.ts";
 import { fromFault } from "./errors.ts";
 import { headerOf, pairsOf } from "./headers.ts";
+import { redactAnswer } from "./redact-answer.ts";
 import { nextUrl, redirectStatuses, redirectsMax } from "./redirects.ts";
 import { createTransport } from "./transport.ts";
 
@@ -54,7 +55,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   }
 
   /** Everything that a request brings and an answer must not repeat. */
-  function secretsOf(token: string | undefined): (string | null | undefined)[] {
+  function secretsOf(token: string | undefined): Secrets {
     const { httpAuth, proxies } = connection;
     const auth = httpAuth ?? "";
     const ofProxies = [proxies?.http, proxies?.https].flatMap((proxy) => addressSecrets(proxy ?? ""));
@@ -102,7 +103,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   return {
     addresses,
     /** Removes credentials from a response, because gateways repeat requests on their pages. */
-    clean: (text: string, token: string | undefined) => withoutSecrets(text, secretsOf(token)),
+    clean: (text: string, token: string | undefined) => redactAnswer(text, secretsOf(token)),
 
     /** @throws AppError that names the address, when no answer came. */
     async get(

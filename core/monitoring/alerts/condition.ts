@@ -38,7 +38,7 @@ export type ConditionContext = SystemStatus & {
     clusters: Pick<ClusterService, "list">;
     growth: Pick<Growth, "largestIn" | "of">;
     drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
-    losses: Pick<Losses, "alerting" | "of" | "ofAlert">;
+    losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert">;
     oldDatabase: Pick<OldDatabase, "view">;
     restores: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs">;
     /** The database backups in each enabled destination. `ageMs`: null until the first attempt since the start. */

@@ -1,4 +1,5 @@
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import { link, nameOf } from "./condition-words.ts";
@@ -36,19 +37,52 @@ export const afterOutage = (past: string): OutcomeRule =>
     if (health.state === "no_leader") return stays("Servers respond again, but they have no leader.");
     if (health.tokenProblem !== undefined)
       return stays("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
-    const { check, losses } = await ask.losses.of(facts);
+    const backMs = Date.parse(health.since ?? "");
+    const { check, losses, large, isRead } = await readSince(facts, backMs, ask);
     const lossTimes = [
       removal?.before,
-      ...losses.filter((one) => one.severity === "critical").map((one) => one.firstSeenAt),
+      ...losses.filter((loss) => loss.severity === "critical").map((loss) => loss.firstSeenAt),
     ];
-    if (lossTimes.some((at) => at !== undefined && new Date(at) >= since))
+    const isLargeLossNew = large !== null && large.id !== removal?.id;
+    if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return stays("It has a leader again, but records are missing.");
-    const backMs = Date.parse(health.since ?? "");
-    const isUnchecked = check.state !== "off" && Date.parse(check.checkedAt ?? "") < backMs;
-    if (severity !== "notice" && isUnchecked && Math.abs(nowMs - backMs) < liveCheckWaitMs)
-      return stays("It has a leader again. Snapkeep has yet to check its records.");
-    return "works";
+    if (isRead) return "works";
+    const doubt = doubtAfterOutage(health, since);
+    if (doubt !== null) return stays(doubt);
+    const isCheckDue = check.checkedAt !== null && Math.abs(nowMs - backMs) < liveCheckWaitMs;
+    return severity !== "notice" && isCheckDue
+      ? stays("It has a leader again. Snapkeep has yet to check its records.")
+      : "works";
   });
+
+/** Why a leader doesn't show that the outage of this time is over, or null. */
+export function doubtAfterOutage(
+  { unclearAnswer, newServersSince }: DatacenterStatus["health"],
+  since: Date,
+): string | null {
+  const proof = "The next good snapshot shows whether it has its data.";
+  if (unclearAnswer !== undefined)
+    return `It has a leader again, but a request failed: ${sentence(unclearAnswer)} ${proof}`;
+  const hasNewServers = newServersSince !== undefined && new Date(newServersSince) >= since;
+  return hasNewServers ? `It has a leader again, but all its servers are new. ${proof}` : null;
+}
+
+/** What a datacenter lacks. `isRead`: a live check or a verified snapshot has shown that since the given time. */
+async function readSince(facts: DatacenterStatus, sinceMs: number, { losses }: ConditionContext["ask"]) {
+  const isLater = (at: string | null | undefined): boolean => Date.parse(at ?? "") >= sinceMs;
+  // In this order, so that the state has the losses of the snapshot.
+  const hasSnapshot = isLater(facts.lastGood?.takenAt) && (await losses.isSearched(facts));
+  const state = await losses.of(facts);
+  return { ...state, isRead: hasSnapshot || isLater(state.check.checkedAt) };
+}
+
+/** A response that Snapkeep doesn't understand can be another way to reject the token. */
+export const afterRejection = inDatacenter(async (facts, { since }, { ask }) => {
+  const { state, unclearAnswer } = facts.health;
+  const isAccepted =
+    state === "ok" && (unclearAnswer === undefined || (await readSince(facts, since.getTime(), ask)).isRead);
+  return isAccepted ? "works" : { stays: { detail: "Snapkeep can't check the token now." } };
+});
 
 /** Deleting a failed snapshot makes an older one the latest, which proves nothing. */
 export const afterFailure = inDatacenter(({ lastGood }, { since, actionJson }, { nowMs }) => {

@@ -1,3 +1,4 @@
+export { doubtAfterOutage } from "./datacenter-outcomes.ts";
 export { createDeliveries, knownChannelConfig } from "./deliveries.ts";
 export { kindOf } from "./find-conditions.ts";
 export { createHeartbeats } from "./heartbeats.ts";

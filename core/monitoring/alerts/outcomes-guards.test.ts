@@ -75,8 +75,22 @@ const listed = (change: object) => ({
   own: { listings: [{ ...disk, unaccepted: 0, fault: null, unchecked: 0, unencrypted: null, ...change }] },
 });
 const expiring = (hours: number, lifetimeMs: number) => [{ ...dc, validUntil: ago(-hours), lifetimeMs }];
-const live = (checkedAt: string, losses: object[] = []) =>
-  asked("losses", { of: gives({ check: { state: "checked", checkedAt }, losses }) });
+const live = (checkedAt: string, losses: object[] = [], large: object | null = null) => ({
+  facts: good(2),
+  ...asked("losses", { of: gives({ check: { state: "checked", checkedAt }, losses, large }) }),
+});
+const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null, since: ago(0.6) } };
+const wipe = [{ severity: "critical", firstSeenAt: ago(0) }];
+const unclearEnds: Row["ends"] = {
+  "an answer isn't understood": [{ ...unclear, facts: good(2) }, "stays"],
+  "an answer isn't understood, and the live check stays away": [{ ...unclear, ...live(ago(2)) }, "stays"],
+  "an answer isn't understood, but the live check works": [{ ...unclear, ...live(ago(0)) }, "works"],
+  "an answer isn't understood, but a snapshot is verified": [unclear, "works"],
+  "an answer isn't understood, and that snapshot isn't searched yet": [
+    { ...unclear, ...asked("losses", { isSearched: gives(false) }) },
+    "stays",
+  ],
+};
 
 /** `ends`: a later situation, and `works`, `stays`, `no message` or a part of the reason that channels get. */
 type Row = { fault: Change; ends: Record<string, [Change, string]>; canWait?: true };
@@ -86,7 +100,23 @@ const outageEnds: Row["ends"] = {
   "an older loss is open": [live(ago(0), [{ severity: "critical", firstSeenAt: ago(9) }]), "works"],
   "the live check stays away": [{ ...live(ago(2)), health: { since: ago(0.6) } }, "works"],
   "the records aren't checked yet": [live(ago(2)), "stays"],
-  "new servers are empty": [live(ago(0), [{ severity: "critical", firstSeenAt: ago(0) }]), "stays"],
+  ...unclearEnds,
+  "an answer isn't understood, and records are missing": [{ ...unclear, ...live(ago(0), wipe) }, "stays"],
+  "the live check is off": [{ facts: good(2) }, "works"],
+  "the live check is off, and all servers are new": [
+    { facts: good(2), health: { newServersSince: ago(0.1) } },
+    "stays",
+  ],
+  "the live check is off, and the servers were replaced long ago": [
+    { facts: good(2), health: { newServersSince: ago(9) } },
+    "works",
+  ],
+  "new servers are empty": [live(ago(0), wipe), "stays"],
+  "counts have just shown that they are empty": [live(ago(0), [], { id: "l-1" }), "stays"],
+  "an older large loss is open": [
+    { ...live(ago(0), [], { id: "l-1" }), facts: { removal: { id: "l-1", before: ago(9) } } },
+    "works",
+  ],
   "a snapshot of them is empty": [{ facts: { removal: { before: ago(0) } } }, "stays"],
   "new servers reject the token": [rejected, "stays"],
   "Snapkeep has just started": [{ health: { state: "unknown" } }, "stays"],
@@ -267,7 +297,7 @@ const table: Record<ConditionName, Row[]> = {
   certificate: [{ fault: { own: { certificates: expiring(600, 365 * dayMs) } }, ends: works }],
   token: [
     { fault: { own: { tokens: expiring(1, dayMs) } }, ends: works },
-    { fault: rejected, ends: { ...works, "the servers die": [down, "stays"] } },
+    { fault: rejected, ends: { ...works, ...unclearEnds, "the servers die": [down, "stays"] } },
   ],
   settings: [{ fault: asked("managed", { doubt: () => "A field is unknown." }), canWait: true, ends: works }],
   workers: [

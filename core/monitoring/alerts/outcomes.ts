@@ -1,5 +1,5 @@
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
-import { afterDrills, afterFailure, afterOutage, datacenterOf, once } from "./datacenter-outcomes.ts";
+import { afterDrills, afterFailure, afterOutage, afterRejection, datacenterOf, once } from "./datacenter-outcomes.ts";
 import {
   afterBackups,
   afterCopies,
@@ -15,7 +15,6 @@ const lastPart = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") 
 /** For conditions whose every check sees the subject itself, or keeps the alert as before. */
 const seen: OutcomeRule = () => "works";
 const hasGoodSnapshot = once(({ lastGood }) => lastGood !== null, "No good snapshot is left.");
-const acceptsToken = once(({ health }) => health.state === "ok", "Snapkeep can't check the token now.");
 
 const rules: Record<ConditionName, OutcomeRule> = {
   "no-snapshot": seen,
@@ -73,7 +72,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
       : { why: "The receiver was removed from Snapkeep's settings." },
   exposure: afterExposure,
   certificate: seen,
-  token: acceptsToken,
+  token: afterRejection,
   settings: seen,
   workers: afterStall,
   proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),

@@ -18,7 +18,14 @@ export type DatacenterStatus = {
   datacenter: string;
   health: Pick<
     DatacenterHealth,
-    "problem" | "serversHealthy" | "serversTotal" | "since" | "state" | "tokenProblem"
+    | "newServersSince"
+    | "problem"
+    | "serversHealthy"
+    | "serversTotal"
+    | "since"
+    | "state"
+    | "tokenProblem"
+    | "unclearAnswer"
   >;
   removal: DatacenterHealth["removal"];
   objectiveMinutes: number;
@@ -159,7 +166,16 @@ export function createStatusReader(deps: {
     ]);
     const datacenters = seen.datacenters.map(async (one): Promise<DatacenterStatus> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = one;
-      const { state, since, problem, serversHealthy, serversTotal, tokenProblem } = one;
+      const {
+        state,
+        since,
+        problem,
+        serversHealthy,
+        serversTotal,
+        tokenProblem,
+        unclearAnswer,
+        newServersSince,
+      } = one;
       const dc = { clusterId, datacenter };
       const key = keyOf(dc);
       const good = latest.good.get(key) ?? null;
@@ -174,7 +190,16 @@ export function createStatusReader(deps: {
       return {
         ...dc,
         clusterName,
-        health: { state, since, problem, serversHealthy, serversTotal, tokenProblem },
+        health: {
+          state,
+          since,
+          problem,
+          serversHealthy,
+          serversTotal,
+          tokenProblem,
+          unclearAnswer,
+          newServersSince,
+        },
         objectiveMinutes,
         removal,
         lastGood: good,

@@ -360,3 +360,13 @@ it.each([
     expect(fleetOf({ situations, alerts, unreached: [], sizes: new Map() }).groups).toHaveLength(count);
   },
 );
+
+it.each<[string, Partial<Situation["health"]>, string]>([
+  ["Consul's answers are understood", {}, "good"],
+  ["an answer isn't understood", { unclearAnswer: "Something new" }, "bad"],
+  ["all servers are new", { newServersSince: at("03:10") }, "bad"],
+])("with a leader and the open alert of an outage, if %s", (_, health, tone) => {
+  const outage = { ...alert("unreachable", "critical", "dc1 in prod was unreachable."), since: at("03:00") };
+  const situation = { ...checked("off"), health: { ...fine.health, ...health }, alerts: [outage] };
+  expect(verdictOf(situation).tone).toBe(tone);
+});

@@ -4,7 +4,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { ageWords, objectiveWords } from "#core/kernel/time-words.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
-import { kindOf } from "#core/monitoring/alerts/index.ts";
+import { doubtAfterOutage, kindOf } from "#core/monitoring/alerts/index.ts";
 import type { FactName } from "#core/monitoring/protection/names.ts";
 import { conditionOf, datacenterHref } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, DatacenterVerdict, VerdictKind } from "./contract.ts";
@@ -102,18 +102,16 @@ const overdue: Rule = (all) => {
 };
 
 /** Earlier rules judge these from the current state, which their saved alerts follow with a delay. */
-const judgedAbove: readonly ConditionName[] = [
-  "unreachable",
-  "no-leader",
-  "removal",
-  "no-snapshot",
-  "overdue",
-  "loss",
-];
+const judgedAbove: readonly ConditionName[] = ["removal", "no-snapshot", "overdue", "loss"];
 
 const warning: Rule = (all) => {
   const { name, health, alerts } = all;
-  const open = alerts.filter((one) => one.severity !== "notice" && !judgedAbove.includes(one.condition));
+  // The alert of an outage outlasts it while a leader proves nothing.
+  const isJudgedAbove = ({ condition, since }: Situation["alerts"][number]): boolean =>
+    condition === "unreachable" || condition === "no-leader"
+      ? doubtAfterOutage(health, new Date(since)) === null
+      : judgedAbove.includes(condition);
+  const open = alerts.filter((alert) => alert.severity !== "notice" && !isJudgedAbove(alert));
   const worst = open.find(({ severity }) => severity === "critical") ?? open[0];
   if (all.denial !== null && (worst?.severity !== "critical" || worst.condition === "token")) {
     // Servers that don't know the token at all may have lost everything else, too.

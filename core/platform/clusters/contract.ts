@@ -150,6 +150,8 @@ export const datacenterHealth = z.object({
   problem: z.string().nullable(),
   /** Consul's error if it doesn't know the ACL token, or if the token has expired. */
   tokenProblem: z.string().optional(),
+  /** There is a leader, but the next request failed with this error, which doesn't say whether Consul knows the token. */
+  unclearAnswer: z.string().optional(),
   /** When Snapkeep last found that all servers had been replaced at once. */
   newServersSince: z.string().optional(),
   serversTotal: z.number().nullable(),

@@ -72,9 +72,10 @@ export async function readHealth(
   } catch (error) {
     const failure = toAppError(error);
     if (failure.code === "consul_no_leader") return { state: "no_leader", problem: failure.userMessage };
+    if (failure.code !== "consul_denied") return { state: "ok", leader, unclearAnswer: failure.userMessage };
     // Without operator:read, only the leader is known. Such a token can still take snapshots.
-    const isRejected = failure.code === "consul_denied" && !consulSays("denied", failure);
-    return { state: "ok", leader, ...(isRejected ? { tokenProblem: failure.userMessage } : {}) };
+    if (consulSays("denied", failure)) return { state: "ok", leader };
+    return { state: "ok", leader, tokenProblem: failure.userMessage };
   }
 }
 

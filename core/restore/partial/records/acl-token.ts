@@ -1,6 +1,5 @@
-import { consulSays } from "#core/engine/consul/index.ts";
+import { consulSays, redactAnswer } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { withoutSecrets } from "#core/kernel/foreign-text.ts";
 import type { Reading } from "../read-keys.ts";
 import { aclRights, getIfExists, permissionFields, toPermissions } from "./acl.ts";
 import { indexOf, nobodysId, send } from "./ask.ts";
@@ -75,7 +74,7 @@ export const aclToken: KindEndpoint = {
   put: async (reading, body, live) => {
     const path = live === null ? "/v1/acl/token" : pathOf(body);
     const { status, text } = await sendToken(reading, "PUT", path, { ...live?.unknown, ...body });
-    return { status, text: status === 200 ? "" : withoutSecrets(text, [textIn(body, "SecretID")]) };
+    return { status, text: status === 200 ? "" : redactAnswer(text, [textIn(body, "SecretID")]) };
   },
   remove: (reading, live) => sendToken(reading, "DELETE", pathOf(live.body), live.body),
   newIdText: "",
