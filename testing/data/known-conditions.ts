@@ -1,3 +1,4 @@
+import { Readable } from "node:stream";
 import type { ConditionContext } from "#core/monitoring/alerts/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
@@ -14,6 +15,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
     alerting: async () => [],
     isSearched: async () => true,
     ofAlert: async () => null,
+    postpone: async () => undefined,
     of: async (dc) => ({
       ...dc,
       check: { state: "off", checkedAt: null, keys: null, problem: null, notChecked: [] },
@@ -22,7 +24,9 @@ export const nobodyAsked: ConditionContext["ask"] = {
     }),
   },
   oldDatabase: { view: async () => null },
+  ownWrites: { writtenIn: () => Readable.from([]) },
   restores: {
+    find: async () => null,
     busyDatacenters: async () => [],
     unsettled: async () => [],
     waiting: async () => [],

@@ -4,14 +4,15 @@ import type { DatabaseUse } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Growth, Losses } from "#core/inspect/changes/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import type { Permission, Scope } from "#core/kernel/permission.ts";
+import type { Datacenter, Permission, Scope } from "#core/kernel/permission.ts";
 import type { Supervisor } from "#core/kernel/supervisor.ts";
 import type { Severity } from "#core/monitoring/channels/names.ts";
 import type { ApprovalStore } from "#core/platform/approvals/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { DrillStore } from "#core/restore/drills/index.ts";
-import type { RestoreStore } from "#core/restore/full/index.ts";
+import type { RestoreRecord, RestoreStore } from "#core/restore/full/index.ts";
+import type { WrittenItem } from "#core/restore/partial/index.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 /** The data for the entries of `conditions.ts`. */
@@ -38,9 +39,13 @@ export type ConditionContext = SystemStatus & {
     clusters: Pick<ClusterService, "list">;
     growth: Pick<Growth, "largestIn" | "of">;
     drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
-    losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert">;
+    losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;
     oldDatabase: Pick<OldDatabase, "view">;
-    restores: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs">;
+    /** The keys and records that partial restores have written in a period, and that weren't undone. */
+    ownWrites: { writtenIn: (dc: Datacenter, since: Date, until: Date) => AsyncIterable<WrittenItem> };
+    restores: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs"> & {
+      find: (id: string) => Promise<RestoreRecord | null>;
+    };
     /** The database backups in each enabled destination. `ageMs`: null until the first attempt since the start. */
     backups: () => Promise<
       readonly ({ id: string; name: string; ageMs: number | null } & Destination["backup"])[]

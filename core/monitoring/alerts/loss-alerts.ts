@@ -14,6 +14,7 @@ import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionContext, ConditionKind, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 import { datacenterOf } from "./datacenter-outcomes.ts";
+import { wasRestored } from "./restored-loss.ts";
 
 /** After this time, an open loss was probably intended. It stays, without reminders or an effect on heartbeats. */
 export const lossUrgentMs = dayMs;
@@ -62,7 +63,7 @@ export const afterLoss: OutcomeRule = async (alert, known) => {
   const [dc, original] = [datacenterOf(alert, known), originalPartsOf(loss)];
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
-    why: endWords(loss),
+    why: loss.endedAt === null ? lastingWords(loss) : await endWords(loss, known),
     severity,
     ...(hasShrunk && { title: `${nameOf(dc)} has lost ${lossWords(original)}.` }),
   };
@@ -70,8 +71,23 @@ export const afterLoss: OutcomeRule = async (alert, known) => {
 
 type AlertedLoss = StoredLoss & { isRestorable: boolean };
 
-function endWords(loss: AlertedLoss): string {
-  if (loss.endedAt !== null) return "The records are back.";
+const noSnapshotText = "The last snapshot that had them was deleted or is damaged.";
+
+async function endWords(loss: AlertedLoss, known: ConditionContext): Promise<string> {
+  // An unreadable plan must not keep the alert open.
+  if (await wasRestored(loss, known).catch(() => false)) return "The records are back.";
+  const { snapshotAt, isRestorable, parts } = loss;
+  const oldValues =
+    snapshotAt === null || !isRestorable
+      ? noSnapshotText
+      : `The snapshot of ${utc(snapshotAt.toISOString())} has the old values.`;
+  // Without parts, only counts have shown the loss and its end.
+  return parts.length === 0
+    ? `There are about as many records as before, but their names and values weren't compared. ${oldValues}`
+    : `The names exist again, but their values weren't compared. ${oldValues}`;
+}
+
+function lastingWords(loss: AlertedLoss): string {
   const why = isNotice(loss.currentLevel)
     ? "The rest of this loss needs no alert"
     : "This alert closes after three days";
@@ -79,8 +95,7 @@ function endWords(loss: AlertedLoss): string {
 }
 
 function holdWords({ snapshotAt, isRestorable, level, grewAt }: AlertedLoss): string {
-  if (snapshotAt === null || !isRestorable)
-    return "The last snapshot that had them was deleted or is damaged.";
+  if (snapshotAt === null || !isRestorable) return noSnapshotText;
   const until =
     level === "critical"
       ? "the records are back or you mark the loss as intended"

@@ -1,3 +1,4 @@
+import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
@@ -128,6 +129,27 @@ const diskEnds: Row["ends"] = {
   "it is disabled": [diskIs({ enabled: false }), "ada "],
   "it is removed": [noDisk, "ada removed the destination"],
 };
+const key = (name: string) => ({ kind: "kv", id: Buffer.from(name).toString("base64url") });
+const allWritten = [key("shop/a"), key("shop/b"), { kind: "config-entry", id: "service-intentions/web" }];
+function endedLoss(written: object[], change: object = {}): Change {
+  const parts = [
+    { kind: "kv", place: { keyId: key("shop/").id, isFolder: true }, count: 2 },
+    { kind: "intention", place: null, count: 3 },
+  ];
+  const times = { endedAt: new Date(nowMs), snapshotAt: new Date(ago(5)) };
+  const loss = {
+    ...times,
+    parts,
+    originalParts: null,
+    markedBy: null,
+    restoredBy: null,
+    isRestorable: true,
+    ...change,
+  };
+  const ownWrites = { writtenIn: () => Readable.from(written) };
+  return { ask: { ...asked("losses", { ofAlert: gives(loss) }).ask, ownWrites } };
+}
+const settled = (change: object) => asked("restores", { find: gives({ ...restore[0], ...change }) });
 const lossRow = (loss: object): Row => ({
   fault: asked("losses", {
     alerting: gives([
@@ -145,10 +167,18 @@ const lossRow = (loss: object): Row => ({
     ]),
   }),
   ends: {
-    "the records are back": [
-      asked("losses", { ofAlert: gives({ markedBy: null, endedAt: new Date(nowMs), originalParts: null }) }),
-      "are back",
+    "a full restore has ended it": [endedLoss([], { restoredBy: "r-1" }), "are back"],
+    "a partial restore has written all": [endedLoss(allWritten), "are back"],
+    "an application has written the names": [
+      endedLoss([]),
+      "compared. The snapshot of 2027-03-01 07:00 UTC has",
     ],
+    "an application has written one key": [endedLoss(allWritten.slice(1)), "names exist again"],
+    "one key was restored twice": [endedLoss([key("shop/b"), ...allWritten.slice(1)]), "names exist again"],
+    "another folder was restored": [endedLoss([key("shops/a"), ...allWritten.slice(1)]), "names exist again"],
+    "only the keys were restored": [endedLoss(allWritten.slice(0, -1)), "names exist again"],
+    "the old values are gone": [endedLoss([], { isRestorable: false }), "deleted or is damaged"],
+    "only the counts are back": [endedLoss([], { parts: [] }), "names and values weren't compared"],
     "it is marked": [asked("losses", { ofAlert: gives({ markedBy: "ada" }) }), "ada marked"],
     "it is forgotten": [{}, "no message"],
   },
@@ -197,7 +227,10 @@ const table: Record<ConditionName, Row[]> = {
     {
       fault: asked("restores", { unsettled: gives(restore) }),
       ends: {
-        "it is compared": [{}, "found the outcome"],
+        "it has succeeded": [settled({ state: "succeeded" }), "has succeeded: dc1 has the restored data"],
+        "it has replaced nothing": [settled({ state: "failed" }), "has failed, and hasn't replaced"],
+        "the data was the same": [settled({ verdict: "both" }), "makes no difference"],
+        "a later restore has run": [settled({}), "stays unknown, but a later restore"],
         "a week passes": [
           asked("restores", { unsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
           "no message",

@@ -1,5 +1,13 @@
+import type { RestoreRecord } from "#core/restore/full/index.ts";
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
-import { afterDrills, afterFailure, afterOutage, afterRejection, datacenterOf, once } from "./datacenter-outcomes.ts";
+import {
+  afterDrills,
+  afterFailure,
+  afterOutage,
+  afterRejection,
+  datacenterOf,
+  once,
+} from "./datacenter-outcomes.ts";
 import {
   afterBackups,
   afterCopies,
@@ -38,9 +46,11 @@ const rules: Record<ConditionName, OutcomeRule> = {
   drill: seen,
   proof: afterDrills,
   async restore(alert, { ask }) {
-    const unsettled = await ask.restores.unsettled(new Date(0));
-    if (unsettled.some(({ id }) => id === lastPart(alert))) return { why: null };
-    return { why: "A comparison has found the outcome, or a later restore has run." };
+    const id = lastPart(alert);
+    if ((await ask.restores.unsettled(new Date(0))).some((restore) => restore.id === id))
+      return { why: null };
+    const restore = await ask.restores.find(id);
+    return { why: restore && settledWords(restore) };
   },
   repairs: seen,
   async approval(alert, { ask }) {
@@ -77,6 +87,16 @@ const rules: Record<ConditionName, OutcomeRule> = {
   workers: afterStall,
   proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),
 };
+
+function settledWords({ state, verdict, returnOf, datacenter }: RestoreRecord): string {
+  const what = returnOf === null ? "restore" : "rollback";
+  if (state === "succeeded") return `The ${what} has succeeded: ${datacenter} has the restored data.`;
+  if (state !== "unknown" && state !== "interrupted")
+    return `The ${what} has failed, and hasn't replaced the data of ${datacenter}.`;
+  if (verdict === "both")
+    return `${datacenter} has the data of the snapshot, as it had before. Whether the ${what} was applied makes no difference.`;
+  return `The outcome stays unknown, but a later restore was sent to ${datacenter}. See the result of that restore.`;
+}
 
 /** Decides what becomes of an open alert whose problem is no longer found. */
 export async function outcomeOf(

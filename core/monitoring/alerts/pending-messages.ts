@@ -21,7 +21,7 @@ const storedChoice = storedJson("the alerts that a channel gets", z.array(z.enum
 export const chosenAlerts = (onlyJson: string) => storedChoice.readOr(onlyJson, []);
 
 /** Whether a channel's settings include an alert. */
-function concerns(
+export function concerns(
   { clusterId, datacenter, leastSeverity, onlyJson }: ChannelRecord,
   alert: Pick<AlertRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
@@ -81,7 +81,9 @@ export function pendingMessages(
     const { received, awaited } = receiptOf(alert);
     const needsReminder = isDue(toldAt(alert)) && isUrgent(alert);
     if (!isWorse(alert.severity, received)) return needsReminder ? "repeated" : "none";
-    return needsReminder || isWorse(alert.severity, awaited) ? "raised" : "none";
+    // What never arrived is tried again even if it needs no reminders.
+    const needsRetry = isDue(toldAt(alert)) && alert.sends !== "once";
+    return needsRetry || isWorse(alert.severity, awaited) ? "raised" : "none";
   });
   const groups = [
     { kind: "raised" as const, alarms: byKind.get("raised") ?? [] },

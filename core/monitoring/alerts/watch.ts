@@ -15,6 +15,7 @@ import { stalledCheck } from "./stalled-work.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 import { toMessage } from "./to-message.ts";
+import { unheardLosses } from "./unheard.ts";
 
 const checkEveryMs = 60_000;
 /** Changes come in groups. During the backups of a hundred datacenters, the checks may only use a tenth of the time. */
@@ -60,6 +61,8 @@ export function createWatch(deps: WatchDeps) {
     const beganMs = performance.now();
     // Read first: after a pause or a jump of the clock, facts from before it would look overdue.
     const now = new Date(clock.nowMs());
+    // The three days of a warning don't run while a silence or a dead channel keeps it from everyone.
+    for (const { key } of await unheardLosses(store, now)) await deps.ask.losses.postpone(key, now);
     const facts = await deps.facts();
     const known = { ...facts, ask: deps.ask, nowMs: now.getTime() };
     const found = await findConditions(known, (condition, error) => {

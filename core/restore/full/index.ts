@@ -6,4 +6,4 @@ export { createPreflights } from "./preflights.ts";
 export { openRepairsOf } from "./repairs/service.ts";
 export type { RestoreNews } from "./run/deps.ts";
 export { createRestoreService } from "./service.ts";
-export { createRestoreStore, type RestoreStore } from "./store.ts";
+export { createRestoreStore, type RestoreRecord, type RestoreStore } from "./store.ts";

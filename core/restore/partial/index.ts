@@ -11,3 +11,4 @@ export { recordKey, toBulkChoice } from "./selection.ts";
 export { labelOf, selectionNames } from "./selection-names.ts";
 export { createPartialRestoreService, type PartialRestoreService } from "./service.ts";
 export { createPartialRestoreStore, type PartialRestoreStore } from "./store.ts";
+export { type WrittenItem, writtenItems } from "./written-items.ts";

@@ -8,6 +8,7 @@ import {
   type PartialRestoreStore,
   parseFacts,
   removedByUndo,
+  writtenItems,
 } from "#core/restore/partial/index.ts";
 
 type WriteStores = {
@@ -50,6 +51,10 @@ export function createOwnWrites({ restores, partialRestores }: WriteStores, plan
           if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
           else configEntries.add(id);
       return { keys, configEntries };
+    },
+
+    async *writtenIn(dc: Datacenter, since: Date, until: Date) {
+      for (const { id } of await partialRestores.inEffectIn(dc, since, until)) yield* writtenItems(plans, id);
     },
 
     /** The IDs of the snapshots that were restored, in full or in part. A rollback repairs no deletion. */

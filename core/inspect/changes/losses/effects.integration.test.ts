@@ -44,6 +44,44 @@ describe("a channel", () => {
     expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
   });
 
+  it("is told that only the names exist again if an application has written some of them", async () => {
+    const usual = await channel("usual");
+    await remove("payments/");
+    const [loss] = (await checkTwice()).losses;
+    await usual();
+    await fill("payments/limits/", 20);
+    expect(await restore(loss)).toBe(60);
+    await check();
+    expect(await usual()).toMatchObject([
+      {
+        type: "alarm.resolved",
+        detail: expect.stringMatching(/^The names exist again.*13:00 UTC has the old values/),
+      },
+    ]);
+  });
+
+  it("gets a warning after a silence of four days, and its three days begin then", async () => {
+    const usual = await channel("usual");
+    await take(8 * dayMs);
+    const scope = { clusterId, datacenter: "dc1" };
+    const silence = await snapkeep.execute("silences.create", {
+      ...scope,
+      minutes: 10_080,
+      reason: "New servers",
+    });
+    await remove("payments/limits/");
+    await checkTwice();
+    expect(await usual()).toEqual([]);
+    await take(4 * dayMs);
+    await snapkeep.execute("silences.end", { id: silence.id });
+    expect(await usual()).toMatchObject(raised("warning"));
+    await take(3 * dayMs - hourMs);
+    expect([await usual(), (await check()).losses]).toMatchObject([[], [{ leads: true }]]);
+    await take();
+    expect(await usual()).toMatchObject([{ type: "alarm.resolved" }]);
+    expect(await (await channel("later"))()).toEqual([]);
+  });
+
   it("gets one young key that was deleted in a watched folder, but no overwritten one and no lock", async () => {
     const usual = await channel("usual");
     await save({ watchedFolders: ["payments/"] });

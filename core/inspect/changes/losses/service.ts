@@ -31,6 +31,10 @@ export function createLosses(deps: Deps) {
     checks,
     search,
     watch: checks.watch,
+    postpone: store.postpone,
+
+    /** Whether every snapshot of the datacenter has been searched for losses. */
+    isSearched: async (dc: Datacenter) => (await store.unsearched(dc, clock.seenMs())).length === 0,
 
     /** The summaries from which `createRoutine` learns. */
     history: (dc: Datacenter, since: Date, until?: Date): Promise<Summary[]> =>

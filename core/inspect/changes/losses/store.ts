@@ -40,6 +40,11 @@ const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
   ],
 });
 
+/** The key of an alert ends with the ID of its loss, unless the loss has kept an earlier key. */
+const withAlert = (alertKey: string) => ({
+  OR: [{ id: alertKey.slice(alertKey.lastIndexOf("/") + 1) }, { alertKey }],
+});
+
 export const storedParts = storedJson("the records of a loss", z.array(missingPart));
 export const storedLostCounts = storedJson(
   "the size of a loss",
@@ -154,11 +159,14 @@ export function createLossStore(db: Database) {
         missing: storedMissing.readOr(missingJson, null),
       };
     },
-    /** The key of an alert ends with the ID of its loss, unless the loss has kept an earlier key. */
     async ofAlert(alertKey: string): Promise<StoredLoss | null> {
-      const id = alertKey.slice(alertKey.lastIndexOf("/") + 1);
-      const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { alertKey }] }, ...listed });
+      const row = await prisma.loss.findFirst({ where: withAlert(alertKey), ...listed });
       return row && toLoss(row);
+    },
+    /** Lets the three days of a warning begin again. */
+    async postpone(alertKey: string, alertedAt: Date): Promise<void> {
+      const where = { ...withAlert(alertKey), endedAt: null, alertedAt: { not: null } };
+      await prisma.loss.updateMany({ where, data: { alertedAt } });
     },
     /** The losses that were large since a time, unless a user has marked that as intended. */
     async largeSince(dc: Datacenter, since: Date) {
@@ -215,8 +223,12 @@ export function createLossStore(db: Database) {
           old?.missing === loss.missing ? {} : { missingJson: loss.missing && toMissingJson(loss.missing) };
         const data = { ...toRow(loss), ...exact };
         if (old === undefined) await tx.loss.create({ data });
-        else if (JSON.stringify(data) !== JSON.stringify(toRow(old)))
-          await tx.loss.updateMany({ where: { id: loss.id, markedBy: old.markedBy }, data });
+        else if (JSON.stringify(data) !== JSON.stringify(toRow(old))) {
+          // `postpone` may have changed it since it was read.
+          const { alertedAt, ...rest } = data;
+          const where = { id: loss.id, markedBy: old.markedBy };
+          await tx.loss.updateMany({ where, data: alertedAt === old.alertedAt ? rest : data });
+        }
       }
     },
     /** Lets a loss be sent without a second look. */

@@ -1,0 +1,24 @@
+import { isWorse } from "#core/monitoring/channels/names.ts";
+import { isHeartbeat } from "./heartbeats.ts";
+import { concerns } from "./pending-messages.ts";
+import { readReceipts } from "./receipts.ts";
+import type { AlertRecord, AlertStore } from "./store.ts";
+
+/** The open alerts about losses that a channel subscribes to, and that none has received with their severity. */
+export async function unheardLosses(store: AlertStore, now: Date): Promise<AlertRecord[]> {
+  const open = (await store.openAlerts()).filter(
+    ({ condition, severity }) => (condition === "loss" || condition === "removal") && severity !== "notice",
+  );
+  if (open.length === 0) return [];
+  return store.transaction(async (tx) => {
+    const channels = (await store.channels(tx)).filter(({ kind }) => !isHeartbeat(kind));
+    let unheard = open.filter((alert) =>
+      channels.some((channel) => channel.enabled && concerns(channel, alert)),
+    );
+    for (const channel of channels) {
+      const receiptOf = await readReceipts(store, { channel, open: unheard, now }, tx);
+      unheard = unheard.filter((alert) => isWorse(alert.severity, receiptOf(alert).received));
+    }
+    return unheard;
+  });
+}

@@ -1,0 +1,15 @@
+import type { PartialRestoreFiles } from "./files.ts";
+import { type PlanItem, parsePlanItem } from "./plan-item.ts";
+import { loadResults } from "./results.ts";
+
+export type WrittenItem = Pick<PlanItem, "id" | "kind">;
+
+/** The keys and records that a partial restore has given the snapshot's value, or has found with it when it wrote. */
+export async function* writtenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {
+  const results = await loadResults(files, id);
+  for await (const { text } of files.lines(id, "items")) {
+    const item = parsePlanItem(text);
+    const result = results.of.get(item.n)?.result;
+    if (item.want !== null && (result === "applied" || result === "matched")) yield item;
+  }
+}
