@@ -138,7 +138,7 @@ describe("a manual drill", () => {
     snapkeep = await startRuntime({ ...options(), dataFolder });
     const row = await snapkeep.execute("drills.get", { id });
     expect(row).toMatchObject({
-      state: "failed",
+      state: "cancelled",
       outcomeText: "Snapkeep stopped during the drill. No cluster was touched.",
     });
     expect((await snapkeep.execute("snapshots.get", { id: snapshotId })).drill).toBeNull();
@@ -239,7 +239,7 @@ it("killed in the middle, the next start ends the Consul that was left and settl
     expect(tracesIn(folder)).toEqual(noTraces);
     const row = await snapkeep.execute("drills.get", { id });
     expect(row).toMatchObject({
-      state: "failed",
+      state: "cancelled",
       outcomeText: "Snapkeep stopped during the drill. No cluster was touched.",
     });
     expect(await auditOf(snapkeep, row)).toEqual([

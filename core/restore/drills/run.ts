@@ -48,7 +48,8 @@ type Outcome = {
   | { isProof: false; state: Exclude<DrillState, "running"> }
 );
 
-const stoppedText = "Snapkeep stopped during the drill. No cluster was touched.";
+/** A drill that a restart has interrupted is cancelled: it says nothing about its snapshot, and raises no alert. */
+export const stoppedText = "Snapkeep stopped during the drill. No cluster was touched.";
 
 /** Always ends the row, because a `running` one would block all other drills. */
 export async function runDrill(
@@ -98,8 +99,7 @@ async function attempt(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promis
     if (!signal.aborted) return ended("failed", wordsOf(error));
     const reason: unknown = signal.reason;
     const isCancelled = isAppError(reason) && reason.code === "cancelled";
-    if (!isCancelled) return ended("failed", stoppedText);
-    return ended("cancelled", `${reason.userMessage} No cluster was touched.`);
+    return ended("cancelled", isCancelled ? `${reason.userMessage} No cluster was touched.` : stoppedText);
   }
 }
 
@@ -170,7 +170,7 @@ export async function endInterrupted(
   const left = await deps.store.running();
   for (const row of left) {
     const outcome: Outcome = {
-      state: "failed",
+      state: "cancelled",
       text: stoppedText,
       result: null,
       consulVersion: row.consulVersion,

@@ -23,7 +23,7 @@ import type {
   saveDrillScheduleInput,
 } from "./contract.ts";
 import { toDrillRow } from "./rows.ts";
-import { type DrillDeps, type DrillProgress, endInterrupted, runDrill } from "./run.ts";
+import { type DrillDeps, type DrillProgress, endInterrupted, runDrill, stoppedText } from "./run.ts";
 import { scheduleOf, toScheduleRecord } from "./schedule-record.ts";
 import { type DrillRecord, type ScheduleRecord, slotName } from "./store.ts";
 
@@ -149,7 +149,8 @@ export function createDrillService(deps: DrillDeps) {
       if (job === null) throw conflict("This drill has already finished.");
       job.abort(cancelledBy(byName));
       await job.done;
-      if ((await row(id)).state !== "cancelled")
+      const { state, outcomeText } = await row(id);
+      if (state !== "cancelled" || outcomeText?.startsWith(stoppedText))
         throw conflict("The drill finished before it could be cancelled.");
     },
 
