@@ -119,7 +119,12 @@ it("PagerDuty opens and closes one incident per alert, and a test closes itself"
 
 it("ntfy gets the topic in its JSON, and the token", async () => {
   const [body] = await bodyOf("ntfy");
-  expect(body).toMatchObject({ topic: "backups", title: alert.title, priority: 5, click: message.link });
+  expect(body).toMatchObject({
+    topic: "backups",
+    title: `Critical: ${alert.title}`,
+    priority: 5,
+    click: message.link,
+  });
   expect(got[0]).toMatchObject({ path: "/", headers: { authorization: "Bearer tk_1" } });
 });
 
@@ -177,7 +182,7 @@ describe("e-mail", () => {
 
   it("arrives as plain text with the alert as its subject", async () => {
     await send(config(), { ...message, alarms: [{ ...alert, title: "dc1 has no good snapshot." }] }, open);
-    expect(mails[0]).toMatch(/^Subject: dc1 has no good snapshot\.\r$/m);
+    expect(mails[0]).toMatch(/^Subject: Critical: dc1 has no good snapshot\.\r$/m);
     expect(mails[0]).toContain("The objective is 1 h.");
   });
 

@@ -54,6 +54,8 @@ const kinds = {
   snapshot: "",
   restore: "",
 } as const;
+/** An alert can become critical with the same title, and would look like a duplicate. */
+const criticalKinds = { ...kinds, raised: "Critical: ", repeated: "Critical (reminder): " } as const;
 const lineCharsMax = 1_000;
 
 /** "dc1 in prod has no leader and 29 more" */
@@ -65,9 +67,12 @@ export function titleOf(alerts: readonly Pick<AlertText, "title">[]): string {
     : `${first.title.replace(/\.$/, "")} and ${alerts.length - 1} more`;
 }
 
-/** The first line of a message: the title of its only alert, or the number of alerts. */
-export const headline = ({ kind, alarms: alerts }: Message): string =>
-  alerts.length === 0 ? "Snapkeep" : cut(`${kinds[kind]}${titleOf(alerts.toSorted(worstFirst))}`);
+/** The first line of a message in chat and mail: the title of its worst alert, and the number of the others. */
+export function headline({ kind, alarms: alerts }: Message): string {
+  if (alerts.length === 0) return "Snapkeep";
+  const isCritical = alerts.some(({ severity }) => severity === "critical");
+  return cut(`${(isCritical ? criticalKinds : kinds)[kind]}${titleOf(alerts.toSorted(worstFirst))}`);
+}
 
 /**
  * The text below the headline: the details of a single alert, or one line per alert with critical ones first. If they

@@ -78,7 +78,7 @@ it("ntfy shows an alert without details, and not its own word for an empty messa
     { ...message, alarms: alerts },
     createTargetPolicy(true),
   );
-  expect(JSON.parse(taken[0] ?? "").message).toBe(alerts[0]?.title);
+  expect(JSON.parse(taken[0] ?? "").message).toBe(`Critical: ${alerts[0]?.title}`);
 });
 
 it("PagerDuty gets the rest of a large outage with the next try, and nothing twice", async () => {

@@ -1,0 +1,21 @@
+import { expect, it } from "vitest";
+import { headline, type Message } from "./message.ts";
+import type { Severity } from "./names.ts";
+
+it.each<[Message["kind"], Severity[], string]>([
+  ["raised", ["warning"], "A warning alert."],
+  ["raised", ["critical"], "Critical: A critical alert."],
+  ["raised", ["warning", "critical"], "Critical: A critical alert and 1 more"],
+  ["repeated", ["warning"], "Reminder: A warning alert."],
+  ["repeated", ["critical"], "Critical (reminder): A critical alert."],
+  ["resolved", ["critical"], "Resolved: A critical alert."],
+])("the headline of %s alerts with the severities %j is %j", (kind, severities, words) => {
+  const alerts = severities.map((severity) => ({
+    key: "",
+    severity,
+    title: `A ${severity} alert.`,
+    detail: "",
+    since: "",
+  }));
+  expect(headline({ id: "", kind, alarms: alerts, link: "" })).toBe(words);
+});
