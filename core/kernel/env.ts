@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { z } from "zod";
 import { AppError } from "./errors.ts";
+import { takeProxyVariables } from "./proxy-variables.ts";
 import { ignoredInRehearsal, rehearsalName } from "./rehearsal.ts";
 import { readSecretFile } from "./secret-file.ts";
 import { isOddPath, settingText } from "./setting-text.ts";
@@ -322,7 +323,7 @@ const hasRehearsal = (source: Source): boolean =>
  * @param isRehearsal by default, whether the data folder is that of a rehearsal
  * @throws AppError `invalid_input` with one sentence per invalid variable.
  */
-export function readEnv(given: Source = process.env, isRehearsal = hasRehearsal(given)): Env {
+export function readEnv(given: Source = takeProxyVariables(), isRehearsal = hasRehearsal(given)): Env {
   const source = isRehearsal
     ? Object.fromEntries(Object.entries(given).filter(([name]) => !ignoredInRehearsal.test(name)))
     : given;

@@ -36,7 +36,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const isRehearsal = values.rehearsal === true;
   if (isRehearsal && values.restore !== true) throw new UsageError("--rehearsal only works with --restore.");
   // The flag decides, and not what an earlier attempt has left in the data folder.
-  const env = readEnvOf(values.restore === true ? () => readEnv(process.env, isRehearsal) : readCommandEnv);
+  const env = readEnvOf(values.restore === true ? () => readEnv(undefined, isRehearsal) : readCommandEnv);
   const onBytes = (bytes: number) => io.progress.add(file, bytes, null);
   const withArchives = values["without-archives"] !== true;
   const options = { env, file, withArchives, onBytes };

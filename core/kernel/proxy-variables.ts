@@ -1,0 +1,17 @@
+const proxyVariable = /^(?:https?|all|no)_proxy$/i;
+
+/** On `globalThis`, because a process can load several bundles with this file. */
+const takenKey = Symbol.for("snapkeep.proxyVariables");
+
+/**
+ * Takes the proxy variables out of the process environment, so that only `proxies.ts` decides about proxies. Libraries
+ * would read them by rules of their own: Azure's ignores SNAPKEEP_USE_PROXY, and fails on an address without a scheme.
+ * @returns the environment as it was with them.
+ */
+export function takeProxyVariables(): Record<string, string | undefined> {
+  const variables = { ...Reflect.get(globalThis, takenKey), ...process.env };
+  const taken = Object.entries(variables).filter(([name]) => proxyVariable.test(name));
+  Reflect.set(globalThis, takenKey, Object.fromEntries(taken));
+  for (const [name] of taken) delete process.env[name];
+  return variables;
+}
