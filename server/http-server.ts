@@ -12,7 +12,7 @@ import { answerConsulClient, isForConsul } from "./consul-api.ts";
 import { answerHealth } from "./health.ts";
 import { countAnswer, metricsPath, sendMetrics } from "./metrics.ts";
 import { assertSameOrigin } from "./origin.ts";
-import { sendProblem } from "./problem.ts";
+import { isAction, sendProblem } from "./problem.ts";
 import { createRateLimit } from "./rate-limit.ts";
 import { hostHeader, type Identified, identify } from "./request-context.ts";
 import { canonicalTarget } from "./request-target.ts";
@@ -24,6 +24,9 @@ import { answerUnreadable } from "./unreadable-request.ts";
 
 /** The timeout for small request bodies, which all except streams are. */
 const bodyMsMax = 60_000;
+
+/** Next's own limit for a server action. Its refusal looks like an action that has failed on the way. */
+const actionBytesMax = 1024 * 1024;
 
 /**
  * Longer than the idle timeout of proxies in front. Otherwise, they could send a request into a closing connection and
@@ -70,12 +73,13 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     if (ownOrigin !== null) req.headers[hostHeader] = new URL(ownOrigin).host;
     if (req.method === "GET" && req.url?.split("?")[0] === metricsPath)
       return sendMetrics(runtime, req, res, context);
+    if (isAction(req) && Number(req.headers["content-length"]) > actionBytesMax) throw actionTooLarge();
     if (isStream(req)) return handleStream(runtime, req, res, context);
     endSlowBody(req, res, options.bodyMs ?? bodyMsMax);
     compress(req as never, res as never, () => undefined);
     if (!options.dev) carryStyleAttributes(res);
     // nginx would otherwise hold back the progress that some server actions send.
-    if (req.headers["next-action"] !== undefined) res.setHeader("X-Accel-Buffering", "no");
+    if (isAction(req)) res.setHeader("X-Accel-Buffering", "no");
     await pages(req, res);
   }
 
@@ -103,6 +107,9 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     });
   };
 }
+
+const actionTooLarge = () =>
+  new AppError({ code: "too_large", userMessage: "The request is larger than 1 MB. Enter or select less." });
 
 const noSuchPath = () => new AppError({ code: "not_found", userMessage: "Not found." });
 

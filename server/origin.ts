@@ -19,11 +19,10 @@ export function assertSameOrigin(req: IncomingMessage, ownOrigin: string | null)
   if (origin !== undefined && URL.canParse(origin)) {
     if (ownOrigin === null ? new URL(origin).host === host : new URL(origin).origin === ownOrigin) return;
   }
+  const help = ownOrigin === null ? "Behind a proxy," : `Open Snapkeep at ${ownOrigin}, or`;
   throw new AppError({
     code: "forbidden",
-    userMessage:
-      "This request came from a different origin. " +
-      "Behind a proxy, set SNAPKEEP_BASE_URL to the URL in the browser's address bar.",
+    userMessage: `This request came from a different origin. ${help} set SNAPKEEP_BASE_URL to the URL in the browser's address bar.`,
   });
 }
 

@@ -1,9 +1,12 @@
-import type { ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { toAppError } from "#core/kernel/errors.ts";
 import { toProblem } from "#core/kernel/problem.ts";
 
 /** How long a client can continue to send after its request was refused. */
 export const lingerMs = 5_000;
+
+/** Whether a page calls a server action. */
+export const isAction = ({ headers }: IncomingMessage): boolean => headers["next-action"] !== undefined;
 
 /** Sends an error as application/problem+json. If the headers were already sent, it can only close the connection. */
 export function sendProblem(res: ServerResponse, thrown: unknown, requestId: string): void {
@@ -15,6 +18,8 @@ export function sendProblem(res: ServerResponse, thrown: unknown, requestId: str
   // A refused upload still has data in transit, so the connection can't be used again.
   res.writeHead(status, {
     ...headers,
+    // Next's client hands the body of a refused action to the page only with exactly this type.
+    ...(isAction(res.req) && { "content-type": "text/plain" }),
     "content-length": Buffer.byteLength(body),
     connection: "close",
   });

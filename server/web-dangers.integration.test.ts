@@ -75,6 +75,25 @@ describe("behind a base URL with https", () => {
       expect((await change(origin, more)).text, String(origin)).toContain("came from a different origin");
     expect((await change("https://snapkeep.example")).text).toContain("ticket_invalid");
   });
+
+  it.each([
+    [
+      "comes from another origin",
+      "http://127.0.0.1",
+      "0",
+      /Open Snapkeep at https:\/\/snapkeep\.example, or/,
+    ],
+    ["is too large", "https://snapkeep.example", "1048577", /larger than 1 MB/],
+  ])(
+    "an action that %s is refused in a form that Next hands to the page",
+    async (_, origin, bytes, words) => {
+      await open({ SNAPKEEP_BASE_URL: "https://snapkeep.example" });
+      const headers = { Origin: origin, "Next-Action": "1", "Content-Length": bytes };
+      const answer = await ask("POST", "/sign-in", headers);
+      expect(answer.headers["content-type"]).toBe("text/plain");
+      expect(JSON.parse(answer.text).detail).toMatch(words);
+    },
+  );
 });
 
 it("a browser stops requiring https when that is turned off", async () => {

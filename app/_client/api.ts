@@ -94,6 +94,17 @@ function unreachable(): ApiError {
   });
 }
 
+/** The error with which the server has refused an action. Next throws the body of that response as a message. */
+export function refusalIn({ message }: Error): ApiError | null {
+  try {
+    const { code, detail, requestId, retryable = false } = JSON.parse(message) as Problem;
+    if (code === undefined || detail === undefined || requestId === undefined) return null;
+    return new ApiError({ code, message: detail, requestId, retryable });
+  } catch {
+    return null;
+  }
+}
+
 async function toApiError(response: Response): Promise<ApiError> {
   // A proxy may answer with an HTML page. Then only the status is known.
   const body = (await response.json().catch(() => ({}))) as Problem;

@@ -1,10 +1,14 @@
 import { MutationObserver, onlineManager } from "@tanstack/react-query";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
+import { toProblem } from "#core/kernel/problem.ts";
 import { createQueryClient } from "./query-client.ts";
 import { answerOf } from "./sending.ts";
 
 const mutate = (mutationFn: () => Promise<unknown>) =>
   new MutationObserver(createQueryClient(), { mutationFn }).mutate();
+const refused = (code: ErrorCode) =>
+  new Error(toProblem(new AppError({ code, userMessage: "The reason." }), "q-1").body);
 const goTo = (pathname: string) => vi.stubGlobal("location", { pathname });
 
 beforeEach(() => {
@@ -22,6 +26,11 @@ it.each([
   ["the device is offline", false, new TypeError("Failed to fetch"), /nothing was sent/],
   ["the connection breaks", true, new TypeError("Failed to fetch"), /may have started/],
   ["a proxy gives up", true, new Error("upstream timeout"), /may have started.*upstream timeout/],
+  ["a proxy responds with JSON", true, new Error('{"code":"busy"}'), /may have started/],
+  ["Snapkeep refuses its origin", true, refused("forbidden"), /^The reason\.$/],
+  ["no instance is active", true, refused("stopping"), /^The reason\.$/],
+  ["the active instance dies", true, refused("outcome_unknown"), /may have started.*\(The reason\.\)/],
+  ["the server fails", true, refused("internal"), /may have started.*\(Internal error/],
   ["it leads to another page", true, new Error("NEXT_REDIRECT"), /^NEXT_REDIRECT$/],
 ])("an action ends at once if %s", async (_, onLine, error, words) => {
   vi.stubGlobal("navigator", { onLine });

@@ -1,4 +1,5 @@
 // An action is sent now or fails now. One that waited could run after its user has given up and done something else.
+import { refusalIn } from "./api.ts";
 import { isUpgradeError } from "./upgrade.ts";
 
 /** An action may have reached Snapkeep, but its result didn't come back. */
@@ -25,7 +26,10 @@ export async function answerOf<T>(action: Promise<T>): Promise<T> {
     const isNetwork = error instanceof TypeError;
     if (isNetwork && wasOffline)
       throw new Error("This device is offline, so nothing was sent. Try again when it is online.");
-    const words = isNetwork || !(error instanceof Error) ? "" : ` (${error.message})`;
+    const refusal = error instanceof Error ? refusalIn(error) : null;
+    // With any other code, the server has refused the request before the action began.
+    if (refusal !== null && refusal.code !== "internal" && refusal.code !== "outcome_unknown") throw refusal;
+    const words = isNetwork || !(error instanceof Error) ? "" : ` (${(refusal ?? error).message})`;
     throw new AnswerLost(`The action may have started. Check that before you try again.${words}`);
   } finally {
     unanswered.delete(action);

@@ -133,7 +133,7 @@ it.each<[string, (proxy: string) => Variables, RegExp]>([
 ])("a message has certainly not arrived if %s", async (_, change, words) => {
   const proxy = await openProxy(await respondWith("ok"));
   const sent = notify("https://snapkeeptest.test", { ...proxy.env, ...change(proxy.address) });
-  await expect(sent).rejects.toMatchObject({ code: "internal", userMessage: expect.stringMatching(words) });
+  await expect(sent).rejects.toMatchObject({ code: "conflict", userMessage: expect.stringMatching(words) });
 });
 
 it("a bucket uses the proxy, but the request for the host's role doesn't", async () => {

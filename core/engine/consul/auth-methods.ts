@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
+import { parseAs } from "./facts.ts";
 import { readList } from "./lists.ts";
 import { redactAnswer } from "./redact-answer.ts";
 
@@ -31,7 +32,7 @@ export async function listAuthMethods(client: ConsulClient, where: Where): Promi
 /** Reads an auth method with its Config, which the list leaves out. */
 export async function readAuthMethod(client: ConsulClient, where: Where, name: string): Promise<AuthMethod> {
   const path = `/v1/acl/auth-method/${encodeURIComponent(name)}?${inDatacenter(where)}`;
-  return authMethod.parse(await client.getJson(path, { token: where.token }));
+  return parseAs(authMethod, await client.getJson(path, { token: where.token }), path);
 }
 
 /** Creates an auth method, or replaces the one with its name. Consul's response has no secrets of its Config. */

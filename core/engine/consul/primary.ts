@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
+import { parseAs } from "./facts.ts";
 
 /**
  * The datacenter that owns the ACLs and config entries of another one, and replicates them there whenever they differ.
@@ -45,8 +46,8 @@ export async function readPrimary(client: ConsulClient, datacenter: string): Pro
 
 export async function readWriteTarget(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
   try {
-    const json = await client.getJson(`/v1/acl/replication?dc=${encodeURIComponent(datacenter)}`);
-    const found = replicationSchema.parse(json);
+    const path = `/v1/acl/replication?dc=${encodeURIComponent(datacenter)}`;
+    const found = parseAs(replicationSchema, await client.getJson(path), path);
     const { Enabled, SourceDatacenter: source, ReplicationType, LastSuccess, LastError } = found;
     return {
       datacenter: Enabled && source !== "" ? source : datacenter,
@@ -62,7 +63,8 @@ export async function readWriteTarget(client: ConsulClient, datacenter: string):
 
 /** Consul ignores `?dc=` when it writes a config entry, and uses the primary datacenter of the agent's own servers. */
 async function readTargetWithoutAcls(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
-  const { Config, DebugConfig } = selfSchema.parse(await client.getJson("/v1/agent/self"));
+  const path = "/v1/agent/self";
+  const { Config, DebugConfig } = parseAs(selfSchema, await client.getJson(path), path);
   return {
     datacenter: DebugConfig?.PrimaryDatacenter || Config.Datacenter,
     acls: "none",

@@ -204,7 +204,10 @@ it("a channel can be tested before it is saved, and the test stores nothing", as
   await snapkeep.execute("alerts.tryChannel", { config: { kind: "heartbeat", url } });
   expect(received).toEqual(["alarm.test test", "ping"]);
   status = 403;
-  await expect(snapkeep.execute("alerts.tryChannel", { config })).rejects.toThrow(/responded with 403/);
+  await expect(snapkeep.execute("alerts.tryChannel", { config })).rejects.toMatchObject({
+    code: "conflict",
+    userMessage: expect.stringContaining("responded with 403"),
+  });
   expect((await snapkeep.execute("alerts.channels", {})).channels).toEqual([]);
   expect((await snapkeep.execute("alerts.deliveries", {})).rows).toEqual([]);
 });

@@ -105,7 +105,7 @@ function failed({ host, password }: EmailConfig, cause: unknown): AppError {
   const isOver = responseCode !== undefined || isNeverConnected(fault) || settled.has(code ?? "");
   const userMessage = `${host} did not accept the email${why === null ? "" : `: ${why}`}.`;
   return foreignFailure(
-    { code: isOver ? "internal" : "outcome_unknown", userMessage },
+    { code: isOver ? "conflict" : "outcome_unknown", userMessage },
     { said: why === null ? message : "", secrets: [password], cause },
   );
 }
@@ -119,7 +119,7 @@ async function addressOf(host: string, targets: TargetPolicy): Promise<string> {
   const refusal = literal === null ? null : targets.refusal(literal);
   if (refusal !== null)
     throw new AppError({
-      code: "internal",
+      code: "conflict",
       userMessage: `Connections to ${host} are not allowed: ${refusal}.`,
     });
   if (literal !== null) return literal;
@@ -132,7 +132,7 @@ async function addressOf(host: string, targets: TargetPolicy): Promise<string> {
         : error === null
           ? "the hostname has no IP address"
           : faultWords(error);
-      reject(new AppError({ code: "internal", userMessage: `Can't connect to ${host}: ${sentence(why)}` }));
+      reject(new AppError({ code: "conflict", userMessage: `Can't connect to ${host}: ${sentence(why)}` }));
     });
   });
 }

@@ -31,9 +31,8 @@ type Outgoing = {
 
 /**
  * Sends a request to another server. Doesn't follow redirects, because they could lead to a forbidden address.
- * @throws AppError for a refused target, an error or a response other than 2xx, with the server's own words;
- * `outcome_unknown`
- * if the server may have received everything.
+ * @throws AppError `conflict` for a refused target, an error or a response other than 2xx, with the server's own words;
+ * `outcome_unknown` if the server may have received everything.
  */
 export async function sendHttp(
   url: string,
@@ -62,11 +61,11 @@ export async function sendHttp(
     const isGood = answer.statusCode >= 200 && answer.statusCode <= 299;
     if (isGood && !isRefusal(said)) return;
     const userMessage = `Can't send to ${host}: it responded with ${answer.statusCode}.`;
-    throw foreignFailure({ code: "internal", userMessage }, { said, secrets: hidden });
+    throw foreignFailure({ code: "conflict", userMessage }, { said, secrets: hidden });
   } catch (error) {
     if (isAppError(error)) throw error;
     const why = connectionFault(error);
-    const code = isNeverConnected(error) || isTls(error) ? "internal" : "outcome_unknown";
+    const code = isNeverConnected(error) || isTls(error) ? "conflict" : "outcome_unknown";
     const userMessage = `Can't send to ${host}${why === null ? "" : `: ${why}`}.${proxyHelp(targets.proxies, url, error)}`;
     const said = why === null ? faultWords(error) : "";
     throw foreignFailure({ code, userMessage }, { said, secrets: hidden, cause: error });
@@ -100,7 +99,7 @@ async function beginningOf(body: AsyncIterable<Buffer>): Promise<string> {
 }
 
 const failed = (host: string, why: string): AppError =>
-  new AppError({ code: "internal", userMessage: `Can't send to ${host}: ${why}.` });
+  new AppError({ code: "conflict", userMessage: `Can't send to ${host}: ${why}.` });
 
 /** Nothing is sent before the certificate is checked. */
 const isTls = (cause: unknown): boolean => readTlsFault(innermostFault(cause)) !== null;

@@ -62,9 +62,10 @@ async function readAnswer(request: XMLHttpRequest): Promise<TransferResult> {
   const id = text("id");
   if (request.status === 201 && id !== null) return { kind: "stored", id };
   const said = text("detail") ?? text("message") ?? text("title");
+  const reason = said === null || text("code") === "outcome_unknown" ? said : withNothingStored(said);
   return {
     kind: "refused",
-    message: said === null ? proxyWords(request.status) : withNothingStored(said),
+    message: reason ?? proxyWords(request.status),
     requestId: text("requestId") ?? request.getResponseHeader("x-request-id"),
   };
 }

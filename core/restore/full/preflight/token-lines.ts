@@ -1,6 +1,12 @@
 import { z } from "zod";
 import { tokenRulesGone } from "#core/engine/archive/loadable/index.ts";
-import { type ConsulClient, consulSays, type Primary, readRights } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  consulSays,
+  type Primary,
+  parseAs,
+  readRights,
+} from "#core/engine/consul/index.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -33,7 +39,7 @@ export async function readTokenInUse(
   const nobody = { accessorId: null, secretId: null, isLocal: false };
   try {
     const path = `/v1/acl/token/self?dc=${encodeURIComponent(datacenter)}`;
-    const self = selfSchema.parse(await client.getJson(path, { token }));
+    const self = parseAs(selfSchema, await client.getJson(path, { token }), path);
     const rights = await readRights(client, { datacenter, token }, [
       { Resource: "acl", Access: "write" },
     ]).catch(() => null);

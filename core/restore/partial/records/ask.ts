@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
+import { parseAs } from "#core/engine/consul/index.ts";
 import type { Reading } from "../read-keys.ts";
 import type { PlainFields, Said } from "./kind.ts";
 
@@ -20,12 +21,14 @@ export async function getList(
   path: string,
   isWanted: (record: PlainFields) => boolean = () => true,
 ): Promise<PlainFields[]> {
-  const wanted = await get(reading, path, (item) => (isWanted(plain.parse(item)) ? item : undefined));
-  return z.array(plain).nullable().parse(wanted) ?? [];
+  const wanted = await get(reading, path, (item) =>
+    isWanted(parseAs(plain, item, path)) ? item : undefined,
+  );
+  return parseAs(z.array(plain).nullable(), wanted, path) ?? [];
 }
 
 export async function getOne(reading: Reading, path: string): Promise<PlainFields> {
-  return plain.parse(await get(reading, path));
+  return parseAs(plain, await get(reading, path), path);
 }
 
 export function send(
