@@ -81,3 +81,24 @@ it.each([
   const gone = items.filter(({ names }) => !names.some((name) => present.includes(name)));
   expect(gone.map(({ names }) => names.at(-1))).toEqual(missing);
 });
+
+const services = (names: string[]) => names.map((Name) => ({ Name }));
+const route = (...names: string[]) => ({ Kind: "tcp-route", Name: "pg", Services: services(names) });
+const gateway = (Protocol: string, Port: number, ...names: string[]) => ({
+  Kind: "ingress-gateway",
+  Name: "in",
+  Listeners: [{ Protocol, Port, Services: services(names) }],
+});
+
+it.each([
+  [0, "a TCP route leads to another service", route("a"), route("b")],
+  [1, "a TCP route is emptied", route("a"), route()],
+  [0, "a TCP listener leads to another service", gateway("tcp", 1, "a"), gateway("tcp", 1, "b")],
+  [0, "an HTTP listener takes over its port", gateway("tcp", 1, "a"), gateway("http", 1, "b")],
+  [1, "a TCP listener is removed", gateway("tcp", 1, "a"), gateway("tcp", 2, "b")],
+  [1, "an HTTP listener has another service", gateway("http", 1, "a"), gateway("http", 1, "b")],
+])("misses %i services if %s", (count, _name, before, now) => {
+  const present = presentNames("config-entry", now);
+  const items = itemsOf({ Kind: before.Kind, Entry: before });
+  expect(items.filter(({ names }) => !names.some((name) => present.includes(name)))).toHaveLength(count);
+});

@@ -2,6 +2,7 @@ import { createNameSet, isLasting, type NameSet, recordsOf } from "#core/engine/
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
 import {
   entryItemKind,
+  entryItemName,
   entryItemNames,
   fieldsOf,
   isFields,
@@ -21,9 +22,32 @@ type NamedRecord = IndexedRecord & { names: string[] };
 /** An index leaves out very large fields. Such an entry has this name, too, and may still have all its items. */
 const uncounted = (entry: RecordFields): string => `${recordName("config-entry", entry)} with unknown items`;
 
+/**
+ * The routes and listeners of an entry that lead to a service. Consul allows only one service in a TCP route or a TCP
+ * listener. So `pg-1` isn't lost when port 5432 is pointed at `pg-2`, but it is when the listener is removed.
+ */
+function routesOf(fields: RecordFields): { name: string; isTcp: boolean; items: string[] }[] {
+  const entry = fieldsOf(fields, "Entry") ?? fields;
+  const isRoute = fields.Kind === "tcp-route";
+  return (isRoute ? [entry] : listIn(entry, "Listeners").filter(isFields))
+    .map((route) => ({
+      name: `${recordName("config-entry", fields)} with a service${isRoute ? "" : ` on port ${route.Port}`}`,
+      isTcp: isRoute || route.Protocol === "tcp",
+      items: listIn(route, "Services")
+        .filter(isFields)
+        .map((service) => entryItemName(fields, service)),
+    }))
+    .filter(({ items }) => items.length > 0);
+}
+
 /** The sources of intentions in a config entry, and the services of a gateway or an export. */
-export const itemsOf = (entry: RecordFields): { kind: "intention" | "config-entry"; names: string[] }[] =>
-  entryItemNames(entry).map((name) => ({ kind: entryItemKind(entry), names: [uncounted(entry), name] }));
+export function itemsOf(entry: RecordFields): { kind: "intention" | "config-entry"; names: string[] }[] {
+  const tcpRoutes = routesOf(entry).filter(({ isTcp }) => isTcp);
+  return entryItemNames(entry).map((item) => {
+    const routes = tcpRoutes.filter(({ items }) => items.includes(item)).map(({ name }) => name);
+    return { kind: entryItemKind(entry), names: [uncounted(entry), ...routes, item] };
+  });
+}
 
 /** All names that exist because a record does. */
 export function presentNames(kind: RecordKind, fields: RecordFields): string[] {
@@ -34,7 +58,8 @@ export function presentNames(kind: RecordKind, fields: RecordFields): string[] {
   const isCut = ["Sources", "Services", "Listeners"].some(
     (name) => fieldsOf(fieldsOf(fields, "Entry"), name)?.cut === true,
   );
-  return [...names, ...entryItemNames(fields), ...(isCut ? [uncounted(fields)] : [])];
+  const routes = routesOf(fields).map(({ name }) => name);
+  return [...names, ...entryItemNames(fields), ...routes, ...(isCut ? [uncounted(fields)] : [])];
 }
 
 /** A binding rule links to a role or policy by its name. */
