@@ -31,7 +31,7 @@ async function fixtureWith(others: Record<string, SnapshotChange>) {
     // The database promises no order, but usually returns the oldest first.
     retention: { ...retention, judge: async (...given) => (await retention.judge(...given)).reverse() },
     waitingForFirstCopy: fixture.copies.waitingForFirst,
-    searchLosses: async () => void (await hooks.search()),
+    searchLosses: async () => (await hooks.search()) !== false,
     restoringDatacenters: async () => new Set(restoring),
     unpin: (id) => snapshots.setPinned(id, false, null, db.prisma),
     async remove(id) {
@@ -148,6 +148,7 @@ describe("a snapshot that no rule keeps", () => {
     ["its datacenter is being restored", restore],
     ["many records were removed after it", emptyAfter(daysAgo(2))],
     ["the database may be outdated", outdate],
+    ["the search for losses waits for a download", (r) => Object.assign(r.hooks, { search: () => false })],
     [
       "the database may be outdated, and the clock is behind",
       inTurn(

@@ -31,8 +31,8 @@ export type SweepDeps = HoldDeps & {
   endHolds?: () => Promise<void>;
   /** Datacenters with a running restore, by `keyOf`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
-  /** Searches the new snapshots of a datacenter for losses. */
-  searchLosses: (dc: Held) => Promise<void>;
+  /** Searches the new snapshots of a datacenter for losses. @returns false if that isn't possible yet */
+  searchLosses: (dc: Held) => Promise<boolean>;
   log: Logger;
 };
 
@@ -127,7 +127,7 @@ export function createSweep(deps: SweepDeps) {
         reasons.length === 0 && !left.has(row.id) ? [row] : [],
       );
       // The snapshot that has displaced one of these may lack its records.
-      if (unwanted.length > 0) await deps.searchLosses(held);
+      if (unwanted.length > 0 && !(await deps.searchLosses(held))) return freedBytes;
       const attempt = await snapshots.newestAttempt(held);
       const holds = await holdsOf(held, unwanted, attempt, deps);
       const going = unwanted.filter(

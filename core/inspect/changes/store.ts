@@ -57,6 +57,9 @@ export function createChangeStore({ prisma, dialect }: Database) {
 
   return {
     find: (id: string) => prisma.snapshotChange.findFirst({ where: { id, ...compared } }),
+    /** The earlier snapshot that this one couldn't be compared with, or null. */
+    uncomparedWith: async (id: string): Promise<string | null> =>
+      (await prisma.snapshotChange.findFirst({ where: { id, beforeAt: null } }))?.beforeId ?? null,
     put: (row: Prisma.SnapshotChangeUncheckedCreateInput, tx: Tx) =>
       tx.snapshotChange.upsert({ where: { id: row.id }, create: row, update: row }),
     /** Whether this is the latest good snapshot that Snapkeep took there. */

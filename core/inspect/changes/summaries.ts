@@ -37,7 +37,7 @@ export type SummariesDeps = {
   snapshots: Pick<SnapshotService, "get" | "setRecordChanges">;
   clusters: Pick<ClusterService, "get" | "list">;
   /** Searches the new snapshots of a datacenter for losses. */
-  searchLosses: (dc: Datacenter) => Promise<void>;
+  searchLosses: (dc: Datacenter) => Promise<unknown>;
   /** Called for every new snapshot by Snapkeep after it was compared. */
   onNew: (id: string) => Promise<void>;
   /** How much can be read per day to create missing indexes. */
@@ -66,7 +66,7 @@ export function createSummaries(deps: SummariesDeps) {
     const found = await contents.openWhole(id, null);
     if (found !== null) return found;
     const snapshot = await snapshots.get(id);
-    // To fetch a whole archive for this would be too much.
+    // Only the search for losses is worth the download of a whole archive.
     if (isRemoteOnly(snapshot)) return null;
     if (isTakenByRestore(snapshot)) {
       // Its index was postponed before a restart. The live check needs it, so the daily limit doesn't apply.
@@ -94,14 +94,15 @@ export function createSummaries(deps: SummariesDeps) {
     const counts = await countRecords(after, cluster?.watchedFolders);
     const isTaken = mode !== "file" && state === "verified";
     const isLatest = isTaken && (await store.isLatestTaken(snapshot, new Date(clock.nowMs())));
-    const isNew = isLatest && (await store.find(snapshot.id)) === null;
+    const isNew = isTaken && (await store.find(snapshot.id)) === null;
     if (!isCompared && !isNew) return false;
     const row = {
       ...snapshot,
       countsJson: JSON.stringify(counts),
       archiveBytes,
       isTaken,
-      beforeId: earlier?.id ?? null,
+      // A period that wasn't checked stays so when its earlier snapshot is gone.
+      beforeId: earlier?.id ?? (await store.uncomparedWith(snapshot.id)),
       beforeAt: isCompared ? (earlier?.takenAt ?? null) : null,
       kindsJson: toKindsJson(kinds),
       mostlyInJson: JSON.stringify(mostlyIn),
@@ -114,7 +115,7 @@ export function createSummaries(deps: SummariesDeps) {
       await snapshots.setRecordChanges(snapshot.id, totals, tx);
       await store.compareNextAgain(snapshot, tx);
     });
-    if (isNew && isCompared) await deps.onNew(snapshot.id);
+    if (isNew && isLatest && isCompared) await deps.onNew(snapshot.id);
     return isCompared;
   }
 
@@ -199,6 +200,11 @@ export function createSummaries(deps: SummariesDeps) {
   return {
     /** Something about snapshots was written. */
     onChange(): void {
+      isNews = true;
+    },
+    /** An index that was missing may be there now. */
+    retryUnreadable(): void {
+      unreadable.clear();
       isNews = true;
     },
     work,

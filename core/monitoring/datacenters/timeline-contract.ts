@@ -22,7 +22,10 @@ export type TimelineInput = z.input<typeof timelineInput>;
 export const timelineRow = z.object({
   /** Unique within the timeline. */
   id: z.string(),
-  /** `folded`: routine snapshots. `loss`: what is missing now. `removed`, `added`, `changed`: between two snapshots. */
+  /**
+   * `folded`: routine snapshots. `loss`: what is missing now. `removed`, `added`, `changed`: between two snapshots.
+   * `unchecked`: two snapshots that weren't compared.
+   */
   kind: z.enum([
     "snapshot",
     "folded",
@@ -35,6 +38,7 @@ export const timelineRow = z.object({
     "drill",
     "restore",
     "partialRestore",
+    "unchecked",
   ]),
   at: z.string(),
   /** False: it happened at an unknown time before `at`, or the row stands for several times. */

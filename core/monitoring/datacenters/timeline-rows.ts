@@ -140,6 +140,18 @@ export function changeRow(
   });
 }
 
+/** The period before a snapshot that couldn't be compared with the previous one. */
+export const uncheckedRow = ({ id, takenAt }: { id: string; takenAt: Date }): TimelineRow =>
+  row({
+    id: `unchecked:${id}`,
+    kind: "unchecked",
+    at: takenAt,
+    hasTime: false,
+    tone: "warning",
+    title: say("This period wasn't checked for deletions"),
+    detail: "The earlier snapshot wasn't available. To see what is missing, compare it with now.",
+  });
+
 export function alertRow(one: AlertEntry, nowMs: number): TimelineRow {
   const open = { notice: "neutral", warning: "warning", critical: "bad" } as const;
   return row({

@@ -24,6 +24,7 @@ import {
   partialRestoreRow,
   restoreRow,
   snapshotRow,
+  uncheckedRow,
 } from "./timeline-rows.ts";
 
 /** How many snapshots one request reads: six weeks of hourly ones. */
@@ -104,6 +105,9 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
       period: { from, until: wanted.until },
       snapshots: snapshots.filter(({ takenAt }) => takenAt >= from),
       changes: records.filter(({ takenAt }) => takenAt >= from).map((one) => toChange(one, kept)),
+      uncompared: [...(next === null ? [] : [next]), ...records].filter(
+        ({ beforeId, beforeAt }) => beforeId !== null && beforeAt === null,
+      ),
       next: next === null ? [] : [toChange(next, noSnapshots)],
     };
   }
@@ -126,7 +130,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     now: { latestId?: string | undefined; losses: Loss[]; zone: Zone },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
-    const { period, snapshots, changes, next } = await scan(dc, wanted);
+    const { period, snapshots, changes, next, uncompared } = await scan(dc, wanted);
     const keys = new Map(
       changes.map((one) => [one.snapshotId, one.kinds.find(({ kind }) => kind === "kv")?.after ?? 0]),
     );
@@ -141,6 +145,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     const shown = new Set([
       now.latestId,
       ...now.losses.flatMap((one) => [one.snapshot.snapshotId, one.missingIn?.snapshotId]),
+      ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
     ]);
     const unusual = [...next, ...changes].flatMap((change) => {
       const rows = rowsOfChange(change, routine, now.losses);
@@ -149,7 +154,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     });
     const isIn = ({ at: time }: TimelineRow) =>
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
-    const others = [...now.losses.map(lossRow), ...unusual].filter(isIn);
+    const others = [...now.losses.map(lossRow), ...unusual, ...uncompared.map(uncheckedRow)].filter(isIn);
     const rows = [...own, ...others, ...(await eventRows(dc, period, limit + 1))].sort(newestFirst);
     // Changes that weren't compared yet can't be called routine.
     const isCompared = (one: SnapshotEntry) => one.state === "failed" || keys.has(one.id);

@@ -19,6 +19,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     ...deps,
     store: stores.lossRows,
     summarize: (): Promise<void> => summarizer.work(),
+    onDownloadEnd: (): void => summarizer.retryUnreadable(),
     datacenters: health.lastKnown,
     restoredIn: stores.restores.lastReplacing,
     restoredFrom: deps.ownWrites.restoredFrom,

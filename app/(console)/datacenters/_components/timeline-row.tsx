@@ -8,6 +8,7 @@ import {
   IconFlask,
   IconMinus,
   IconPlus,
+  IconQuestionMark,
   IconRestore,
   IconTilde,
   IconX,
@@ -48,6 +49,7 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
   drill: IconFlask,
   restore: IconRestore,
   partialRestore: IconArrowBackUp,
+  unchecked: IconQuestionMark,
 };
 
 export function Row({ row, view }: Props) {

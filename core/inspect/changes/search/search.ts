@@ -5,26 +5,29 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type Lists, openIndex } from "../losses/inventory.ts";
 import { isLater } from "../losses/loss.ts";
 import type { Taken } from "../losses/store.ts";
+import { createBaseDownloads, type DownloadDeps } from "./base-downloads.ts";
 import { examine } from "./examine.ts";
 import type { OpenSnapshot } from "./observation.ts";
 import { createObserver, type ObserverDeps } from "./observer.ts";
 import { learnFromRestores } from "./restored.ts";
 
 export type Search = ReturnType<typeof createSearch>;
-export type SearchDeps = ObserverDeps & {
-  clusters: Pick<ClusterService, "exists">;
-  /** The IDs of the snapshots that were restored between two times, in full or in part. */
-  restoredFrom: (dc: Datacenter, since: Date, until: Date) => Promise<readonly string[]>;
-  /** Writes the summaries of new snapshots, which say what is usual and routine. */
-  summarize: () => Promise<void>;
-  log: Logger;
-};
+export type SearchDeps = ObserverDeps &
+  DownloadDeps & {
+    clusters: Pick<ClusterService, "exists">;
+    /** The IDs of the snapshots that were restored between two times, in full or in part. */
+    restoredFrom: (dc: Datacenter, since: Date, until: Date) => Promise<readonly string[]>;
+    /** Writes the summaries of new snapshots, which say what is usual and routine. */
+    summarize: () => Promise<void>;
+    log: Logger;
+  };
 
 /** Examines each new snapshot, oldest first, and the lists of the live check. */
 export function createSearch(deps: SearchDeps) {
   const { store, clusters, clock, log } = deps;
   const stopping = new AbortController();
   const observer = createObserver(deps, stopping.signal);
+  const downloads = createBaseDownloads(deps, stopping.signal, catchUp);
   const turns = new Map<string, Promise<unknown>>();
 
   /** One observation at a time for each datacenter, because each builds on the one before. */
@@ -74,29 +77,37 @@ export function createSearch(deps: SearchDeps) {
     return true;
   }
 
-  /** An unreadable snapshot is tried again until a later one was searched, which is compared with the one before both. */
-  const snapshots = (dc: Datacenter): Promise<void> =>
+  /**
+   * An unreadable snapshot is tried again until a later one was searched, which is compared with the one before both.
+   * @returns false if the search waits for the download of an earlier snapshot
+   */
+  const snapshots = (dc: Datacenter): Promise<boolean> =>
     inTurn(dc, async () => {
       const waiting = await store.unsearched(dc, clock.seenMs());
       // Snapshots outlive their cluster.
-      if (waiting[0] === undefined || !(await clusters.exists(dc.clusterId))) return;
+      if (waiting[0] === undefined || !(await clusters.exists(dc.clusterId))) return true;
       let last = await store.takenUntil(dc, waiting[0].seenAt.getTime() - 1);
       for (const snapshot of waiting) {
+        const { base } = await observer.baseAfter(dc, last, snapshot.takenAt);
+        if (base !== null && (await downloads.isAwaited(dc, base.id))) return false;
         if (!(await searchSnapshot(dc, snapshot, last))) continue;
         await store.noteSearched(dc, snapshot.seenAt);
         last = snapshot;
       }
+      return true;
     });
+
+  /** Searches all readable snapshots of a datacenter. @returns false if some have to wait for a download */
+  async function catchUp(dc: Datacenter): Promise<boolean> {
+    if ((await store.unsearched(dc, clock.seenMs())).length === 0) return true;
+    await deps.summarize();
+    return snapshots(dc);
+  }
 
   return {
     baseAfter: observer.baseAfter,
     snapshots,
-    /** Resolves when all readable snapshots of a datacenter were searched. */
-    async catchUp(dc: Datacenter): Promise<void> {
-      if ((await store.unsearched(dc, clock.seenMs())).length === 0) return;
-      await deps.summarize();
-      await snapshots(dc);
-    },
+    catchUp,
     /**
      * @param latest the latest snapshot before the lists were read
      * @returns `isSettled`: whether the same lists would show nothing new later
@@ -112,6 +123,9 @@ export function createSearch(deps: SearchDeps) {
           ),
         };
       }),
-    stop: async (): Promise<void> => stopping.abort(),
+    stop(): Promise<void> {
+      stopping.abort();
+      return downloads.idle();
+    },
   };
 }

@@ -25,7 +25,7 @@ export function createSecondLooks(deps: {
   clusters: Pick<ClusterService, "exists" | "get">;
   snapshots: Pick<SnapshotService, "ended" | "newestAttempt" | "runningIn">;
   take: (dc: Datacenter) => Promise<{ id: string }>;
-  searchLosses: (dc: Datacenter) => Promise<void>;
+  searchLosses: (dc: Datacenter) => Promise<unknown>;
   /** Datacenters that Snapkeep is writing to, by `keyOf`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** When Snapkeep last wrote something back there, since then. */

@@ -1,0 +1,67 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type IndexDeps, openIndex } from "../losses/inventory.ts";
+
+export type DownloadDeps = IndexDeps & {
+  snapshots: Pick<SnapshotService, "get">;
+  /** A download has ended, so comparisons that lacked an index are worth another try. */
+  onDownloadEnd: () => void;
+  clock: Clock;
+  log: Logger;
+};
+type Download = { snapshotId: string; untilMs: number };
+
+const patienceMs = 10 * minuteMs;
+
+/**
+ * After the loss of Snapkeep's host, the snapshot that the next one is compared with is only in a destination. Without
+ * its index, nothing that was deleted in between would become a loss. Each such snapshot gets one download, in the
+ * background.
+ * @param resume continues the search of a datacenter that has waited
+ */
+export function createBaseDownloads(
+  deps: DownloadDeps,
+  stopping: AbortSignal,
+  resume: (dc: Datacenter) => Promise<unknown>,
+) {
+  const { contents, snapshots, clock, log } = deps;
+  const downloads = new Map<string, Download>();
+  let resumed: Promise<unknown> = Promise.resolve();
+
+  async function run(dc: Datacenter, download: Download): Promise<void> {
+    const { snapshotId } = download;
+    await Promise.race([
+      contents.openWhole(snapshotId, stopping),
+      sleep(patienceMs, null, { ref: false }),
+    ]).catch((error: unknown) => log.warn({ err: error, snapshotId }, "earlier snapshot could not be read"));
+    // The next start tries again.
+    if (stopping.aborted) return;
+    download.untilMs = Number.NEGATIVE_INFINITY;
+    deps.onDownloadEnd();
+    const search = resume(dc).catch((error: unknown) =>
+      log.warn({ err: error, datacenter: dc.datacenter }, "snapshots could not be searched for losses"),
+    );
+    resumed = Promise.all([resumed, search]);
+  }
+
+  return {
+    /** Starts the download if this snapshot needs one. @returns whether the search has to wait for it */
+    async isAwaited(dc: Datacenter, snapshotId: string): Promise<boolean> {
+      const started = downloads.get(keyOf(dc));
+      if (started?.snapshotId === snapshotId) return clock.monotonicMs() < started.untilMs;
+      if (!isRemoteOnly(await snapshots.get(snapshotId))) return false;
+      if ((await openIndex(deps, snapshotId)) !== null) return false;
+      const download = { snapshotId, untilMs: clock.monotonicMs() + patienceMs };
+      downloads.set(keyOf(dc), download);
+      void run(dc, download);
+      return true;
+    },
+    /** Resolves when the searches that downloads have resumed are done. */
+    idle: async (): Promise<void> => void (await resumed),
+  };
+}
