@@ -1,12 +1,11 @@
-import { isAppError } from "#core/kernel/errors.ts";
 import { plannedBytesMax, transactionOpsMax } from "./contract.ts";
 import type { ValueSink } from "./files.ts";
-import { isClearInLists, isNameRefused, shorterPrefix, toListPath } from "./keys.ts";
+import { isClearInLists, shorterPrefix, toListPath } from "./keys.ts";
 import { type LiveKey, parseKey } from "./kv-json.ts";
 import { isLock } from "./locks.ts";
 import { digestOf, tooMuch, type Wanted, type WantedKey } from "./plan-archive.ts";
 import type { StoredValue } from "./plan-item.ts";
-import { isHidden, type Reading, readKeys } from "./read-keys.ts";
+import { isHidden, isPathRefused, type Reading, readKeys } from "./read-keys.ts";
 import { type Choice, keyOfName, nameOfKey } from "./selection.ts";
 
 /** The current state of a wanted key in the datacenter. */
@@ -114,7 +113,7 @@ async function* list(reading: Reading, prefix: string) {
     } catch (error) {
       // With `acl.enable_key_list_policy`, a token can have the permission to read keys but not to list them.
       if (isHidden(error)) return;
-      if (!isAppError(error) || !isNameRefused(error.userMessage) || head.length === 0) throw error;
+      if (!isPathRefused(error) || head.length === 0) throw error;
     }
   }
 }

@@ -84,12 +84,14 @@ async function readByPath({ client, datacenter, token, signal }: Reading, key: B
     return "absent";
   } catch (error) {
     if (isHidden(error)) return "hidden";
-    if (consulSays("keyNameInvalid", error)) return "refused";
-    // For a path with unprintable characters, Consul responds with 400 and no text.
-    if (isAppError(error) && /responded with 400/i.test(error.userMessage)) return "refused";
+    if (isPathRefused(error)) return "refused";
     throw error;
   }
 }
+
+/** Whether Consul doesn't take a name as a path. If it has unprintable characters, Consul responds with 400 and no text. */
+export const isPathRefused = (error: unknown): boolean =>
+  consulSays("keyNameInvalid", error) || (isAppError(error) && /responded with 400/i.test(error.userMessage));
 
 /** Whether Consul knows the token but denies the permission. */
 export function isHidden(error: unknown): boolean {
