@@ -134,6 +134,40 @@ it("deletes additions on request, and neither that nor its undo overwrites a lat
   expect(await readEntries()).toMatchObject([{ Name: "added", Protocol: "grpc" }, { Name: "shop" }]);
 });
 
+it("skips and names what has changed while the list was open", async () => {
+  const { target } = fixture;
+  const { groups, plan } = await compare();
+  for (const key of ["shop/config/1", "shop/größe", "new/a"]) await writeKey(target, key, "hotfix");
+  await writeKey(target, "shop/config/2", "good");
+  await deleteTree(target, "shop/config/259");
+  for (const name of ["shop", "added"]) await writeEntry(target, name, "http2");
+
+  const { id, notes, missing, counts } = await plan({ groups: groups.map((group) => group.id) });
+  expect(missing.names.toSorted()).toEqual([
+    "Config entry service-defaults/added",
+    "Config entry service-defaults/shop",
+    "new/a",
+    "shop/config/1",
+    "shop/config/259",
+    "shop/größe",
+  ]);
+  expect(notes).toContainEqual(expect.stringContaining("has changed since the comparison"));
+  expect(counts).toMatchObject({ create: 0, unchanged: 1 });
+  expect(await fixture.apply(id)).toMatchObject({ state: "partial" });
+  const keys = ["shop/config/0", "shop/config/1", "shop/config/259", "shop/größe", "new/a", "new/b"];
+  expect(await Promise.all(keys.map((key) => readKey(target, key)))).toEqual([
+    "good",
+    "hotfix",
+    null,
+    "hotfix",
+    "hotfix",
+    null,
+  ]);
+  expect(await readEntries()).toMatchObject([{ Protocol: "http2" }, { Protocol: "http2" }]);
+  await fixture.undo(id);
+  await deleteTree(target, "shop/größe");
+});
+
 it("leaves out keys that have become locks since the comparison", async () => {
   const { groups, plan } = await compare();
   const locks = ["shop/größe", "new/a"];

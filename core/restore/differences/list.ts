@@ -27,7 +27,7 @@ export async function* sortDifferences(
   for await (const compared of lines) {
     const facts = survey.records.get(recordKey(compared.kind, compared.id));
     if (facts?.isListed === false) continue;
-    const line: DifferenceLine = facts?.identityNow ? { ...compared, change: "changed" } : compared;
+    const line = facts?.identityNow ? pairedWith(facts.identityNow, compared, survey) : compared;
     const reason = whyLeftOut(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
     const kind = restorableKindOf(line);
     if (reason !== null || kind === undefined) {
@@ -50,6 +50,11 @@ export async function* sortDifferences(
     id += 1;
     yield { id, line, group };
   }
+}
+
+function pairedWith(identityNow: string, line: DifferenceLine, { added }: DifferenceSurvey): DifferenceLine {
+  const after = line.after ?? added.get(recordKey(line.kind, identityNow)) ?? null;
+  return { ...line, change: "changed", after };
 }
 
 export async function toDifferenceList(

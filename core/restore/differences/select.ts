@@ -1,6 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
 import { type PlannedSelection, plannedKeysMax, type Selection } from "#core/restore/partial/contract.ts";
-import { toBulkChoice, tooMuch } from "#core/restore/partial/index.ts";
+import { recordKey, toBulkChoice, tooMuch } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList, DifferenceSelection } from "./contract.ts";
 import type { SortedDifference } from "./list.ts";
 
@@ -44,8 +44,16 @@ function toPlannedSelection({ action, kind, title }: DifferenceGroup): PlannedSe
   return kind === "kv" ? { differences } : { differences, kind };
 }
 
-/** Names each selected key and record, so that the plan leaves the rest of their folders alone. */
-export async function collectChoice(sorted: AsyncIterable<SortedDifference>, isSelected: IsSelected) {
+/**
+ * Names each selected key and record, so that the plan leaves the rest of their folders alone.
+ * @param showsTarget whether side B is from the target. Otherwise, the list says nothing about what the plan overwrites.
+ */
+export async function collectChoice(
+  sorted: AsyncIterable<SortedDifference>,
+  isSelected: IsSelected,
+  showsTarget: boolean,
+) {
+  const listedIndexes = new Map<string, number>();
   const restored: Selection[] = [];
   const keys: Buffer[] = [];
   const configEntries: string[] = [];
@@ -53,10 +61,12 @@ export async function collectChoice(sorted: AsyncIterable<SortedDifference>, isS
     if ("reason" in one || !isSelected(one.group.id, one.id)) continue;
     if (restored.length + keys.length >= plannedKeysMax) throw tooMuch();
     const { kind, action } = one.group;
-    const { id } = one.line;
+    const { id, after } = one.line;
+    const index = after === null ? 0 : after.modifyIndex;
+    if (showsTarget && index !== null) listedIndexes.set(recordKey(kind, id), index);
     if (action === "restore") restored.push(kind === "kv" ? { keyId: id } : { kind, identity: id });
     else if (kind === "kv") keys.push(Buffer.from(id, "base64url"));
     else configEntries.push(id);
   }
-  return toBulkChoice(restored, { keys, configEntries });
+  return toBulkChoice(restored, { deletions: { keys, configEntries }, listedIndexes });
 }

@@ -73,9 +73,10 @@ export function createDifferenceService({ comparisons, contents, snapshots }: De
     async select(input: ListRequest & DifferenceSelection & Datacenter) {
       const { list, sorted } = await read(input);
       const { a, b } = comparisons.get(input.id);
-      const isOwnDatacenter = [a, b].every((side) => keyOf(side) === keyOf(input));
+      const showsTarget = keyOf(b) === keyOf(input);
+      const isOwnDatacenter = showsTarget && keyOf(a) === keyOf(input);
       const { selections, isSelected } = selectFrom(list, input, isOwnDatacenter);
-      return { selections, choose: () => collectChoice(sorted(), isSelected) };
+      return { selections, choose: () => collectChoice(sorted(), isSelected, showsTarget) };
     },
   };
 }

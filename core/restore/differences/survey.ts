@@ -1,8 +1,9 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { vaultStorageOf } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import { recordKey } from "#core/restore/partial/index.ts";
 import { createFolders } from "./folders.ts";
-import { keyTextOf } from "./left-out.ts";
+import { keyTextOf, restorableKindOf } from "./left-out.ts";
 import { createRecordSurvey } from "./record-facts.ts";
 
 export type DifferenceSurvey = Awaited<ReturnType<typeof surveyDifferences>>;
@@ -19,15 +20,21 @@ export async function surveyDifferences(
   const folders = createFolders();
   const vaults = await vaultsIn(index);
   const records = createRecordSurvey(async () => index, openB);
+  /** A record that came back with a new ID is among these. */
+  const added = new Map<string, DifferenceLine["after"]>();
   for await (const line of lines) {
     if (line.kind === "kv") {
       const key = keyTextOf(line);
       folders.take(key);
       const vault = vaultStorageOf(key);
       if (vault !== null) vaults.add(vault);
-    } else records.take(line.kind, line.id, line.change);
+    } else {
+      records.take(line.kind, line.id, line.change);
+      if (line.change === "added" && restorableKindOf(line) !== undefined)
+        added.set(recordKey(line.kind, line.id), line.after);
+    }
   }
-  return { folders, vaults: [...vaults], records: await records.read() };
+  return { folders, added, vaults: [...vaults], records: await records.read() };
 }
 
 async function vaultsIn({ kv }: ContentsIndex): Promise<Set<string>> {

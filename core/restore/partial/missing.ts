@@ -6,6 +6,8 @@ const todos = {
   hidden: "Create a new plan with an ACL token that can read everything you selected.",
   leftOut: "The notes say why the plan leaves something out. Fix that, then create a new plan.",
   unsupported: "Restore the whole snapshot to get the keys that a partial restore can't write.",
+  changedSinceList:
+    "What has changed since the comparison stays, because it may be someone's repair. To restore it anyway, compare with now again.",
   conflict:
     "What an application or a user has written since the plan stays. Check that your applications work with it.",
   refused: "Fix the error that Consul has reported, then create a new plan.",

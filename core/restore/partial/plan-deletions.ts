@@ -2,6 +2,7 @@ import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { someOf } from "#core/kernel/words.ts";
+import type { ListCheck } from "./as-listed.ts";
 import { plannedBytesMax, transactionOpsMax } from "./contract.ts";
 import type { Appender } from "./files.ts";
 import { findForwarding } from "./forwarding.ts";
@@ -13,6 +14,7 @@ import { isHidden, type KeyReading, type Reading, readKeys } from "./read-keys.t
 import { endpointOf, standOf } from "./records/index.ts";
 import type { Deletions } from "./selection.ts";
 
+type Sources = { reading: Reading; listCheck: ListCheck };
 type KeptItem = { label: string; why: string };
 
 const deletion = { action: "delete", snapshotBytes: null, want: null } as const;
@@ -23,14 +25,14 @@ const unreadable = "the token can't read it";
  * @returns what has to stay, and why.
  */
 export async function planDeletions(
-  reading: Reading,
+  sources: Sources,
   { keys, configEntries }: Deletions,
   plan: Appender,
   add: (item: NewItem) => Promise<void>,
 ) {
   const kept: KeptItem[] = [];
   let savedBytes = 0;
-  for (const items of [keyItems(reading, keys, plan), entryItems(reading, configEntries, plan)])
+  for (const items of [keyItems(sources, keys, plan), entryItems(sources, configEntries, plan)])
     for await (const item of items) {
       if ("why" in item) {
         kept.push(item);
@@ -57,7 +59,7 @@ export function whyKeyStays(key: Buffer, live: Exclude<KeyReading, "absent">): s
 }
 
 async function* keyItems(
-  reading: Reading,
+  { reading, listCheck }: Sources,
   keys: readonly Buffer[],
   plan: Appender,
 ): AsyncGenerator<NewItem | KeptItem> {
@@ -71,7 +73,7 @@ async function* keyItems(
       const label = toShortName(id).text;
       const why = whyKeyStays(key, live);
       if (why !== null) yield { label, why };
-      else if (typeof live === "object")
+      else if (typeof live === "object" && !listCheck.skips({ kind: "kv", id, label, index: live.index }))
         yield {
           ...deletion,
           kind: "kv",
@@ -88,7 +90,7 @@ async function* keyItems(
 }
 
 async function* entryItems(
-  reading: Reading,
+  { reading, listCheck }: Sources,
   identities: readonly string[],
   plan: Appender,
 ): AsyncGenerator<NewItem | KeptItem> {
@@ -105,7 +107,7 @@ async function* entryItems(
     if (live === null) continue;
     if (forwarding !== null) yield { label, why: `Consul would delete it in ${forwarding.datacenter}` };
     else if (live === "hidden") yield { label, why: unreadable };
-    else {
+    else if (!listCheck.skips({ kind: endpoint.kind, id, label, index: live.index })) {
       const record = { body: live.body, ref: live.ref };
       yield {
         ...deletion,

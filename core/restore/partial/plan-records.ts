@@ -4,6 +4,7 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { lostPoliciesOf, needsOf } from "./acl/needs.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "./acl/plan-acls.ts";
+import type { ListCheck } from "./as-listed.ts";
 import { isAclKind } from "./contract.ts";
 import type { Appender } from "./files.ts";
 import { findForwarding, whyForwarded } from "./forwarding.ts";
@@ -28,17 +29,28 @@ import { withoutWarnedItems } from "./unattended.ts";
 
 export type RecordSources = AclSources;
 export type PlannedRecords = Awaited<ReturnType<typeof planRecords>>;
-type Planning = { reading: Reading; choice: Choice; acls: AclPlanner; forwarding: WriteTarget | null };
+type Planning = {
+  reading: Reading;
+  choice: Choice;
+  acls: AclPlanner;
+  forwarding: WriteTarget | null;
+  listCheck: ListCheck;
+};
 /** `why`: the rest of a sentence that starts with the label. */
 type Remark = { label: string; why: string };
 
 /** Compares the selected records other than keys with the current ones, and adds what they need to work. */
-export async function planRecords(sources: RecordSources, choice: Choice, wanted: Wanted, plan: Appender) {
-  const { reading } = sources;
+export async function planRecords(
+  sources: RecordSources & Pick<Planning, "listCheck">,
+  choice: Choice,
+  wanted: Wanted,
+  plan: Appender,
+) {
+  const { reading, listCheck } = sources;
   const acls = await createAclPlanner(sources, choice, wanted);
   const forwarding = wanted.records.length === 0 ? null : await findForwarding(reading);
   const { records, compared, remarks, leftOut, existing } = await compareAll(
-    { reading, choice, acls, forwarding },
+    { reading, choice, acls, forwarding, listCheck },
     wanted,
   );
   const { links, losing, unlinked, notes } = await acls.links(records, compared, forwarding !== null);
@@ -77,7 +89,7 @@ export async function planRecords(sources: RecordSources, choice: Choice, wanted
 }
 
 async function compareAll(planning: Planning, wanted: Wanted) {
-  const { acls, choice, reading } = planning;
+  const { acls, choice, reading, listCheck } = planning;
   const compared: Compared[] = [];
   const remarks: Remark[] = [];
   const leftOut: string[] = [];
@@ -105,6 +117,12 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       if (neededBy !== null && !lost.has(record)) queue.delete(record);
     } else if ("why" in found) {
       leaveOut(label, found);
+    } else if (
+      isWritten(found) &&
+      listCheck.skips({ kind: record.kind, id: record.identity, label, index: found.live?.index ?? 0 })
+    ) {
+      // It gets no links either.
+      queue.delete(record);
     } else {
       const { rest, warned } = isUnattended(record, choice)
         ? withoutWarnedItems(found)

@@ -3,10 +3,11 @@ import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.t
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { countWrites, isAclKind, type Missing, type PlanWarning } from "./contract.ts";
+import { createListCheck, type ListCheck } from "./as-listed.ts";
+import { countWrites, isAclKind, type PlanWarning } from "./contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "./keys.ts";
-import { toMissing, withMissing } from "./missing.ts";
+import { type Cause, toMissing } from "./missing.ts";
 import { readWanted, type Wanted } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import type { NewItem } from "./plan-item.ts";
@@ -23,6 +24,7 @@ type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created"> & {
   warnings: PlanWarning[];
 };
 type KeyNotes = Omit<PlanNotes, "withoutCas" | "records">;
+type KeySources = { choice: Choice; wanted: Wanted; live: LiveKeys; listCheck: ListCheck };
 type PlanDeps = RecordSources & {
   files: PartialRestoreFiles;
   id: string;
@@ -51,9 +53,11 @@ export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned>
   };
   try {
     const wanted = await readWanted(archive, choice, plan, reading.signal);
-    const keys = await planKeys(choice, wanted, await readLive(reading, choice, wanted, plan), add);
-    const kept = await planDeletions(reading, choice.deletions, plan, add);
-    const records = await planRecords(deps, choice, wanted, plan);
+    const listCheck = createListCheck(choice);
+    const live = await readLive(reading, choice, wanted, plan);
+    const keys = await planKeys({ choice, wanted, live, listCheck }, add);
+    const kept = await planDeletions({ reading, listCheck }, choice.deletions, plan, add);
+    const records = await planRecords({ ...deps, listCheck }, choice, wanted, plan);
     for (const item of records.items) await add(item);
     const warnings = await findWarnings({ ...deps, choice, wanted, keys, records });
     await plan.close();
@@ -69,9 +73,14 @@ export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned>
       counts,
       notes: [
         ...choice.notes,
+        ...listCheck.notes(),
         ...toNotes({ ...keys.notes, withoutCas, records: [...records.notes, ...kept.notes] }),
       ],
-      missing: withMissing(missingOf(keys.notes, records, wanted), "leftOut", kept.labels),
+      missing: toMissing([
+        ["changedSinceList", listCheck.skippedLabels],
+        ...missingByCause(keys.notes, records, wanted),
+        ["leftOut", kept.labels],
+      ]),
       warnings,
       keys: { written: keys.written.length, all: wanted.allKeys },
       created: {
@@ -87,15 +96,15 @@ export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned>
 }
 
 /** What was selected but isn't in the plan, except locks, and what exists and was only wanted in case it is missing. */
-function missingOf(keys: KeyNotes, records: PlannedRecords, { elsewhere }: Wanted): Missing {
+function missingByCause(keys: KeyNotes, records: PlannedRecords, { elsewhere }: Wanted): [Cause, string[]][] {
   const prefixes = keys.emptyPrefixes.map((prefix) => (prefix === "" ? "All keys" : prefix));
   const lostKeys = keys.absentLostKeys > 0 ? [`${countOf(keys.absentLostKeys, "key")} of the loss`] : [];
-  return toMissing([
+  return [
     ["leftOut", [...records.leftOut, ...keys.refused]],
-    ["hidden", keys.hidden],
+    ["hidden", [...keys.hidden]],
     ["unsupported", [...keys.unreachable, ...[...elsewhere].map(labelOf)]],
     ["notInSnapshot", [...records.notInSnapshot, ...keys.missing, ...prefixes, ...lostKeys]],
-  ]);
+  ];
 }
 
 /**
@@ -103,9 +112,7 @@ function missingOf(keys: KeyNotes, records: PlannedRecords, { elsewhere }: Wante
  * the key's index, so its check-and-set fails.
  */
 async function planKeys(
-  choice: Choice,
-  wanted: Wanted,
-  live: LiveKeys,
+  { choice, wanted, live, listCheck }: KeySources,
   add: (item: NewItem) => Promise<void>,
 ) {
   const written: string[] = [];
@@ -119,7 +126,7 @@ async function planKeys(
     const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
     if (isLock && !choice.isNamed(name)) locks.push(labelOf(name));
     else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOf(name));
-    else {
+    else if (item.want === null || !listCheck.skips(item)) {
       await add(item);
       if (item.want !== null) written.push(item.label);
       if (item.want !== null && isLock) writtenLocks.push(item.label);

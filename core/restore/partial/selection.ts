@@ -46,6 +46,8 @@ export type Choice = {
   intendedAclIds: readonly string[];
   notes: readonly string[];
   deletions: Deletions;
+  /** The ModifyIndex that each key and record had in the user's list of differences, by `recordKey`. 0: it was missing. */
+  listedIndexes: ReadonlyMap<string, number>;
 };
 
 /** What the snapshot doesn't have, and the user has chosen to delete. */
@@ -95,6 +97,7 @@ export function toChoice(
     intendedAclIds: lost.flatMap(({ loss }) => loss.intendedAclIds),
     notes: [...new Set(lost.flatMap(({ loss }) => loss.notes))],
     deletions: { keys: [], configEntries: [] },
+    listedIndexes: new Map(),
   };
 }
 
@@ -146,8 +149,11 @@ function toMatcher(selections: readonly Selection[]) {
 }
 
 /** Nobody has named these keys and records one by one, so the plan leaves out locks and management tokens. */
-export function toBulkChoice(selections: readonly Selection[], deletions: Deletions): Choice {
-  return { ...toChoice(selections), isNamed: () => false, records: new Set(), deletions };
+export function toBulkChoice(
+  selections: readonly Selection[],
+  fromList: Pick<Choice, "deletions" | "listedIndexes">,
+): Choice {
+  return { ...toChoice(selections), isNamed: () => false, records: new Set(), ...fromList };
 }
 
 function toKeys(
