@@ -31,7 +31,7 @@ export const missingPart = z.object({
   descriptions: z.array(z.string()).optional(),
   /** Only for nodes and services: most were registered by agents, which remove them again after a restore. */
   isOfAgents: z.boolean().optional(),
-  /** Empty for nodes and services, which only a full restore writes. */
+  /** Empty for nodes and services, which only a full restore writes, and for tokens that a user has to select individually. */
   selections: z.array(missingSelection),
 });
 export type MissingPart = z.infer<typeof missingPart>;

@@ -9,7 +9,10 @@ export const namesInside = (folder: string, names: readonly string[]): string[] 
   names.map((name) => (name !== folder && name.startsWith(folder) ? name.slice(folder.length) : name));
 
 function noteOf({ kind, selections }: MissingPart): string {
-  if (selections.length === 0) return "Only a full restore brings them back.";
+  if (selections.length === 0)
+    return kind === "acl-token"
+      ? "Management tokens and issued tokens may have been revoked on purpose. Select the tokens that you need under Details."
+      : "Only a full restore brings them back.";
   return kind === "acl-policy" || kind === "acl-role" ? "The plan also restores the links to it." : "";
 }
 
@@ -23,7 +26,7 @@ function missingGroup(part: ComingBack["parts"][number], pickedId: string | unde
   const text = keyPath?.text ?? (isSingle ? name : undefined) ?? "";
   const countText = lossWords([part]);
   return {
-    id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? ""}`,
+    id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? (selections.length === 0 ? "withheld" : "")}`,
     title:
       text !== "" ? named(text) : say(keyPath === null ? someOf(shownNames(part), 2) : "Keys in all folders"),
     count,

@@ -1,5 +1,6 @@
 import { readFileSync, rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { aclWords } from "#testing/consul/consul-acls.ts";
 import { datedArchive } from "#testing/data/dated-archive.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { deleteTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
@@ -104,9 +105,12 @@ describe("with a live check", () => {
     expect(row).toMatchObject({ kind: "changed", snapshotId: ids.full, focus: { changedIn: ids.latest } });
   });
 
-  it("a change in too many folders to name one still spares what has changed again", async () => {
+  it("a change in too many folders to name one preselects nothing", async () => {
     const row = (await timeline("")).rows.find(({ kind }) => kind === "changed");
-    expect(row).toMatchObject({ title: [{ text: "21 keys changed" }], focus: { changedIn: ids.latest } });
+    expect(row).toMatchObject({
+      title: [{ text: "21 keys changed" }],
+      focus: { changedIn: ids.latest, within: "" },
+    });
   });
 
   it("a key that is missing isn't overwritten if an application writes it first", async () => {
@@ -150,4 +154,50 @@ it("an upload that is later than the latest good snapshot isn't said to revert i
   const archive = datedArchive(readFileSync(snapkeep.archivePath(ids.full)), Date.now());
   const snapshotId = await uploadArchive(snapkeep, archive, dc);
   expect((await snapkeep.execute("datacenters.pick", { ...dc, snapshotId })).reverted).toEqual([]);
+});
+
+describe("the tokens that would come back", () => {
+  const acls = () => aclWords(consul.target());
+  const create = async (Description: string, policies: string[], roles: string[] = []) =>
+    (await acls().token(policies, roles, { Description })).AccessorID;
+
+  /** Picks a snapshot that is older than the one of the tokens' loss. */
+  async function rowsAfterDeleting(accessorIds: string[], meanwhile?: () => Promise<unknown>) {
+    const { id: snapshotId } = await snapkeep.take();
+    await meanwhile?.();
+    await take("latest");
+    for (const id of accessorIds) await acls().remove(`token/${id}`);
+    await take("latest");
+    const { comesBack } = await snapkeep.execute("datacenters.pick", { ...dc, snapshotId });
+    return comesBack.map(({ count, selections }) => ({ count, selections }));
+  }
+
+  it("select no management token and no issued one, but count them", async () => {
+    await acls().policy("app");
+    await acls().policy("admin", 'acl = "write"');
+    await acls().role("admins", "admin");
+    const widenedId = await acls().policy("widened");
+    const identity = await create("app", ["app"]);
+    const withheld = [
+      await create("root", ["global-management"]),
+      await create("by a role", [], ["admins"]),
+      await create("by a later change", ["widened"]),
+      await create("_nomad_si web", ["app"]),
+    ];
+    const widen = () => acls().put(`policy/${widenedId}`, { Name: "widened", Rules: 'acl = "write"' });
+    expect(await rowsAfterDeleting([identity, ...withheld], widen)).toEqual([
+      { count: withheld.length, selections: [] },
+      { count: 1, selections: [{ kind: "acl-token", identity, onlyMissing: true }] },
+    ]);
+  });
+
+  it.each([
+    [21, 21],
+    [101, 0],
+  ])("are never selected by their type beside an issued one (%i tokens)", async (count, selected) => {
+    const accessorIds = [await create("_nomad_si api", ["app"])];
+    for (let at = 0; at < count; at += 1) accessorIds.push(await create(`app ${count} ${at}`, ["app"]));
+    const selections = (await rowsAfterDeleting(accessorIds)).flatMap((row) => row.selections);
+    expect(selections.map((selection) => "identity" in selection)).toEqual(Array(selected).fill(true));
+  });
 });

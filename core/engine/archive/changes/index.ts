@@ -13,6 +13,7 @@ export {
   listKeys,
   rootFolder,
 } from "./listed-keys.ts";
+export { readManagementLinks } from "./management-tokens.ts";
 export { findMissingKeys, type KeyTest, type MissingKeyFinder } from "./missing-keys.ts";
 export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
 export { type Outline, outlineOf } from "./outline.ts";

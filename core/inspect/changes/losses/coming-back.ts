@@ -4,8 +4,10 @@ import {
   findMissingKeys,
   isAmong,
   keyNamesIn,
+  readManagementLinks,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { ownerOf } from "#core/engine/archive/index.ts";
 import type { ComingBack, Loss, MissingPart } from "../contract.ts";
 import { lossKinds } from "../names.ts";
 import {
@@ -20,6 +22,10 @@ import { namedRecords, type RecordKind, recordNamesIn } from "./record-names.ts"
 import { withDescriptions } from "./token-descriptions.ts";
 
 type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
+type MissingName = { identity: string; name: string };
+
+/** Half of the selections that a plan takes. */
+const tokensMax = 100;
 
 /**
  * The records of a snapshot that the datacenter lacks, routine or not. Those of losses are counted first.
@@ -67,26 +73,31 @@ export async function findComingBack(
   return { comparedWith: "live", count, parts, newerKeys: await countNewerKeys(picked, keys) };
 }
 
+/**
+ * A management token or an issued one may have been revoked, so only a user selects it, and never a row. Such tokens get a
+ * part without selections.
+ */
 async function recordParts(kind: RecordKind, { picked, latest, live }: Sides): Promise<MissingPart[]> {
   const present = live.get(kind) ?? (await recordNamesIn(latest, kind));
-  const identities: string[] = [];
-  const shown = new Set<string>();
+  const isManagement = kind === "acl-token" ? await readManagementLinks(picked, latest) : () => false;
+  const selectable: MissingName[] = [];
+  const withheld: MissingName[] = [];
   let of = 0;
-  for await (const { identity, names } of namedRecords(picked, kind)) {
+  for await (const record of namedRecords(picked, kind)) {
+    const { identity, names, fields } = record;
     of += 1;
     if (names.some((name) => present.has(Buffer.from(name)))) continue;
-    identities.push(identity);
-    if (shown.size < namesShown) shown.add(names.at(-1) ?? identity);
+    const isWithheld = ownerOf(record) === "issuer" || isManagement(fields);
+    (isWithheld ? withheld : selectable).push({ identity, name: names.at(-1) ?? identity });
   }
-  if (identities.length === 0) return [];
-  return [
-    {
-      kind,
-      place: null,
-      count: identities.length,
-      of,
-      names: [...shown],
-      selections: selectionsOf(kind, identities),
-    },
-  ];
+  const partOf = (records: readonly MissingName[], selections: MissingPart["selections"]): MissingPart[] => {
+    const names = [...new Set(records.map(({ name }) => name))].slice(0, namesShown);
+    return records.length === 0 ? [] : [{ kind, place: null, count: records.length, of, names, selections }];
+  };
+  const identities = selectable.map(({ identity }) => identity);
+  if (withheld.length === 0) return partOf(selectable, selectionsOf(kind, identities));
+  // A selection of all missing tokens would include the issued ones.
+  if (identities.length > tokensMax) return partOf([...withheld, ...selectable], []);
+  const selections = identities.flatMap((identity) => selectionsOf(kind, [identity]));
+  return [...partOf(selectable, selections), ...partOf(withheld, [])];
 }
