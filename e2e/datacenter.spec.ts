@@ -118,7 +118,7 @@ test("overwritten values are compared on request, and come back from the history
   await takeCompared(page, "overwritten");
   await page.goto("/keys?name=shop/items/0");
   await parts.timeline.getByRole("button", { name: /^Changed/ }).click();
-  await expect(parts.picked).toContainText("selects what undoes this change");
+  await expect(parts.picked).toContainText("record types that this change names");
   await parts.picked.getByRole("button", { name: "Compare with now" }).click();
   await parts.picked.getByRole("button", { name: "Review 1 change" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();

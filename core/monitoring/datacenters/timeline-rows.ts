@@ -1,10 +1,9 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
-import type { Unusual } from "#core/inspect/changes/index.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
-import type { Phrase, TimelineRow } from "./contract.ts";
+import type { TimelineRow } from "./contract.ts";
 import { intendedAction, lossPhrase, removedByMs } from "./loss-words.ts";
 import { named, say, withoutStop } from "./phrase.ts";
 import type { AlertEntry, DrillEntry, PartialRestoreEntry, RestoreEntry, SnapshotEntry } from "./store.ts";
@@ -24,6 +23,8 @@ export const row = (given: Given): TimelineRow => ({
   ...given,
   at: new Date(given.at).toISOString(),
 });
+
+const namedMax = 2;
 
 const listed = (...parts: readonly (string | false)[]): string =>
   parts.filter((one) => one !== false && one !== "").join(", ");
@@ -95,49 +96,6 @@ export function endedLossRow(loss: Loss): TimelineRow {
     action: null,
     detail: listed(sizeWords(loss), "back again"),
   };
-}
-
-type Between = { id: string; takenAt: string; beforeId: string | null; href: string | null };
-const namedMax = 2;
-
-/** The innermost folder that contains all these names, or an empty text. */
-function commonFolder(names: readonly string[]): string {
-  const levels = names[0]?.match(/[^/]*\//g) ?? [];
-  const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
-  return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
-}
-
-function pathsPhrase(word: string, { keyPaths }: Unusual): Phrase {
-  // A summary lists the keys of a small folder one by one.
-  const folder = keyPaths.length > namedMax ? commonFolder(keyPaths.map(({ text }) => text)) : "";
-  if (folder !== "") return say(` ${word} `, named(folder));
-  const names = keyPaths.filter(({ text }) => text !== "").map(({ text }) => named(text));
-  if (names.length === 0 || names.length < keyPaths.length) return [];
-  const shown = names.slice(0, namedMax).flatMap((name, at) => (at === 0 ? name : say(", ", name)));
-  const more = names.length > namedMax ? ` and ${names.length - namedMax} more` : "";
-  return say(keyPaths.every(({ isFolder }) => isFolder) ? ` ${word} ` : ": ", shown, more);
-}
-
-/** What happened between two snapshots and isn't routine. */
-export function changeRow(
-  kind: "removed" | "added" | "changed",
-  what: Unusual,
-  between: Between,
-  verb: string = kind,
-): TimelineRow {
-  const keys = what.kinds.filter((one) => one.kind === "kv");
-  const others = lossWords(what.kinds.filter((one) => one.kind !== "kv"));
-  const where = pathsPhrase(kind === "removed" ? "from" : "in", what);
-  return row({
-    id: `${kind}:${between.id}`,
-    kind,
-    at: between.takenAt,
-    hasTime: false,
-    snapshotId: between.beforeId,
-    href: between.href,
-    title: keys.length === 0 ? say(`${others} ${verb}`) : say(`${lossWords(keys)} ${verb}`, where),
-    detail: keys.length === 0 || others === "" ? "" : `and ${others}`,
-  });
 }
 
 /** The period before a snapshot that couldn't be compared with the previous one. */

@@ -11,13 +11,12 @@ import {
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { createZone, usableZone, type Zone } from "#core/kernel/zone.ts";
-import { toWithin } from "#core/restore/differences/index.ts";
+import { changeRow } from "./change-row.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { firstRows, fold, type Position, readCursor, toCursor } from "./fold.ts";
 import type { DatacenterStore, Period, SnapshotEntry } from "./store.ts";
 import {
   alertRow,
-  changeRow,
   drillRow,
   endedLossRow,
   lossRow,
@@ -62,13 +61,6 @@ function writtenWords({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
   } as const;
 }
 
-/** A single key beside whole folders is more likely another team's write of the same hour. */
-function focusOn(changedIn: string, { keyPaths, kinds }: Unusual) {
-  const folders = keyPaths.filter(({ isFolder }) => isFolder);
-  const types = kinds.map(({ kind }) => kind);
-  return { changedIn, within: toWithin(folders.length > 0 ? folders : keyPaths, types) };
-}
-
 /** A removal that is still missing has the row of its loss instead, so that one event has one count. */
 function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly Loss[]): TimelineRow[] {
   const { snapshotId: id, takenAt, before, isComparable } = change;
@@ -79,10 +71,8 @@ function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly
   const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
   const { kind, verb } = writtenWords(written, change);
   return [
-    ...(lost.count > 0 && !isOpen
-      ? [{ ...changeRow("removed", lost, between), focus: focusOn(id, lost) }]
-      : []),
-    ...(written.leads ? [{ ...changeRow(kind, written, between, verb), focus: focusOn(id, written) }] : []),
+    ...(lost.count > 0 && !isOpen ? [changeRow("removed", lost, between)] : []),
+    ...(written.leads ? [changeRow(kind, written, between, verb)] : []),
   ];
 }
 

@@ -44,7 +44,7 @@ export function reviewWords(
 
 const focusWords = {
   change: {
-    title: "Undo this change, except what has changed again",
+    title: "Undo what this change names, except what has changed again",
     emptyText:
       "Nothing is selected. Only you can select deletions, ACL records and what has changed again since.",
   },
@@ -52,12 +52,22 @@ const focusWords = {
     title: "Restore what you searched for",
     emptyText: "Nothing that this list covers was removed or changed in what you searched for.",
   },
+  wideChange: {
+    title: "",
+    emptyText:
+      "Nothing is selected, because this change covers many folders and can include other teams' writes. Select the folders to restore.",
+  },
   none: { title: "", emptyText: "" },
 };
 
+function wordsFor({ within, changedIn }: DifferenceFocus) {
+  if (changedIn === undefined) return within === undefined ? focusWords.none : focusWords.search;
+  return within ? focusWords.change : focusWords.wideChange;
+}
+
 /** The parts of the list, each with one checkbox for all its groups, and why nothing is selected. */
-export function toSections(groups: readonly DifferenceGroup[], { within, changedIn }: DifferenceFocus) {
-  const words = focusWords[within === undefined ? "none" : changedIn === undefined ? "search" : "change"];
+export function toSections(groups: readonly DifferenceGroup[], focus: DifferenceFocus) {
+  const words = wordsFor(focus);
   const meant = groups.filter(({ isPreselected }) => isPreselected);
   const others = groups.filter(({ action, isPreselected }) => action === "restore" && !isPreselected);
   const sections = [

@@ -1,0 +1,67 @@
+import { lossWords, type PathChange } from "#core/inspect/changes/contract.ts";
+import type { Unusual } from "#core/inspect/changes/index.ts";
+import { toWithin } from "#core/restore/differences/index.ts";
+import type { Phrase, TimelineRow } from "./contract.ts";
+import { named, say } from "./phrase.ts";
+import { row } from "./timeline-rows.ts";
+
+/** The snapshot that first shows a change, and the one before it. */
+type Between = { id: string; takenAt: string; beforeId: string | null; href: string | null };
+/** The words for where keys have changed, and the folders and keys that those words name. */
+type Location = { phrase: Phrase; keyPaths: readonly PathChange[] };
+
+const namedMax = 3;
+
+/** The innermost folder that contains all these names, or an empty text. */
+function commonFolder(names: readonly string[]): string {
+  const levels = names[0]?.match(/[^/]*\//g) ?? [];
+  const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
+  return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
+}
+
+function locate(preposition: string, keyPaths: readonly PathChange[]): Location {
+  // A summary lists the keys of a small folder one by one.
+  const folder = keyPaths.length > 2 ? commonFolder(keyPaths.map(({ text }) => text)) : "";
+  if (folder !== "") return { phrase: say(` ${preposition} `, named(folder)), keyPaths };
+  if (keyPaths.length === 0 || keyPaths.some(({ text }) => text === "")) return { phrase: [], keyPaths: [] };
+  const shown = keyPaths.slice(0, namedMax);
+  const names = shown.flatMap(({ text }, at) => (at === 0 ? named(text) : say(", ", named(text))));
+  const more = keyPaths.length > namedMax ? ` and ${keyPaths.length - namedMax} more` : "";
+  const joint = keyPaths.every(({ isFolder }) => isFolder) ? ` ${preposition} ` : ": ";
+  return { phrase: say(joint, names, more), keyPaths: shown };
+}
+
+/**
+ * Picking a row preselects only what the row names, because other teams write in the same hour. For that reason, a single
+ * key beside whole folders isn't preselected either.
+ */
+function withinOf({ keyPaths }: Location, { kinds }: Unusual): string {
+  const folders = keyPaths.filter(({ isFolder }) => isFolder);
+  return toWithin(
+    folders.length > 0 ? folders : keyPaths,
+    kinds.map(({ kind }) => kind),
+  );
+}
+
+/** What happened between two snapshots and isn't routine. */
+export function changeRow(
+  kind: "removed" | "added" | "changed",
+  change: Unusual,
+  between: Between,
+  verb: string = kind,
+): TimelineRow {
+  const keys = change.kinds.filter((counts) => counts.kind === "kv");
+  const others = lossWords(change.kinds.filter((counts) => counts.kind !== "kv"));
+  const location = locate(kind === "removed" ? "from" : "in", change.keyPaths);
+  return row({
+    id: `${kind}:${between.id}`,
+    kind,
+    at: between.takenAt,
+    hasTime: false,
+    snapshotId: between.beforeId,
+    href: between.href,
+    title: keys.length === 0 ? say(`${others} ${verb}`) : say(`${lossWords(keys)} ${verb}`, location.phrase),
+    detail: keys.length === 0 || others === "" ? "" : `and ${others}`,
+    focus: { changedIn: between.id, within: withinOf(location, change) },
+  });
+}
