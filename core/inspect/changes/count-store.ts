@@ -3,7 +3,7 @@ import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { Database, SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { parseTransientJson, storedJson } from "#core/kernel/stored-json.ts";
-import type { Counted } from "./rule.ts";
+import type { Counted } from "./rule/counts.ts";
 
 export const storedCounts = storedJson("the record counts of a datacenter", z.record(z.string(), z.number()));
 

@@ -21,9 +21,17 @@ export { upgradeLosses } from "./losses/upgrade.ts";
 export { goodSnapshotOf, heldBy, type ShownLoss } from "./losses/views.ts";
 export { lostWords, missingWords } from "./losses/words.ts";
 export { createChangeOperations } from "./operations.ts";
-export { createRoutine, routineMs, type Unusual } from "./routine.ts";
 export { toChange } from "./rows.ts";
-export { fewerLeast, findLost, isLargeFall } from "./rule.ts";
+export { createRoutine, routineMs, type Unusual } from "./rule/amounts.ts";
+export {
+  type Counted,
+  type Explanation,
+  fewerLeast,
+  findLost,
+  isFull,
+  isLargeFall,
+  withoutExplained,
+} from "./rule/counts.ts";
 export { createSecondLooks } from "./search/second-look.ts";
 export { type ChangeService, createChangeService, sinceOf, singleDatacenterOf } from "./service.ts";
 export { type ChangeStore, createChangeStore } from "./store.ts";

@@ -6,7 +6,7 @@ import type { SuggestedFolders } from "./contract.ts";
 import { type IndexAccess, openIndexOf } from "./earlier-snapshots.ts";
 import { foldersBelow } from "./folders.ts";
 import { toPaths } from "./rows.ts";
-import { fewerLeast } from "./rule.ts";
+import { fewerLeast } from "./rule/counts.ts";
 import type { ChangeStore } from "./store.ts";
 
 type Suggestion = SuggestedFolders["folders"][number];

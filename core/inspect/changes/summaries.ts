@@ -15,8 +15,8 @@ import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { learnedMs } from "./age-rule.ts";
-import { usualPeriod } from "./rule.ts";
+import { learnedMs } from "./rule/ages.ts";
+import { usualPeriod } from "./rule/counts.ts";
 import type { ChangeStore, Waiting } from "./store.ts";
 import { toKindsJson } from "./stored-kinds.ts";
 

@@ -3,18 +3,18 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
-import { isLarge, reasonOf, type StoredLoss, wasLargeAt } from "./losses/loss.ts";
+import { explanationOf, isLarge, type StoredLoss, wasLargeAt } from "./losses/loss.ts";
 import type { LossStore } from "./losses/store.ts";
 import {
+  type Explanation,
   hasUsual,
   isCertainlyFull,
   isFull,
   type Lost,
-  type Reason,
   referencesAt,
   scaling,
   usualPeriod,
-} from "./rule.ts";
+} from "./rule/counts.ts";
 
 /** Snapkeep's own writes into a datacenter, which explain missing records. */
 export type OwnWrites = {
@@ -53,7 +53,7 @@ export function createUsualCounts(deps: {
     return index === null ? null : countRecords(index);
   }
 
-  /** What the usual counts before a time are found from. `explained`: the reasons, and the latest restore. */
+  /** What the usual counts before a time are found from. The last explanation is that of `restoreId`, if there is one. */
   async function usualBefore(dc: Datacenter, at: Date, counts: RecordCounts | null = null) {
     const { since } = usualPeriod(at);
     const { restored, undone, deletions } = await deps.ownWrites(dc, since, at);
@@ -66,26 +66,26 @@ export function createUsualCounts(deps: {
     // A summary that was written after its search doesn't name the loss that it shows.
     const history = [...recent, ...older].filter(({ atMs }) => !over.some((loss) => wasLargeAt(loss, atMs)));
     const losses = await deps.losses.lowering(dc, since);
-    const reasons: Reason[] = [
-      ...undone.map(({ at, removed }) => ({ atMs: at.getTime(), fewer: removed })),
-      ...losses.map(reasonOf),
+    const explanations: Explanation[] = [
+      ...undone.map(({ at, removed }) => ({ untilMs: at.getTime(), removed })),
+      ...losses.map(explanationOf),
       ...over
         .filter(({ restoredBy }) => restoredBy === null)
-        .map((loss) => ({ atMs: at.getTime(), most: scaledDownTo(loss) })),
+        .map((loss) => ({ untilMs: at.getTime(), left: scaledDownTo(loss) })),
     ];
     for (const { at, snapshotId, count } of deletions) {
       const least = (await countsOf(snapshotId)) ?? {};
-      reasons.push({ atMs: at.getTime(), fewer: { keys: count, config: count }, least });
+      explanations.push({ untilMs: at.getTime(), removed: { keys: count, config: count }, least });
     }
-    if (restored === null) return { history, reasons, explained: reasons, restoreId: null };
-    const atMs = restored.at.getTime();
+    if (restored === null) return { history, explanations, restoreId: null };
+    const untilMs = restored.at.getTime();
     // If the archive can't be read any more, uses the first snapshot after it.
-    const most =
+    const left =
       (await countsOf(restored.snapshotId)) ??
-      history.findLast((one) => one.atMs > atMs)?.counts ??
+      history.findLast((one) => one.atMs > untilMs)?.counts ??
       counts ??
       {};
-    return { history, reasons, explained: [...reasons, { atMs, most }], restoreId: restored.id };
+    return { history, explanations: [...explanations, { untilMs, left }], restoreId: restored.id };
   }
 
   /**
@@ -118,8 +118,8 @@ export function createUsualCounts(deps: {
     for (const { dc, id, counts, sample } of await store.latestWithSample(datacenters, usualPeriod(now)))
       if (isCertainlyFull(counts, sample)) found.set(keyOf(dc), { latest: id, withoutLoss: id });
     for (const dc of datacenters.filter((one) => !found.has(keyOf(one)))) {
-      const { history, explained } = await usualBefore(dc, now);
-      const { usual } = referencesAt(now.getTime(), history, explained);
+      const { history, explanations } = await usualBefore(dc, now);
+      const { usual } = referencesAt(now.getTime(), history, explanations);
       const [latest, withoutLoss] = [await findFull(dc, usual, []), await findFull(dc, usual)];
       found.set(keyOf(dc), { latest: latest?.id ?? null, withoutLoss: withoutLoss?.id ?? null });
     }

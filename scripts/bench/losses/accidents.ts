@@ -27,7 +27,7 @@ const its =
 const itsFolder = itsFolderIn("config/");
 const withPreviews = ["previews", "together"] as const;
 
-/** Accidents to the original applications and Vault, of which 95% have to be sent. */
+/** Accidents to the original applications and Vault. From the third day, all of them have to be sent. */
 export const mainAccidents: Record<string, Accident> = {
   "app's folder": { lives: withPreviews, deletes: itsFolder },
   "all of Vault": { lives: ["leases", "together"], deletes: below("vault/") },
@@ -39,10 +39,17 @@ export const mainAccidents: Record<string, Accident> = {
   "third time": { lives: withPreviews, deletes: itsFolder, restoredDaysAgo: 2 },
 };
 
+/** Accidents where old records were deleted before. They have to be sent, too. */
+export const accidentsAfterCleaning: Record<string, Accident> = {
+  "after obsolete flags": { lives: ["tended"], deletes: below("config/store/db/") },
+  "after retired apps": { lives: ["cleaning"], deletes: itsFolder },
+};
+
 /** These show the limits of the rule. */
 export const otherAccidents: Record<string, Accident> = {
   "ten-day-old app": { lives: ["releases", "together"], deletes: itsFolder, ageDays: 10 },
   "60-day-old app": { lives: withPreviews, deletes: itsFolder, ageDays: 60 },
+  "after retired apps and previews": { lives: ["cleaning, previews"], deletes: itsFolder },
   "eleven tenants": { lives: ["tenants leave"], deletes: below("tenants/t1") },
   "rewritten folder": { lives: ["nightly rewrite", "rewrite, previews"], deletes: itsFolder },
   "deep app": { lives: ["one deep root"], deletes: itsFolderIn("acme/prod/") },

@@ -66,6 +66,11 @@ const rewriteNightly: Life = ({ records }) => {
   for (const record of records) record.isRewrittenNightly = record.name.startsWith("config/");
 };
 
+const retireApplications: Life = ({ longAgo, addApplication }) => {
+  for (const date of [5, 11, 17, 105, 111, 117])
+    addApplication(`old${date}`, { ...longAgo(), deletedAt: date * day });
+};
+
 export const lives = {
   ...common,
   together(cluster) {
@@ -75,6 +80,21 @@ export const lives = {
     for (const number of upTo(100)) addKeys(`tenants/t${number}/`, 12);
     for (const hour of every(day))
       if (between(1, 5) === 1) addKeys(`tenants/former${hour}/`, 12, until(hour, between(10, 590) * day));
+  },
+  tended({ every, between, addKeys }) {
+    for (const folder of ["db", "web"]) addKeys(`config/store/${folder}/`, 40);
+    for (const hour of every(4 * day))
+      addKeys(`config/store/flag${hour}-`, between(1, 2), from(hour, between(100, 400) * day));
+    for (const hour of every(4 * day))
+      addKeys(`config/store/old${hour}-`, between(1, 2), until(hour, between(100, 400) * day));
+  },
+  cleaning: retireApplications,
+  "cleaning, previews"(cluster) {
+    retireApplications(cluster);
+    common.previews(cluster);
+  },
+  "day-long cleanup"({ longAgo, addApplication }) {
+    for (const hour of upTo(day)) addApplication(`old${hour}`, { ...longAgo(), deletedAt: 10 * day + hour });
   },
   "nightly rewrite": rewriteNightly,
   "one deep root"({ every, addKeys }) {

@@ -1,16 +1,11 @@
 // Gives the product's rule what hourly snapshots of a made-up cluster would show. It decides nothing itself.
-import {
-  type Ages,
-  type Deleted,
-  groupsOf,
-  isWorthSending,
-  judgeByAge,
-  learnedMs,
-  youngMs,
-} from "#core/inspect/changes/age-rule.ts";
+import { isNotice } from "#core/inspect/changes/losses/loss.ts";
 import { remembered } from "#core/inspect/changes/remembered.ts";
+import { type Aged, groupsOf, type Lesson, learnedMs, youngMs } from "#core/inspect/changes/rule/ages.ts";
+import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
+import { madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
 import type { Accident } from "./accidents.ts";
 import { type Cluster, day, existsAt, lastHour, type MadeRecord, raftIndexAt } from "./cluster.ts";
 
@@ -20,46 +15,45 @@ const fullName = ({ kind, name }: MadeRecord): string => `${kind} ${name}`;
 const weekBefore = (hour: number): number => Math.max(0, hour - youngMs / hourMs);
 const ageAt = (hour: number, createdAt: number): number => raftIndexAt(hour - 1) - raftIndexAt(createdAt) + 1;
 
-function isSent(records: readonly Deleted[], isExcused: (record: Deleted) => boolean): boolean {
-  const unexcused = records.filter((record) => !isExcused(record));
-  const keys = unexcused.filter(({ kind }) => kind === "kv").length;
-  return isWorthSending(keys, unexcused.length - keys);
-}
-
 export async function replay({ records }: Cluster) {
   const namesakes = groupBy(records, fullName);
   const created = groupBy(records, ({ createdAt }) => createdAt);
   const deleted = groupBy(records, ({ deletedAt }) => deletedAt);
-  const byLevel = [1, 0].map((level) => groupBy(records, (record) => groupsOf(record)[level]));
-  const history: Ages[] = [{}];
+  const byLevel = [-2, -3].map((level) => groupBy(records, (record) => groupsOf(record).at(level)));
+  const lessons: (Lesson & { atMs: number })[] = [];
 
   const hasName = (record: MadeRecord, hour: number): boolean =>
     namesakes.get(fullName(record))?.some((one) => existsAt(one, hour)) ?? false;
 
-  function toDeleted(record: MadeRecord, hour: number): Deleted {
+  function toDeleted(record: MadeRecord, hour: number): Aged {
     const { kind, name, createdAt, isRewrittenNightly } = record;
     const age = ageAt(hour, isRewrittenNightly ? hour - (hour % day) : createdAt);
     return { kind, name, age, isYoung: !hasName(record, weekBefore(hour)), wasRestored: false };
   }
 
-  async function judge(hour: number, victims: ReadonlyMap<MadeRecord, Deleted> = new Map()) {
+  /** Beside an accident, the ordinary deletions count as another loss, so that only the accident can be sent. */
+  async function judge(hour: number, victims: ReadonlyMap<MadeRecord, Aged> = new Map()) {
+    const atMs = hour * hourMs;
     const ordinary = (deleted.get(hour) ?? [])
-      .filter((one) => !hasName(one, hour))
-      .map((one) => toDeleted(one, hour));
+      .filter((record) => !hasName(record, hour))
+      .map((record) => ({ ...toDeleted(record, hour), isClaimed: victims.size > 0 }));
     const isLeft = (record: MadeRecord) => existsAt(record, hour) && !victims.has(record);
-    const judged = await judgeByAge([ordinary, [...victims.values()]], {
-      history: history.slice(Math.max(0, hour - learnedMs / hourMs), hour),
+    const deletion = madeDeletion([...ordinary, ...victims.values()], {
+      atMs,
+      lessons: lessons.filter((lesson) => lesson.atMs < atMs && lesson.atMs > atMs - learnedMs),
+      added: [created.get(hour)?.filter((record) => !hasName(record, hour - 1)) ?? []],
       survives: remembered((folder) => byLevel.some((folders) => folders.get(folder)?.some(isLeft))),
-      addedTo: (folder) => created.get(hour)?.filter(({ name }) => name.startsWith(folder)).length ?? 0,
     });
-    return { ...judged, ordinary };
+    const { loss, lesson } = await judgeDeletion(deletion, noFalls);
+    return { isSent: loss !== null && !isNotice(loss.currentLevel), lesson: { ...lesson, atMs } };
   }
 
   const alertHours: number[] = [];
   for (let hour = 1; hour < lastHour; hour += 1) {
-    const judged = deleted.has(hour) ? await judge(hour) : null;
-    history.push(judged?.ages ?? {});
-    if (judged !== null && isSent(judged.ordinary, judged.isExcused)) alertHours.push(hour);
+    if (!deleted.has(hour) && !created.has(hour)) continue;
+    const { isSent, lesson } = await judge(hour);
+    lessons.push(lesson);
+    if (isSent) alertHours.push(hour);
   }
 
   return {
@@ -75,7 +69,7 @@ export async function replay({ records }: Cluster) {
         (one) => existsAt(one, hour - 1) && existsAt(one, hour) && deletes(one, application),
       );
       const victims = new Map(hit.map((one) => [one, { ...toDeleted(one, hour), ...newer }]));
-      return isSent([...victims.values()], (await judge(hour, victims)).isExcused);
+      return (await judge(hour, victims)).isSent;
     },
   };
 }

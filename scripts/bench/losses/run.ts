@@ -1,11 +1,13 @@
 // Prints as JSON how often the rule for losses sends ordinary life, and how often it sends an accident.
-import { type Accident, mainAccidents, otherAccidents } from "./accidents.ts";
+// It fails if the rule is outside its limits.
+import { type Accident, accidentsAfterCleaning, mainAccidents, otherAccidents } from "./accidents.ts";
 import { createCluster, day, lastHour, month, upTo } from "./cluster.ts";
 import { lives } from "./lives.ts";
 import { type Replay, replay } from "./replay.ts";
 
 const seeds = [1, 2, 3, 4, 5];
 const figures: [name: string, text: string][] = [];
+const faults: string[] = [];
 const replays = new Map<string, Replay[]>();
 
 for (const [name, life] of Object.entries(lives)) {
@@ -17,6 +19,8 @@ for (const [name, life] of Object.entries(lives)) {
   const first = hours.filter((hour) => hour < month).length / seeds.length;
   const later = (hours.length / seeds.length - first) / (lastHour / month - 1);
   figures.push([name, `${first.toFixed(1)} alerts in the first month, then ${later.toFixed(1)} a month`]);
+  if (name === "together" && (first > 15 || later > 3))
+    faults.push("The life together raises too many alerts.");
 }
 
 /** The accident happens to four applications of each cluster, at different hours. */
@@ -31,13 +35,16 @@ async function outcomesOn(date: number, accident: Accident, life: string): Promi
 const share = (outcomes: readonly boolean[]): string =>
   `${Number(((100 * outcomes.filter(Boolean).length) / outcomes.length).toFixed(1))}%`;
 
+const mustBeSent = { ...mainAccidents, ...accidentsAfterCleaning };
 const main: boolean[] = [];
-for (const [name, accident] of Object.entries({ ...mainAccidents, ...otherAccidents }))
+for (const [name, accident] of Object.entries({ ...mustBeSent, ...otherAccidents }))
   for (const life of accident.lives) {
     const byDate = await Promise.all([0, 3, 20, 120].map((date) => outcomesOn(date, accident, life)));
-    if (name in mainAccidents) main.push(...byDate.slice(1).flat());
+    if (name in mustBeSent) main.push(...byDate.slice(1).flat());
     figures.push([`${name}: ${life}`, `sent on day 0, 3, 20 and 120: ${byDate.map(share).join(", ")}`]);
   }
 figures.push(["original applications and Vault", `sent from day 3: ${share(main)} of ${main.length}`]);
+if (main.includes(false)) faults.push("An accident that has to be sent was missed.");
 
-process.stdout.write(`${JSON.stringify({ figures })}\n`);
+process.stdout.write(`${[JSON.stringify({ figures }), ...faults].join("\n")}\n`);
+process.exitCode = faults.length === 0 ? 0 : 1;

@@ -2,24 +2,43 @@ import { z } from "zod";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
-import type { Ages } from "../age-rule.ts";
+import { type Lesson, lessonParts, restoredMark } from "../rule/ages.ts";
 import { nameHashes } from "./missing.ts";
 
 /** `lastIndex`: of the first snapshot that had them again. A record with a later CreateIndex only shares the name. */
 const restoredNames = z.object({ names: nameHashes, lastIndex: z.number() });
-export type RestoredNames = z.infer<typeof restoredNames>;
+type RestoredNames = z.infer<typeof restoredNames>;
 
-const storedAges = storedJson("the ages of deleted records", z.record(z.string(), z.number()));
+const byGroup = z.record(z.string(), z.number());
+/** 1.2.0 stored only the ages, without knowing which groups have turnover. */
+const lesson = z.union([
+  byGroup.transform((ages): Lesson => ({ ages })),
+  z.partialRecord(z.enum(lessonParts), byGroup),
+]);
+const storedLesson = storedJson("the ages of deleted records", lesson);
 const storedRestored = storedJson("the names of restored records", restoredNames);
 
 /** A month of snapshots every ten minutes. */
 const historyMax = 5_000;
+
+const restoredEnd = new RegExp(`${restoredMark}$`);
 
 const after = ({ clusterId, datacenter }: Datacenter, since: Date) => ({
   clusterId,
   datacenter,
   takenAt: { gt: since },
 });
+
+/** Leaves out empty parts, so that a snapshot which teaches nothing is never read again. */
+function toJson(lesson: Lesson, isForgotten = (_group: string) => false): string {
+  const parts = lessonParts.flatMap((part) => {
+    const groups = Object.entries(lesson[part] ?? {}).filter(
+      ([name]) => !isForgotten(name.replace(restoredEnd, "")),
+    );
+    return groups.length === 0 ? [] : [[part, Object.fromEntries(groups)]];
+  });
+  return JSON.stringify(Object.fromEntries(parts));
+}
 
 /** Stores what the rule of ages learns from each snapshot. */
 export function createAgesStore({ prisma }: Database) {
@@ -28,9 +47,13 @@ export function createAgesStore({ prisma }: Database) {
       where: { ...after(dc, time), agesJson: { not: "{}" } },
       orderBy: { takenAt: "desc" },
       take: historyMax,
-      select: { id: true, agesJson: true },
+      select: { id: true, takenAt: true, agesJson: true },
     });
-    return rows.map(({ id, agesJson }) => ({ id, ages: storedAges.readOr(agesJson, {}) }));
+    return rows.map(({ id, takenAt, agesJson }) => ({
+      id,
+      atMs: takenAt.getTime(),
+      ...storedLesson.readOr(agesJson, {}),
+    }));
   }
 
   return {
@@ -51,26 +74,23 @@ export function createAgesStore({ prisma }: Database) {
       return rows.flatMap(({ restoredJson }) => storedRestored.readOr(restoredJson, null) ?? []);
     },
     async put(
-      snapshot: Datacenter & { id: string; takenAt: Date },
-      ages: Ages,
-      restored: RestoredNames | null,
-    ): Promise<void> {
-      const restoredJson =
-        restored && JSON.stringify({ ...restored, names: restored.names.toString("base64") });
-      const row = { ...snapshot, agesJson: JSON.stringify(ages), restoredJson };
-      await prisma.snapshotAges.upsert({
-        where: { id: row.id },
-        create: row,
-        update: row,
-        select: { id: true },
-      });
+      { clusterId, datacenter }: Datacenter,
+      { id, takenAt }: { id: string; takenAt: Date },
+      lesson: Lesson,
+    ) {
+      const row = { id, clusterId, datacenter, takenAt, agesJson: toJson(lesson) };
+      await prisma.snapshotAges.upsert({ where: { id }, create: row, update: row, select: { id: true } });
     },
-    /** Changes the ages of the snapshots after a time. */
-    async revise(dc: Datacenter, time: Date, change: (ages: Ages) => Ages): Promise<void> {
-      for (const { id, ages } of await since(dc, time)) {
-        const agesJson = JSON.stringify(change(ages));
-        if (agesJson !== JSON.stringify(ages))
-          await prisma.snapshotAges.updateMany({ where: { id }, data: { agesJson } });
+    async noteRestored(id: string, { names, lastIndex }: RestoredNames): Promise<void> {
+      const restoredJson = JSON.stringify({ names: names.toString("base64"), lastIndex });
+      await prisma.snapshotAges.updateMany({ where: { id }, data: { restoredJson } });
+    },
+    /** Forgets what the snapshots after a time have taught about some groups. */
+    async forget(dc: Datacenter, time: Date, isForgotten: (group: string) => boolean): Promise<void> {
+      for (const past of await since(dc, time)) {
+        const agesJson = toJson(past, isForgotten);
+        if (agesJson !== toJson(past))
+          await prisma.snapshotAges.updateMany({ where: { id: past.id }, data: { agesJson } });
       }
     },
   };

@@ -5,7 +5,7 @@ import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, type LossLevel, lossLevels } from "../names.ts";
-import type { Lost, Reason } from "../rule.ts";
+import type { Explanation, Lost } from "../rule/counts.ts";
 import type { LossRecord } from "../store.ts";
 import { countOfParts } from "./lost-counts.ts";
 import type { Missing } from "./missing.ts";
@@ -117,9 +117,9 @@ export const endedAt = (loss: StoredLoss, { at, seenAt }: { at: Date; seenAt: Da
 });
 
 /** A large or intended loss explains the counts that it left, so that only a further fall is another large one. */
-export const reasonOf = ({ grewAt, markedBy, counts, lostCounts }: StoredLoss): Reason => ({
-  atMs: grewAt.getTime(),
-  most: {
+export const explanationOf = ({ grewAt, markedBy, counts, lostCounts }: StoredLoss): Explanation => ({
+  untilMs: grewAt.getTime(),
+  left: {
     ...(markedBy === null ? {} : counts),
     ...Object.fromEntries(lostCounts.map(({ name, left }) => [name, left])),
   },

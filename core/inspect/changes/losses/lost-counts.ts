@@ -1,8 +1,7 @@
 // Connects the counts that make a loss large with the records that it lacks.
-import type { KeyPath } from "#core/engine/archive/changes/index.ts";
-import type { MissingPart } from "../contract.ts";
+import type { KeyPath, RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { LossKind } from "../names.ts";
-import type { Lost } from "../rule.ts";
+import { isLargeOwnFall, type Lost } from "../rule/counts.ts";
 import { overlap, toFolder } from "./missing-parts.ts";
 
 export const countOfParts = (parts: readonly { count: number }[]): number =>
@@ -19,11 +18,13 @@ export function countedAs(kind: LossKind): string {
 export const countedFolder = (name: string): string | null =>
   name === "keys" ? "" : (/^folder:(.*)$/s.exec(name)?.[1] ?? null);
 
+export type LostPart = { kind: LossKind; place?: KeyPath | null; count: number };
+
 /** The parts that are counted under a name. */
-export function partsUnder(name: string, parts: readonly MissingPart[]): MissingPart[] {
+export function partsUnder(name: string, parts: readonly LostPart[]): LostPart[] {
   const folder = countedFolder(name);
   return parts.filter((part) =>
-    folder === null ? countedAs(part.kind) === name : overlap(toFolder(folder), part.place),
+    folder === null ? countedAs(part.kind) === name : overlap(toFolder(folder), part.place ?? null),
   );
 }
 
@@ -32,3 +33,17 @@ export const foldersOf = (lostCounts: readonly Lost[]): KeyPath[] =>
 
 export const isCountedIn = (lostCounts: readonly Lost[], { kind }: { kind: LossKind }): boolean =>
   lostCounts.some(({ name }) => name === countedAs(kind));
+
+/** The counts that have fallen far, and those of the snapshot before. */
+export type Falls = { lostCounts: readonly Lost[]; percent: number; before: RecordCounts };
+
+/** The falls that these records explain alone. */
+export const fallsExplainedBy = (
+  parts: readonly LostPart[],
+  { lostCounts, percent, before }: Falls,
+): Lost[] =>
+  lostCounts
+    .filter((lost) =>
+      isLargeOwnFall({ ...lost, usual: lost.left + countOfParts(partsUnder(lost.name, parts)) }, percent),
+    )
+    .map((lost) => (lost.ofPeers === undefined ? { ...lost, usual: before[lost.name] ?? lost.usual } : lost));

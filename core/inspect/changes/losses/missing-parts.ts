@@ -3,7 +3,7 @@ import { keyBytesOfId, sharedFolder, toKeyName } from "#core/engine/archive/cont
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
-import { folderOf } from "../routine.ts";
+import { folderOf } from "../rule/amounts.ts";
 import type { RecordKind } from "./record-names.ts";
 
 /** The names that Consul listed, by record type. */

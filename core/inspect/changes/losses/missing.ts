@@ -4,7 +4,7 @@ import { z } from "zod";
 import { createNameSet, hashBytes, type NameSet } from "#core/engine/archive/changes/index.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { lossKinds } from "../names.ts";
-import { isFull } from "../rule.ts";
+import { isFull } from "../rule/counts.ts";
 import { type Inventory, turnoverKinds } from "./inventory.ts";
 import { countOfParts } from "./lost-counts.ts";
 import type { RecordKind } from "./record-names.ts";
@@ -79,6 +79,12 @@ export const storedMissing = storedJson("the records of a loss", missingSet);
 
 export const sizeOf = ({ keys, records, shortfalls }: Missing): number =>
   keys.length / hashBytes + records.length + countOfParts(shortfalls);
+
+/** The items of a missing config entry aren't shown or counted beside it. */
+export function shownRecords(records: readonly MissingRecord[]): MissingRecord[] {
+  const entries = new Set(records.flatMap(({ isItem, identity }) => (isItem ? [] : identity)));
+  return records.filter(({ isItem, identity }) => !isItem || !entries.has(identity));
+}
 
 export const together = (all: readonly Missing[]): Missing => ({
   keys: Buffer.concat(all.map(({ keys }) => keys)),

@@ -4,7 +4,7 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import type { ComingBack } from "../contract.ts";
 import { liveNamesOf } from "../live/check.ts";
 import { createLiveChecks, type LiveDeps } from "../live/worker.ts";
-import type { Summary } from "../routine.ts";
+import type { Summary } from "../rule/amounts.ts";
 import { createSearch, type SearchDeps } from "../search/search.ts";
 import { findComingBack } from "./coming-back.ts";
 import { openIndex } from "./inventory.ts";

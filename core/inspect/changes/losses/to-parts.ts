@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { countOfParts } from "./lost-counts.ts";
-import { type Missing, type MissingRecord, type Shortfall, toNameSet } from "./missing.ts";
+import { type Missing, type MissingRecord, type Shortfall, shownRecords, toNameSet } from "./missing.ts";
 import {
   byKindAndSize,
   commonFolder,
@@ -32,11 +32,7 @@ export async function toParts(
     index,
     before.filter(({ kind }) => kind === "kv"),
   );
-  const entries = new Set(missing.records.flatMap((one) => (one.isItem ? [] : one.identity)));
-  const records = groupBy(
-    missing.records.filter(({ isItem, identity }) => !isItem || !entries.has(identity)),
-    ({ kind }) => kind,
-  );
+  const records = groupBy(shownRecords(missing.records), ({ kind }) => kind);
   for (const kind of new Set([...records.keys(), ...missing.shortfalls.map(({ kind }) => kind)])) {
     const part = recordPart(
       kind,

@@ -9,7 +9,7 @@ import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { missingPart, loss as shownLoss } from "../contract.ts";
 import type { LossLevel } from "../names.ts";
-import { fewerLeast } from "../rule.ts";
+import { fewerLeast } from "../rule/counts.ts";
 import { type Followed, isNotice, newLoss, rankOf } from "./loss.ts";
 import { countOfParts } from "./lost-counts.ts";
 import { allExcused } from "./missing.ts";

@@ -1,5 +1,5 @@
 import type { Loss, MissingPart } from "../contract.ts";
-import { fewerLeast } from "../rule.ts";
+import { fewerLeast } from "../rule/counts.ts";
 import { isNews, isNotice, originalPartsOf, rankOf, type StoredLoss, wasLarge } from "./loss.ts";
 import { countOfParts } from "./lost-counts.ts";
 import { commonFolder } from "./missing-parts.ts";

@@ -1,7 +1,7 @@
 import { allOf, formatCount } from "#core/kernel/words.ts";
 import type { Effect } from "#core/platform/approvals/index.ts";
 import { lossWords } from "../names.ts";
-import type { Lost } from "../rule.ts";
+import type { Lost } from "../rule/counts.ts";
 import { isLarge, type StoredLoss } from "./loss.ts";
 import { countOfParts, partsUnder } from "./lost-counts.ts";
 

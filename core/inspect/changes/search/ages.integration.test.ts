@@ -1,17 +1,20 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { callConsul } from "#testing/consul-http.ts";
 import {
   alerts,
   call,
   channel,
   check,
   checkTwice,
+  consul,
   counts,
   fill,
   first,
   prepareLossFixture,
   remove,
   restore,
+  secondLook,
   snapkeep,
   startAgain,
   stored,
@@ -21,15 +24,18 @@ import { askRecords } from "#testing/test-records.ts";
 
 prepareLossFixture();
 
-const newest = async () => (await check()).losses.filter(({ missingIn }) => missingIn === null);
+const newest = async (afterMs?: number) =>
+  (await check(afterMs)).losses.filter(({ missingIn }) => missingIn === null);
 
 /** Three previews come and go beside the folders of `payments/`, which are many raft indexes older. */
-async function runPreviews(): Promise<void> {
+async function runPreviews(hasEntries = false): Promise<void> {
   for (let write = 0; write < 60; write += 1) await call("PUT", "kv/app/0", write);
   for (const number of [1, 2, 3]) {
     await fill(`payments/preview-${number}/`, 20);
+    if (hasEntries) await call("PUT", "config", { Kind: "service-defaults", Name: "preview" });
     await take();
     await remove(`payments/preview-${number}/`);
+    if (hasEntries) await call("DELETE", "config/service-defaults/preview");
     await take();
   }
 }
@@ -45,11 +51,60 @@ it("sends an old folder among previews, also after its restore has made it new",
   await take();
   const taught = await askRecords(
     snapkeep.dataFolder,
-    `SELECT "id" FROM "SnapshotAges" WHERE "agesJson" <> '{}'`,
+    `SELECT "id" FROM "SnapshotAges" WHERE "agesJson" LIKE '%"ages"%'`,
   );
   expect(taught).toHaveLength(3);
   await remove("payments/limits/");
   expect(await newest()).toMatchObject([{ count: 20, severity: "warning" }]);
+});
+
+it("restores a deleted folder and config entry with their young parts, and without the preview beside them", async () => {
+  const gateway = (...names: string[]) =>
+    call("PUT", "config", {
+      Kind: "terminating-gateway",
+      Name: "out",
+      Services: names.map((Name) => ({ Name })),
+    });
+  await gateway("old");
+  await take(8 * dayMs);
+  await gateway("old", "young");
+  await fill("payments/limits/new/", 5);
+  await runPreviews(true);
+  await fill("payments/preview-4/", 20);
+  await take();
+  for (const folder of ["limits", "preview-4"]) await remove(`payments/${folder}/`);
+  await call("DELETE", "config/terminating-gateway/out");
+  expect(await restore((await newest())[0])).toBe(26);
+  const entry = await callConsul(consul.target(), "GET", "/v1/config/terminating-gateway/out");
+  expect(entry).toMatchObject({ Services: [{ Name: "old" }, { Name: "young" }] });
+  await call("DELETE", "config/terminating-gateway/out");
+});
+
+it("sends three alerts for a day-long cleanup, and an accident in the same folder a day later", async () => {
+  const applications = [...Array(24).keys()];
+  await fill("other/", 400);
+  for (const number of applications) await fill(`payments/retired-${number}/`, 10);
+  await take();
+  await take(31 * dayMs);
+  const usual = await channel("usual", { repeatHours: 0 });
+  // No schedule takes a snapshot, so the live check sees ever more missing keys.
+  for (const number of applications) {
+    await remove(`payments/retired-${number}/`);
+    if ((await newest(55 * minuteMs))[0]?.severity === "warning") await secondLook();
+  }
+  await take();
+  expect(await usual()).toMatchObject(Array(3).fill({ type: "alarm.raised", severity: "warning" }));
+  await take(dayMs);
+  await remove("payments/limits/");
+  expect(await newest()).toMatchObject([{ count: 20, severity: "warning" }]);
+});
+
+it("learns from the ages that 1.2.0 has stored without turnover and sizes", async () => {
+  for (const _ of [1, 2]) await take();
+  await askRecords(snapkeep.dataFolder, `UPDATE "SnapshotAges" SET "agesJson" = '{"payments/":1000000}'`);
+  await take(2 * dayMs);
+  await remove("payments/limits/");
+  expect(await newest()).toMatchObject([{ count: 20, severity: "notice" }]);
 });
 
 it("doesn't send keys that were replaced, and keeps their loss", async () => {

@@ -1,14 +1,13 @@
-import type { Ages } from "../age-rule.ts";
 import { type Followed, isLarge, isLater, isNotice } from "../losses/loss.ts";
 import { follow } from "./follow.ts";
-import { type JudgeDeps, judge } from "./judge.ts";
+import { judge } from "./judge.ts";
 import type { Observation } from "./observation.ts";
 
-/** Updates the stored losses of a datacenter by one observation. @returns `ages`: what it teaches about routine */
+/** Updates the stored losses of a datacenter by one observation. @returns the open ones */
 export async function examine(
   observation: Observation,
-  deps: JudgeDeps,
-): Promise<{ open: Followed[]; ages: Ages }> {
+  deps: Parameters<typeof judge>[2],
+): Promise<Followed[]> {
   const { store } = deps;
   const { snapshot, restore } = observation;
   const stored = await store.followed(observation, restore?.returnOf ?? null);
@@ -23,9 +22,11 @@ export async function examine(
   await store.save(known, losses);
 
   const open = losses.filter(({ endedAt }) => endedAt === null);
-  if (snapshot !== null) await store.noteShown(snapshot.id, open.find(isLarge)?.id ?? found.restoreId);
-  const isWipe = losses.some((loss) => isLarge(loss) && loss.missingInId === snapshot?.id);
-  return { open, ages: isWipe ? {} : found.ages };
+  if (snapshot === null) return open;
+  await store.noteShown(snapshot.id, open.find(isLarge)?.id ?? found.restoreId);
+  const isWipe = losses.some((loss) => isLarge(loss) && loss.missingInId === snapshot.id);
+  await store.ages.put(observation, snapshot, isWipe ? {} : found.lesson);
+  return open;
 }
 
 /** The second look at a warning or a critical loss has to be a snapshot, because only that shows tokens. */

@@ -3,21 +3,14 @@ import {
   isAmong,
   type ListedKey,
   type MissingKeyFinder,
+  type NameSet,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { type Ages, groupsOf } from "../age-rule.ts";
 import type { PathChange } from "../contract.ts";
 import type { StoredLoss } from "../losses/loss.ts";
-import { countOfParts, foldersOf, isCountedIn } from "../losses/lost-counts.ts";
-import {
-  type Missing,
-  type MissingRecord,
-  recordKey,
-  type Shortfall,
-  together,
-  toNameSet,
-} from "../losses/missing.ts";
-import { overlap, toFolder } from "../losses/missing-parts.ts";
+import { foldersOf, isCountedIn } from "../losses/lost-counts.ts";
+import { type Missing, type Shortfall, together, toNameSet } from "../losses/missing.ts";
+import { toFolder } from "../losses/missing-parts.ts";
 import type { LossKind } from "../names.ts";
 import { type AbsentRecord, findAbsentRecords } from "./absent-records.ts";
 import type { Observation } from "./observation.ts";
@@ -32,25 +25,13 @@ export type Absent = {
   shortfalls: Shortfall[];
 };
 
-/** Which of the absent records are young or routine. */
-export type Excuses = {
-  hasKey: (key: ListedKey) => boolean;
-  hasRecord: (record: MissingRecord) => boolean;
-  isYoung: (record: MissingRecord) => boolean;
-  /** Notes them in the records of a loss. */
-  applyTo: (missing: Missing) => Promise<Missing>;
-  ages: Ages;
-};
-
 /** One character for each byte, so that names which aren't UTF-8 stay apart. */
 export const rawName = ({ bytes, start, end }: ListedKey): string => bytes.toString("latin1", start, end);
 
-/** The groups of some sorted keys. If the first and the last share two levels, so do all between them. */
-export function groupsIn(keys: readonly ListedKey[]): Set<string> {
-  const of = (key: ListedKey) => groupsOf({ kind: "kv", name: rawName(key) });
-  const [first = [], last = []] = [...keys.slice(0, 1), ...keys.slice(-1)].map(of);
-  const [folder, parent] = first;
-  return new Set(folder !== parent && folder === last[0] ? first : keys.flatMap(of));
+/** Adds the folders above a key, up to that of all keys. Those above a known folder are known, too. */
+export function addFolders(folders: NameSet, { bytes, start, end }: ListedKey): void {
+  for (let to = end; to >= start; to -= 1)
+    if ((to === start || bytes[to - 1] === 0x2f) && !folders.add(bytes, start, to)) return;
 }
 
 /** Each new leader of Vault writes such a key, and deletes those of the earlier ones. */
@@ -74,25 +55,6 @@ export async function findAbsent(
   };
 }
 
-export const isNothing = ({ keyPaths, records, shortfalls }: Absent): boolean =>
-  keyPaths.length + records.length + shortfalls.length === 0;
-
-/** Leaves out what losses have already. */
-export async function withoutKnown(absent: Absent, known: Missing): Promise<Absent> {
-  const knownKeys = toNameSet(known.keys);
-  const knownRecords = new Set(known.records.map(recordKey));
-  const keys = absent.keys.where((key) => !isAmong(knownKeys, key));
-  return {
-    keys,
-    keyPaths: known.keys.length === 0 || absent.keyPaths.length === 0 ? absent.keyPaths : await keys.paths(),
-    records: absent.records.filter((record) => !knownRecords.has(recordKey(record))),
-    shortfalls: absent.shortfalls.flatMap((one) => {
-      const counted = countOfParts(known.shortfalls.filter(({ kind }) => kind === one.kind));
-      return one.count > counted ? { ...one, count: one.count - counted, of: one.of - counted } : [];
-    }),
-  };
-}
-
 /** The absent records in the folders and types of a loss's parts or, if it has none yet, of its lost counts. */
 export async function absentWithin(
   absent: Absent,
@@ -102,17 +64,12 @@ export async function absentWithin(
   const keyPaths = parts.length > 0 ? parts.flatMap((part) => part.place ?? []) : foldersOf(lostCounts);
   const isWithin = (one: { kind: LossKind }) =>
     isCountedIn(lostCounts, one) || parts.some(({ kind }) => kind === one.kind);
-  const watched = watchedFolders
-    .map(toFolder)
-    .flatMap((folder) =>
-      keyPaths
-        .filter((one) => overlap(one, folder))
-        .map((one) => (one.text.length > folder.text.length ? one : folder)),
-    );
+  const keys = await absent.keys.hashes(keyPaths);
+  const unwatched = toNameSet(await absent.keys.hashes(watchedFolders.map(toFolder))).lacking(keys);
   return {
     ...together([]),
-    keys: await absent.keys.hashes(keyPaths),
-    watchedKeys: await absent.keys.hashes(watched),
+    keys,
+    watchedKeys: toNameSet(unwatched).lacking(keys),
     records: absent.records.filter(isWithin),
     shortfalls: absent.shortfalls.filter(isWithin),
   };

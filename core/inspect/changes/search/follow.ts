@@ -1,10 +1,10 @@
 import { snapshotInventory } from "../losses/inventory.ts";
-import { withLevels } from "../losses/level.ts";
 import { endedAt, type Followed, isLarge, isNotice, originalPartsOf, wasLarge } from "../losses/loss.ts";
 import { countOfParts, partsUnder } from "../losses/lost-counts.ts";
 import { allExcused, type Missing, sizeOf, stillMissing, together, without } from "../losses/missing.ts";
 import { toParts } from "../losses/to-parts.ts";
-import { isFull, isLargeOwnFall, type Lost } from "../rule.ts";
+import { isFull, isLargeOwnFall, type Lost } from "../rule/counts.ts";
+import { withLevels } from "../rule/level.ts";
 import { absentWithin, findAbsent } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 

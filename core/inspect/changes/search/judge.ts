@@ -1,77 +1,77 @@
-import type { Ages } from "../age-rule.ts";
-import { withLevels } from "../losses/level.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import { continues, type Followed, newLoss } from "../losses/loss.ts";
-import { countOfParts, partsUnder } from "../losses/lost-counts.ts";
-import { type Missing, sizeOf, together } from "../losses/missing.ts";
+import { type Falls, fallsExplainedBy } from "../losses/lost-counts.ts";
+import { together } from "../losses/missing.ts";
 import type { LossStore } from "../losses/store.ts";
 import { toParts } from "../losses/to-parts.ts";
-import { isLargeOwnFall, type Lost } from "../rule.ts";
+import type { ByGroup, Lesson } from "../rule/ages.ts";
+import type { Lost } from "../rule/counts.ts";
+import { judgeDeletion } from "../rule/judge.ts";
+import { withLevels } from "../rule/level.ts";
 import type { UsualCounts } from "../usual-counts.ts";
-import { findExcuses } from "./excuses.ts";
-import { absentWithin, type Excuses, findAbsent, isNothing, withoutKnown } from "./find-absent.ts";
+import { readDeletion } from "./facts.ts";
+import { absentWithin, findAbsent } from "./find-absent.ts";
 import { findLostCounts } from "./large.ts";
 import type { Observation } from "./observation.ts";
-import { unusualOf } from "./unusual.ts";
 
 export type JudgeDeps = { store: LossStore; usualCounts: UsualCounts };
-
-/** `ages`: what the deletion teaches. `restoreId`: the restore that explains low counts. */
-type Judged = { losses: Followed[]; ages: Ages; restoreId: string | null };
+/** By `keyOf`. A restart forgets them, which costs a running cleanup one more alert at most. */
+export type Cleanups = Map<string, { baseId: string | undefined; cleaned: ByGroup }>;
 
 /**
- * Finds the losses that an observation shows for the first time.
+ * Gives the rule the facts of an observation, and adds its answer to the losses.
  * @param known the losses so far, newest first. The result has them, too.
+ * @returns `restoreId`: the restore that explains low counts
  */
 export async function judge(
   observation: Observation,
   known: readonly Followed[],
-  { store, usualCounts }: JudgeDeps,
-): Promise<Judged> {
-  const deletion = await findDeletion(observation, known, store);
-  let losses = [...known];
-  if (deletion === null && observation.snapshot === null) return { losses, ages: {}, restoreId: null };
+  { store, usualCounts, cleanups }: JudgeDeps & { cleanups: Cleanups },
+): Promise<{ losses: Followed[]; lesson: Lesson; restoreId: string | null }> {
+  const { base, snapshot, percent, counts, at } = observation;
+  const deletion = await readDeletion(observation, known, store);
+  if (deletion === null && snapshot === null) return { losses: [...known], lesson: {}, restoreId: null };
   const { lostCounts, restoreId } = await findLostCounts(observation, usualCounts);
-  const unclaimed = new Set(lostCounts);
-  if (deletion !== null) {
-    const { fresh, excuses } = deletion;
-    losses = await Promise.all(losses.map((loss) => excuseAgain(loss, excuses, observation)));
-    const missing = await unusualOf(fresh, { lostCounts, excuses }, observation, store);
-    if (sizeOf(missing) > 0) {
-      const next = await begin(await excuses.applyTo(missing), observation);
-      losses = await add(claimCounts(next, unclaimed, observation), losses, observation);
-    }
+  const falls = { lostCounts, percent, before: base?.counts ?? {} };
+  const last = cleanups.get(keyOf(observation));
+  const cleaned = last && last.baseId === base?.id ? last.cleaned : {};
+  const answer = deletion && (await judgeDeletion({ ...deletion, cleaned }, falls));
+  cleanups.set(keyOf(observation), { baseId: base?.id, cleaned: answer?.cleaned ?? {} });
+
+  // Only a snapshot shows whether the keys that the live check has missed were replaced.
+  let losses = known.map((loss) => {
+    const isWaiting = !loss.isSeenTwice && loss.endedAt === null && loss.snapshotId === base?.id;
+    if (answer === null || snapshot === null || !isWaiting || loss.missing === null) return loss;
+    return withLevels({ ...loss, missing: answer.withExcuses(loss.missing) }, at);
+  });
+  if (answer?.loss) {
+    const parts = await toParts(answer.loss.missing, base?.index ?? null);
+    losses = await add(
+      { ...emptyLoss(observation, base), ...answer.loss, parts, counts },
+      losses,
+      observation,
+    );
   }
   // The live check can't count everything, so a snapshot can show that its loss is large.
-  losses = losses.map((loss) => claimCounts(loss, unclaimed, observation));
-  if (unclaimed.size > 0) losses.unshift(await drainOf([...unclaimed], observation, usualCounts));
-  return { losses, ages: deletion?.excuses.ages ?? {}, restoreId };
+  let unclaimed = withoutNames(lostCounts, answer?.loss?.lostCounts ?? []);
+  losses = losses.map((loss) => {
+    const own = claimedBy(loss, { ...falls, lostCounts: unclaimed }, observation);
+    unclaimed = withoutNames(unclaimed, own);
+    return own.length === 0
+      ? loss
+      : grown({ ...loss, lostCounts: [...loss.lostCounts, ...own] }, observation);
+  });
+  if (unclaimed.length > 0) losses.unshift(await drainOf(unclaimed, observation, usualCounts));
+  return { losses, lesson: answer?.lesson ?? {}, restoreId };
 }
 
-/** @returns `fresh`: what no loss has yet. A snapshot is judged even without any, because it teaches ages. */
-async function findDeletion(observation: Observation, known: readonly Followed[], store: LossStore) {
-  const { base, snapshot } = observation;
-  if (base === null) return null;
-  // After a restore, the base can have what a loss of another snapshot lacks.
-  const theirs = known.flatMap(({ missing, snapshotId }) =>
-    missing === null ? [] : { ...missing, shortfalls: snapshotId === base.id ? missing.shortfalls : [] },
-  );
-  const absent = await findAbsent(base.index, observation);
-  if (isNothing(absent)) return null;
-  const fresh = await withoutKnown(absent, together(theirs));
-  if (snapshot === null && isNothing(fresh)) return null;
-  return { fresh, excuses: await findExcuses(absent, base.index, observation, store) };
-}
+const withoutNames = (lostCounts: readonly Lost[], others: readonly Lost[]): Lost[] =>
+  lostCounts.filter((lost) => others.every(({ name }) => name !== lost.name));
 
-/** Only a snapshot shows whether the keys that the live check has missed were replaced. */
-async function excuseAgain(
-  loss: Followed,
-  excuses: Excuses,
-  { snapshot, base, at }: Observation,
-): Promise<Followed> {
-  const isWaiting = !loss.isSeenTwice && loss.endedAt === null && loss.snapshotId === base?.id;
-  if (snapshot === null || !isWaiting || loss.missing === null) return loss;
-  return withLevels({ ...loss, missing: await excuses.applyTo(loss.missing) }, at);
-}
+const claimedBy = (loss: Followed, falls: Falls, { base }: Observation): Lost[] =>
+  loss.snapshotId === base?.id && loss.missing !== null && loss.largeUntil === null
+    ? withoutNames(fallsExplainedBy(loss.parts, falls), loss.lostCounts)
+    : [];
 
 const grown = (loss: Followed, { at, seenAt, counts }: Observation): Followed =>
   withLevels({ ...loss, grewAt: at, seenAt, counts }, at);
@@ -82,14 +82,6 @@ const emptyLoss = (observation: Observation, snapshot: { id: string; takenAt: Da
   snapshotAt: snapshot?.takenAt ?? null,
   missing: null,
 });
-
-async function begin(missing: Missing, observation: Observation): Promise<Followed> {
-  const { base } = observation;
-  return grown(
-    { ...emptyLoss(observation, base), missing, parts: await toParts(missing, base?.index ?? null) },
-    observation,
-  );
-}
 
 /** Puts a new loss first, or joins it to the one that it continues. */
 async function add(
@@ -102,34 +94,13 @@ async function add(
   const missing = { ...running.missing, ...together([running, next].flatMap((one) => one.missing ?? [])) };
   const lostCounts = [
     ...running.lostCounts.map((lost) => ({ ...lost, left: observation.counts[lost.name] ?? lost.left })),
-    ...next.lostCounts.filter((lost) => running.lostCounts.every(({ name }) => name !== lost.name)),
+    ...withoutNames(next.lostCounts, running.lostCounts),
   ];
   const parts = await toParts(missing, observation.base?.index ?? null);
   return [
     grown({ ...running, missing, lostCounts, parts }, observation),
     ...losses.filter((loss) => loss !== running),
   ];
-}
-
-/** Takes the counts out of `unclaimed` whose fall the records of this loss explain alone. */
-function claimCounts(loss: Followed, unclaimed: Set<Lost>, observation: Observation): Followed {
-  const { base, percent } = observation;
-  if (base === null || loss.snapshotId !== base.id || loss.missing === null || loss.largeUntil !== null)
-    return loss;
-  const own = [...unclaimed].filter(
-    (lost) =>
-      loss.lostCounts.every(({ name }) => name !== lost.name) &&
-      isLargeOwnFall(
-        { ...lost, usual: lost.left + countOfParts(partsUnder(lost.name, loss.parts)) },
-        percent,
-      ),
-  );
-  if (own.length === 0) return loss;
-  for (const lost of own) unclaimed.delete(lost);
-  const exact = own.map((lost) =>
-    lost.ofPeers === undefined ? { ...lost, usual: base.counts[lost.name] ?? lost.usual } : lost,
-  );
-  return grown({ ...loss, lostCounts: [...loss.lostCounts, ...exact] }, observation);
 }
 
 /** No single deletion was large, but their sum is. The loss has all that is gone since the last full snapshot. */

@@ -2,27 +2,31 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { countedFolder } from "../losses/lost-counts.ts";
 import { countForeign } from "../losses/owners.ts";
-import { findLost, isLargeFall, type Lost, type Reason, referencesAt, scaling } from "../rule.ts";
+import { type Explanation, findLost, isLargeFall, type Lost, referencesAt, scaling } from "../rule/counts.ts";
 import type { UsualCounts } from "../usual-counts.ts";
 import type { Observation } from "./observation.ts";
 
 /** @returns `restoreId`: the restore by Snapkeep that explains other low counts */
 export async function findLostCounts(observation: Observation, usualCounts: UsualCounts) {
   const { at, counts, percent, snapshot } = observation;
-  const { history, reasons, explained, restoreId } = await usualCounts.usualBefore(
+  const { history, explanations, restoreId } = await usualCounts.usualBefore(
     observation,
     new Date(at.getTime() + 1),
     counts,
   );
   const earlier = history.filter(({ id }) => id !== snapshot?.id);
-  const lostDespite = (all: readonly Reason[]) =>
+  const lostDespite = (all: readonly Explanation[]) =>
     findLost(counts, referencesAt(at.getTime(), earlier, all), percent);
-  const lostCounts = await lostBesidePeers(observation, referencesAt(at.getTime(), earlier, explained).usual);
-  for (const lost of lostDespite(explained)) {
+  const lostCounts = await lostBesidePeers(
+    observation,
+    referencesAt(at.getTime(), earlier, explanations).usual,
+  );
+  for (const lost of lostDespite(explanations)) {
     const isKnown = lostCounts.some(({ name }) => name === lost.name);
     if (!isKnown && (await isOwn(lost, observation, usualCounts))) lostCounts.push(lost);
   }
-  return { lostCounts, restoreId: restoreId !== null && lostDespite(reasons).length > 0 ? restoreId : null };
+  const needsRestore = restoreId !== null && lostDespite(explanations.slice(0, -1)).length > 0;
+  return { lostCounts, restoreId: needsRestore ? restoreId : null };
 }
 
 /** In the counts, many nodes and services of peers would hide the fall of the datacenter's own since the snapshot before. */

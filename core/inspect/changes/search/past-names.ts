@@ -1,13 +1,13 @@
 // Looks up in earlier snapshots since when a name has existed.
 import { isAmong, type KeyTest, keyNamesIn } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { youngMs } from "../age-rule.ts";
 import { snapshotInventory } from "../losses/inventory.ts";
 import { wasLargeAt } from "../losses/loss.ts";
 import { type MissingRecord, recordKey } from "../losses/missing.ts";
 import { recordNamesIn } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
 import { remembered } from "../remembered.ts";
+import { youngMs } from "../rule/ages.ts";
 import type { Absent } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 

@@ -6,8 +6,8 @@ import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
-import { youngMs } from "../age-rule.ts";
 import type { LossStore } from "../losses/store.ts";
+import { youngMs } from "../rule/ages.ts";
 
 export type PrimaryDeps = {
   store: Pick<LossStore, "takenUntil">;

@@ -11,13 +11,11 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import { withoutGroups } from "../age-rule.ts";
-import type { RestoredNames } from "../losses/ages-store.ts";
 import { toNameSet } from "../losses/missing.ts";
 import { itemsOf, namedRecords, recordNamesIn } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
 import { type AbsentRecord, createIndexOf, namedKinds } from "./absent-records.ts";
-import { groupsIn } from "./find-absent.ts";
+import { addFolders } from "./find-absent.ts";
 import type { OpenSnapshot } from "./observation.ts";
 
 /** A restored record can have a new ID, so only its last name counts. */
@@ -41,31 +39,33 @@ export async function readRestored(dc: Datacenter, since: Date, store: LossStore
 type Around = { before: ContentsIndex; after: ContentsIndex };
 
 /**
- * Finds the records that Snapkeep has restored between two snapshots, and takes their deletion out of the history.
+ * Notes the records that Snapkeep has restored between two snapshots. Their groups learn nothing from their deletion or
+ * from their return.
  * @param sources the snapshots that were restored, in full or in part
  */
 export async function learnFromRestores(
   dc: Datacenter,
   sources: readonly OpenSnapshot[],
-  around: Around,
+  before: ContentsIndex,
+  { id, index: after }: OpenSnapshot,
   store: LossStore,
-): Promise<RestoredNames | null> {
+): Promise<void> {
   const names = createNameSet();
   for (const { index, takenAt } of sources) {
     const groups = createNameSet();
-    for await (const keys of restoredKeys(index, around)) {
-      for (const key of keys) addKey(names, key);
-      for (const group of groupsIn(keys)) groups.add(Buffer.from(group));
-    }
-    for await (const record of restoredRecords(index, around)) {
+    for await (const keys of restoredKeys(index, { before, after }))
+      for (const key of keys) {
+        addKey(names, key);
+        addFolders(groups, key);
+      }
+    for await (const record of restoredRecords(index, { before, after })) {
       names.add(storedName(record));
       groups.add(Buffer.from(record.kind));
     }
-    await store.ages.revise(dc, takenAt, (ages) =>
-      withoutGroups(ages, (group) => groups.has(Buffer.from(group))),
-    );
+    await store.ages.forget(dc, takenAt, (group) => groups.has(Buffer.from(group, "latin1")));
   }
-  return names.size() === 0 ? null : { names: names.hashes(), lastIndex: around.after.facts.lastIndex };
+  if (names.size() > 0)
+    await store.ages.noteRestored(id, { names: names.hashes(), lastIndex: after.facts.lastIndex });
 }
 
 /** A new CreateIndex shows a record that was deleted and restored without a snapshot in between. */

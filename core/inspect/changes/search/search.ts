@@ -28,6 +28,7 @@ export function createSearch(deps: SearchDeps) {
   const stopping = new AbortController();
   const observer = createObserver(deps, stopping.signal);
   const downloads = createBaseDownloads(deps, stopping.signal, catchUp);
+  const judging = { ...deps, cleanups: new Map() };
   const turns = new Map<string, Promise<unknown>>();
 
   /** One observation at a time for each datacenter, because each builds on the one before. */
@@ -37,14 +38,14 @@ export function createSearch(deps: SearchDeps) {
     return turn;
   }
 
-  async function restoredBetween(dc: Datacenter, last: Taken, next: OpenSnapshot) {
+  async function learnRestored(dc: Datacenter, last: Taken, next: OpenSnapshot) {
     const sources: OpenSnapshot[] = [];
     for (const id of await deps.restoredFrom(dc, last.takenAt, next.takenAt)) {
       const [source, index] = [await store.good(id), await openIndex(deps, id)];
       if (source !== null && index !== null) sources.push({ ...source, index });
     }
     const before = sources.length === 0 ? null : await openIndex(deps, last.id);
-    return before && learnFromRestores(dc, sources, { before, after: next.index }, store);
+    if (before !== null) await learnFromRestores(dc, sources, before, next, store);
   }
 
   /** A damaged block of an earlier index must not stop the search for good. */
@@ -58,22 +59,17 @@ export function createSearch(deps: SearchDeps) {
 
   /** @returns false if its index can't be read */
   async function searchSnapshot(dc: Datacenter, taken: Taken, last: Taken | null): Promise<boolean> {
-    const { id, takenAt } = taken;
+    const { id } = taken;
     const index = await openIndex(deps, id);
     if (index === null) return false;
     const snapshot = { ...taken, index };
     const observation = await unlessDamaged(observer.ofSnapshot(dc, snapshot, last), id);
     if (observation === null) return false;
     const found =
-      (await unlessDamaged(examine(observation, deps), id)) ??
-      (await unlessDamaged(examine({ ...observation, base: null, open: async () => null }, deps), id));
+      (await unlessDamaged(examine(observation, judging), id)) ??
+      (await unlessDamaged(examine({ ...observation, base: null, open: async () => null }, judging), id));
     if (found === null) return false;
-    const restored = last && (await unlessDamaged(restoredBetween(dc, last, snapshot), id));
-    await store.ages.put(
-      { clusterId: dc.clusterId, datacenter: dc.datacenter, id, takenAt },
-      found.ages,
-      restored,
-    );
+    if (last !== null) await unlessDamaged(learnRestored(dc, last, snapshot), id);
     return true;
   }
 
@@ -116,7 +112,7 @@ export function createSearch(deps: SearchDeps) {
       inTurn(dc, async () => {
         if ((await store.takenUntil(dc, clock.seenMs()))?.id !== latest.id) return { isSettled: false };
         const observation = await observer.ofLists(dc, lists, latest);
-        const { open } = await examine(observation, deps);
+        const open = await examine(observation, judging);
         return {
           isSettled: open.every(
             ({ isSeenTwice, startedAt }) => isSeenTwice || isLater(observation.at, startedAt),

@@ -10,9 +10,9 @@ export const fewerLeast = 10;
 const fullShare = 0.9;
 
 /** The lowest count of each type. If it was that low in normal operation, it raises no alert. */
-export function lowestOf(all: readonly RecordCounts[]): RecordCounts {
+function lowestOf(history: readonly Counted[]): RecordCounts {
   const lowest: Record<string, number> = {};
-  for (const counts of all)
+  for (const { counts } of history)
     for (const name in counts)
       lowest[name] = Math.min(counts[name] ?? 0, lowest[name] ?? Number.POSITIVE_INFINITY);
   return lowest;
@@ -77,7 +77,7 @@ const todayMs = dayMs;
 const newMs = 2 * dayMs;
 /** Records that existed for a shorter time, such as a burst of leases, can go without an alert. */
 const recentMs = 3 * hourMs;
-export const usualDays = 31;
+const usualDays = 31;
 
 /** The period whose snapshots have the usual counts at a time, including both ends. */
 export const usualPeriod = (now: Date): { since: Date; until: Date } => ({
@@ -92,16 +92,32 @@ export const isCertainlyFull = (counts: RecordCounts, sample: RecordCounts): boo
 /** A snapshot by Snapkeep, with its counts. */
 export type Counted = { atMs: number; counts: RecordCounts };
 
-/** Explains lower counts from a time on: a known loss left them, or Snapkeep restored or rolled back data. */
-export type Reason = {
-  atMs: number;
-  /** The new maximum of the usual counts. */
-  most?: RecordCounts;
-  /** By how much the usual counts decrease. */
-  fewer?: RecordCounts;
-  /** They don't decrease below these. */
+/**
+ * Why a datacenter is meant to have fewer records than its snapshots of a period: a known loss has removed them, or
+ * Snapkeep has, in a restore or an undo. If an undo removes 70 of 100 keys, earlier snapshots count as having 30.
+ */
+export type Explanation = {
+  fromMs?: number;
+  untilMs: number;
+  /** How many were meant to be left. */
+  left?: RecordCounts;
+  /** How many were removed. */
+  removed?: RecordCounts;
+  /** How many that has left at least. */
   least?: RecordCounts;
 };
+
+/** The counts of a snapshot without the records that were removed for a known reason since then. */
+export function withoutExplained({ atMs, counts }: Counted, explanations: readonly Explanation[]): Counted {
+  const wanted = { ...counts };
+  const later = explanations.filter(({ fromMs = 0, untilMs }) => fromMs <= atMs && atMs <= untilMs);
+  for (const { left, removed, least } of later.sort((a, b) => a.untilMs - b.untilMs))
+    for (const [name, count] of Object.entries(wanted)) {
+      const rest = count - (removed?.[name.startsWith("folder:") ? "keys" : name] ?? 0);
+      wanted[name] = Math.min(count, left?.[name] ?? count, Math.max(rest, least?.[name] ?? 0));
+    }
+  return { atMs, counts: wanted };
+}
 
 /**
  * Finds what a snapshot is compared with.
@@ -110,54 +126,36 @@ export type Reason = {
 export function referencesAt(
   nowMs: number,
   history: readonly Counted[],
-  reasons: readonly Reason[],
+  explanations: readonly Explanation[],
 ): References {
   const [last] = history;
   if (last === undefined) return { usual: {} };
+  const explain = (counted: Counted) => withoutExplained(counted, explanations).counts;
   return {
-    usual: usualAt(nowMs, history, reasons),
-    recent: recentAt(nowMs, history, reasons),
-    last: lower(last.counts, last.atMs, reasons),
+    usual: explain(usualAt(nowMs, history)),
+    recent: explain(recentAt(nowMs, history)),
+    last: explain(last),
   };
 }
 
 /** The lowest counts of the past 30 days, without today. Older snapshots only count if there is no newer one. */
-function usualAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]): RecordCounts {
+function usualAt(nowMs: number, history: readonly Counted[]): Counted {
   const { since, until } = usualPeriod(new Date(nowMs));
   const before = history.filter(({ atMs }) => atMs <= until.getTime());
   const [newest] = before;
   if (newest === undefined || (history.at(-1)?.atMs ?? nowMs) > nowMs - newMs) {
-    const lowest = Object.entries(lowestOf(history.map(({ counts }) => counts)));
-    return lower(
-      Object.fromEntries(lowest.filter(([name]) => !scaling.includes(name))),
-      history[0]?.atMs ?? nowMs,
-      reasons,
-    );
+    const lowest = Object.entries(lowestOf(history)).filter(([name]) => !scaling.includes(name));
+    return { atMs: history[0]?.atMs ?? nowMs, counts: Object.fromEntries(lowest) };
   }
   const month = before.filter(({ atMs }) => atMs >= since.getTime());
-  const usual = lowestOf((month.length > 0 ? month : [newest]).map(({ counts }) => counts));
-  return lower(usual, newest.atMs, reasons);
+  return { atMs: newest.atMs, counts: lowestOf([newest, ...month]) };
 }
 
 /** The lowest counts since the newest snapshot that is at least three hours old. Without one, the last counts. */
-function recentAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]): RecordCounts {
+function recentAt(nowMs: number, history: readonly Counted[]): Counted {
   const first = history.findIndex(({ atMs }) => atMs <= nowMs - recentMs);
   const since = history.slice(0, Math.max(0, first) + 1);
-  return lower(lowestOf(since.map(({ counts }) => counts)), since.at(-1)?.atMs ?? nowMs, reasons);
-}
-
-/** Lowers the counts by everything that was explained since then. */
-function lower(counts: RecordCounts, sinceMs: number, reasons: readonly Reason[]): RecordCounts {
-  const lowered: Record<string, number> = { ...counts };
-  for (const { atMs, most, fewer, least } of reasons) {
-    if (atMs < sinceMs) continue;
-    for (const [name, count] of Object.entries(lowered)) {
-      const all = name.startsWith("folder:") ? "keys" : name;
-      const floor = Math.min(count, least?.[name] ?? 0);
-      lowered[name] = Math.max(floor, Math.min(count, most?.[name] ?? count) - (fewer?.[all] ?? 0));
-    }
-  }
-  return lowered;
+  return { atMs: since.at(-1)?.atMs ?? nowMs, counts: lowestOf(since) };
 }
 
 /** Whether at least ten records are gone, and less than a share of them is left. */

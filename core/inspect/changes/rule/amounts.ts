@@ -1,7 +1,7 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import type { PathChange, SnapshotChange } from "./contract.ts";
-import { type LossKind, lossKinds } from "./names.ts";
+import type { PathChange, SnapshotChange } from "../contract.ts";
+import { type LossKind, lossKinds } from "../names.ts";
 
 /** What the rule reads of a summary. */
 export type Summary = Pick<SnapshotChange, "takenAt"> & {
@@ -40,16 +40,12 @@ export const folderOf = (name: string): string => /^(?:[^/]*\/){0,2}/.exec(name)
  * summaries of the seven days before. Additions and changes are judged in the same way. Summaries leave out locks.
  * @param history the summaries of one datacenter in any order. It can include the judged one and later ones.
  */
-export function createRoutine(history: readonly Summary[]) {
-  const removed = createJudge(history, "removedFrom", (counts) => counts.removed);
-  const written = createJudge(history, "mostlyIn", (counts) => counts.added + counts.changed);
-  return {
-    /** The removals that are losses. */
-    lostIn: removed,
-    /** The additions and changes that aren't routine. */
-    writtenIn: written,
-  };
-}
+export const createRoutine = (history: readonly Summary[]) => ({
+  /** The removals that are losses. */
+  lostIn: createJudge(history, "removedFrom", (counts) => counts.removed),
+  /** The additions and changes that aren't routine. */
+  writtenIn: createJudge(history, "mostlyIn", (counts) => counts.added + counts.changed),
+});
 
 type Counts = Pick<PathChange, "added" | "changed" | "removed">;
 /** `name`: a folder or record type. `group`: the folder's first level, or the record type. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { createRoutine, type Summary } from "./routine.ts";
+import { createRoutine, type Summary } from "./amounts.ts";
 
 function summary(hoursAgo: number, text: string, count: number, change = "removed"): Summary {
   const counts = { added: 0, changed: 0, removed: 0, [change]: count };

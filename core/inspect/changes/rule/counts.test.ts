@@ -3,13 +3,13 @@ import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import {
   type Counted,
+  type Explanation,
   findLost,
   hasUsual,
   isCertainlyFull,
-  type Reason,
   referencesAt,
   usualPeriod,
-} from "./rule.ts";
+} from "./counts.ts";
 
 const now = Date.parse("2027-06-01T12:00:00Z");
 
@@ -21,8 +21,8 @@ const hourly = (days: number, keysAt: (hoursAgo: number) => number): Counted[] =
   }));
 
 /** The reported loss if this number of keys is left. */
-function lostWith(keys: number, history: Counted[], reasons: Reason[] = [], percent = 50) {
-  return findLost({ keys, nodes: 20 }, referencesAt(now, history, reasons), percent);
+function lostWith(keys: number, history: Counted[], explanations: Explanation[] = [], percent = 50) {
+  return findLost({ keys, nodes: 20 }, referencesAt(now, history, explanations), percent);
 }
 
 describe("a large fall", () => {
@@ -110,18 +110,18 @@ describe("a large fall", () => {
   });
 
   it("isn't reported if it was confirmed or caused by a restore or undo, and later ones are measured from there", () => {
-    const atMs = now - 2 * hourMs;
+    const untilMs = now - 2 * hourMs;
     const history = hourly(40, (ago) => (ago > 2 ? 100 : 30));
     expect(lostWith(30, history)).toHaveLength(1);
-    for (const reason of [
-      { atMs, most: { keys: 30 } },
-      { atMs, fewer: { keys: 70 } },
+    for (const explanation of [
+      { untilMs, left: { keys: 30 } },
+      { untilMs, removed: { keys: 70 } },
     ]) {
-      expect(lostWith(30, history, [reason])).toEqual([]);
-      expect(lostWith(10, history, [reason])).toEqual([{ name: "keys", usual: 30, left: 10 }]);
+      expect(lostWith(30, history, [explanation])).toEqual([]);
+      expect(lostWith(10, history, [explanation])).toEqual([{ name: "keys", usual: 30, left: 10 }]);
     }
     // A confirmation from a month ago doesn't cover keys added since.
-    expect(lostWith(30, month, [{ atMs: now - 30 * dayMs, most: { keys: 0 } }])).toHaveLength(1);
+    expect(lostWith(30, month, [{ untilMs: now - 30 * dayMs, left: { keys: 0 } }])).toHaveLength(1);
   });
 });
 

@@ -1,0 +1,109 @@
+import { expect, it } from "vitest";
+import { dayMs } from "#core/kernel/durations.ts";
+import { type Aged, type AgeFacts, judgeAges, type Lesson } from "./ages.ts";
+
+type Lessons = AgeFacts["lessons"];
+type Change = Partial<Aged> & { lessons?: Lessons; surviving?: string[]; added?: number; cleaned?: number };
+
+const taught = (part: keyof Lesson, group: string, ...values: number[]): Lessons =>
+  values.map((value) => ({ atMs: -dayMs, [part]: { [group]: value } }));
+const lost = (group: string, ...ages: number[]) => taught("ages", group, ...ages);
+const usual = lost("config/", 100, 100, 100);
+const cleanup = taught("cleanupAges", "config/", 100, 100, 100);
+const sized = (...sizes: number[]) => [...usual, ...taught("sizes", "config/", ...sizes)];
+
+/** Six keys of the age 300 are deleted with their folder. Its parent often loses keys of the age 100. */
+async function judge({
+  lessons = usual,
+  surviving = ["config/"],
+  added = 0,
+  cleaned = 0,
+  ...fields
+}: Change) {
+  const record: Aged = {
+    kind: "kv",
+    name: "config/shop/db/url",
+    age: 300,
+    isYoung: false,
+    wasRestored: false,
+    ...fields,
+  };
+  const answer = await judgeAges([[record], Array(5).fill(record)], {
+    atMs: 0,
+    lessons,
+    cleaned: { "config/": cleaned },
+    survives: (folder) => surviving.includes(folder),
+    added: [Array(added).fill({ kind: record.kind, name: "config/next/url" })],
+  });
+  return { ...answer, isExcused: answer.isExcused(record) };
+}
+
+const expiring = { isYoung: true, wasRestored: true, lessons: lost("config/ restored", 0, 0, 0) };
+
+it.each<[string, boolean, Change]>([
+  ["is three times as old as usual", true, {}],
+  ["is older than that", false, { age: 301 }],
+  ["has an unknown age", false, { age: null }],
+  ["was restored", false, { wasRestored: true }],
+  ["has only two forerunners", false, { lessons: lost("config/", 100, 100) }],
+  ["has two old forerunners among young ones", false, { lessons: lost("config/", 900, 5, 900, 5) }],
+  ["is in a folder that survives without a history", false, { surviving: ["config/", "config/shop/"] }],
+  ["goes with the folder that has the history", false, { surviving: [] }],
+  ["is of another type", false, { kind: "acl-role" }],
+  ["is of a type with such a history", true, { kind: "acl-role", lessons: lost("acl-role", 100, 100, 100) }],
+  ["is young", true, { lessons: [], isYoung: true }],
+  ["is young because it was restored", false, { isYoung: true, wasRestored: true }],
+  ["was restored, in a folder that keeps losing such keys", true, { ...expiring, name: "config/lease" }],
+  ["was restored, and goes with its own folder below that one", false, expiring],
+  ["was replaced", true, { lessons: [], added: 6 }],
+  ["was replaced by fewer", false, { lessons: [], added: 5 }],
+  ["was replaced where only young keys go", false, { age: 301, added: 6 }],
+  ["was replaced outside its first folder", false, { lessons: [], added: 6, surviving: [] }],
+  ["was replaced, but isn't a key", false, { lessons: [], added: 6, kind: "acl-role" }],
+  ["continues a cleanup of the past day", true, { lessons: cleanup }],
+  ["follows an earlier cleanup", false, { lessons: cleanup.map((past) => ({ ...past, atMs: -dayMs - 1 })) }],
+  ["goes with three times as many as ever", true, { lessons: sized(1, 2, 1) }],
+  ["goes with more than that", false, { lessons: sized(1, 1, 1) }],
+  ["goes with more, half of them earlier in a cleanup", true, { lessons: sized(1, 1, 1), cleaned: 3 }],
+  ["goes with more than two deletions had", true, { lessons: sized(1, 1) }],
+])("a deleted record that %s is excused: %s", async (_, isExcused, change) => {
+  expect(await judge(change)).toMatchObject({ isExcused });
+});
+
+it.each<[string, number, Change]>([
+  ["follow three deletions of the past day", 6, { lessons: sized(2, 2, 2) }],
+  ["follow two", 0, { lessons: sized(2, 2) }],
+  ["follow earlier ones", 0, { lessons: sized(2, 2, 2).map((past) => ({ ...past, atMs: -dayMs - 1 })) }],
+  ["are too many, and stay so for the second look", 2, { lessons: sized(1, 1, 1), cleaned: 2 }],
+])("of keys that %s, %d are a cleanup", async (_, count, change) => {
+  expect((await judge(change)).cleaned).toEqual({ "config/": count });
+});
+
+const month = (gained: number, lost: number) => [
+  ...taught("gained", "config/", gained),
+  ...taught("lost", "config/", lost),
+];
+const age = { "config/": 300 };
+const size = { "config/": 6 };
+
+it.each<[string, Change, Lesson]>([
+  ["its age to the nearest surviving folder", { added: 3 }, { ages: age, sizes: size }],
+  ["only for a day if less than half was added", { added: 2 }, { cleanupAges: age, sizes: size }],
+  ["by the gains of the month", { lessons: month(5, 4) }, { ages: age, sizes: size }],
+  ["by the losses of the month", { lessons: month(5, 5) }, { cleanupAges: age, sizes: size }],
+  ["no size if it is young", { added: 3, isYoung: true }, { ages: age }],
+  ["nothing after a restore", { wasRestored: true }, {}],
+  ["only its size without an age", { age: null }, { sizes: size }],
+])("a deleted key teaches %s", async (_, change, expected) => {
+  const { ages, cleanupAges, sizes } = (await judge(change)).lesson;
+  expect({ ages, cleanupAges, sizes }).toEqual({ ages: {}, cleanupAges: {}, sizes: {}, ...expected });
+});
+
+it("counts the turnover of a folder with that of its subfolders, however many they are", async () => {
+  const batchOf = (from: number) =>
+    [...Array(6_000).keys()].map((at) => ({ kind: "kv" as const, name: `users/${from + at}/name` }));
+  const added = [0, 6_000, 12_000].map(batchOf);
+  const { gained } = (await judgeAges([], { atMs: 0, lessons: [], added, cleaned: {}, survives: () => true }))
+    .lesson;
+  expect([gained["users/"], Object.keys(gained).length]).toEqual([18_000, 100]);
+});

@@ -1,0 +1,165 @@
+// Says which deleted records are young or routine, and what their deletion teaches.
+import { dayMs } from "#core/kernel/durations.ts";
+import type { LossKind } from "../names.ts";
+import { remembered } from "../remembered.ts";
+import { folderOf } from "./amounts.ts";
+import { fewerLeast } from "./counts.ts";
+
+/** A record is young unless its name existed this long ago. */
+export const youngMs = 7 * dayMs;
+/** How long a deletion teaches what is routine, and how long a restored record is protected. */
+export const learnedMs = 30 * dayMs;
+const cleanupMs = dayMs;
+const deletionsLeast = 3;
+/** How much older, and how much larger, than the earlier ones a routine deletion can be. */
+const factor = 3;
+/** Bounds what is stored for one snapshot. */
+const groupsMax = 100;
+/**
+ * Marks a surviving folder that has lost restored keys. After three such alerts without another restore, their age counts
+ * again. Otherwise Vault's leases would raise an alert every hour after a wipe was restored.
+ */
+export const restoredMark = " restored";
+
+/** There can be millions of keys. */
+export type Batches<Item> = AsyncIterable<readonly Item[]> | Iterable<readonly Item[]>;
+/** The name of a key has one character for each byte, so that names which aren't UTF-8 stay apart. */
+export type Named = { kind: LossKind; name: string };
+export type Aged = Named & {
+  /** In raft indexes, at the last snapshot that had it. null: unknown, which counts as old. */
+  age: number | null;
+  /** This goes by the name, because a job that rewrites a folder gives its keys new indexes. */
+  isYoung: boolean;
+  wasRestored: boolean;
+};
+
+/** A group is a folder of the first two levels, or a record type. */
+export type ByGroup = Record<string, number>;
+/**
+ * What one snapshot teaches. `ages` has the oldest record that each group lost, or `cleanupAges` if the group has no
+ * turnover. `sizes` counts the lost records that weren't young. `gained` and `lost` count all, also in subfolders.
+ */
+export const lessonParts = ["ages", "cleanupAges", "sizes", "gained", "lost"] as const;
+export type Lesson = { [part in (typeof lessonParts)[number]]?: ByGroup | undefined };
+
+export type AgeFacts = {
+  atMs: number;
+  /** Of the snapshots within `learnedMs`. */
+  lessons: readonly (Lesson & { atMs: number })[];
+  /** The records that are new since the snapshot before. */
+  added: Batches<Named>;
+  /** The answer to the last live check since that snapshot. */
+  cleaned: ByGroup;
+  /** Whether a folder still has keys. */
+  survives: (folder: string) => boolean;
+};
+
+/** The groups that a record can count in, nearest first. The empty name is the folder of all keys. */
+export const groupsOf = ({ kind, name }: Named): string[] =>
+  kind === "kv" ? [...new Set([folderOf(name), name.slice(0, name.indexOf("/") + 1), ""])] : [kind];
+
+/** The folder of all keys doesn't count: it always survives, and new keys anywhere would excuse any deletion. */
+const isFolder = (group: string): boolean => group.endsWith("/");
+
+/**
+ * A record is excused if it is young, or at most three times as old as what its group has lost three times. So previews
+ * that live for five days excuse keys of up to 15 days, and not the application beside them. In a folder without such a
+ * history, keys are excused if as many were added, as in a deploy from `shop/blue/` to `shop/green/`.
+ *
+ * Routine is turnover: a deletion only teaches for a month if its group has gained half as many records as it has lost.
+ * Three retired applications therefore don't excuse a fourth. They do for a day, so that a cleanup doesn't flood.
+ *
+ * Routine has a size, too. Where obsolete flags go in twos, 40 keys of the same age aren't excused. The live check
+ * sees all steps of a cleanup since the snapshot at once, so `cleaned` counts those that it has excused already.
+ */
+export async function judgeAges(
+  deleted: Batches<Aged>,
+  { atMs, lessons, added, cleaned, survives }: AgeFacts,
+) {
+  const isRecent = (past: { atMs: number }) => atMs - past.atMs <= cleanupMs;
+  const usualAgeOf = remembered((group: string) => {
+    const taught = lessons.map(
+      (past) => past.ages?.[group] ?? (isRecent(past) ? past.cleanupAges?.[group] : undefined),
+    );
+    return largestFirst(taught)[deletionsLeast - 1] ?? null;
+  });
+  const groupOf = (record: Named): string =>
+    groupsOf(record).find((group) => !isFolder(group) || survives(group)) ?? "";
+  const isInOwnFolder = ({ name }: Named, group: string) => isFolder(group) && group === folderOf(name);
+  const isProtected = (record: Aged, group: string): boolean =>
+    record.wasRestored && !(isInOwnFolder(record, group) && usualAgeOf(group + restoredMark) !== null);
+
+  const [oldest, sizes, restored, gained, lost] = [
+    newTally(),
+    newTally(),
+    newTally(),
+    newTally(),
+    newTally(),
+  ];
+  for await (const batch of added) countInGroups(gained, batch);
+  for await (const batch of deleted) {
+    countInGroups(lost, batch);
+    for (const record of batch) {
+      const group = groupOf(record);
+      if (record.wasRestored && isInOwnFolder(record, group)) countIn(restored, group);
+      if (isProtected(record, group)) continue;
+      if (record.age !== null) oldest.set(group, Math.max(oldest.get(group) ?? 0, record.age));
+      if (!record.isYoung) countIn(sizes, group);
+    }
+  }
+
+  const sumOf = (part: "gained" | "lost", now: Tally, group: string) =>
+    lessons.reduce((sum, past) => sum + (past[part]?.[group] ?? 0), now.get(group) ?? 0);
+  const [ages, cleanupAges]: [ByGroup, ByGroup] = [{}, {}];
+  const bySize = [...oldest].sort(([a], [b]) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0));
+  for (const [group, age] of bySize.slice(0, groupsMax)) {
+    const hasTurnover = 2 * sumOf("gained", gained, group) >= sumOf("lost", lost, group);
+    (hasTurnover ? ages : cleanupAges)[group] = age;
+  }
+  for (const [group, count] of Object.entries(largestOf(restored)))
+    if (count >= fewerLeast) ages[group + restoredMark] = 0;
+
+  const isTooLarge = remembered((group: string) => {
+    const earlier = largestFirst(lessons.map((past) => past.sizes?.[group]));
+    const size = (sizes.get(group) ?? 0) - (cleaned[group] ?? 0);
+    return earlier.length >= deletionsLeast && size > factor * (earlier[0] ?? 0);
+  });
+  const isCleanup = (group: string) =>
+    lessons.filter((past) => isRecent(past) && past.sizes?.[group]).length >= deletionsLeast &&
+    !isTooLarge(group);
+
+  return {
+    lesson: { ages, cleanupAges, sizes: largestOf(sizes), gained: largestOf(gained), lost: largestOf(lost) },
+    cleaned: {
+      ...cleaned,
+      ...Object.fromEntries(Object.entries(largestOf(sizes)).filter(([group]) => isCleanup(group))),
+    },
+    isExcused(record: Aged): boolean {
+      const group = groupOf(record);
+      if (isProtected(record, group)) return false;
+      if (record.isYoung) return true;
+      if (isTooLarge(group)) return false;
+      const usualAge = usualAgeOf(group);
+      if (usualAge === null) return isFolder(group) && (gained.get(group) ?? 0) >= (sizes.get(group) ?? 0);
+      return record.age !== null && record.age <= factor * usualAge;
+    },
+  };
+}
+
+type Tally = Map<string, number>;
+const newTally = (): Tally => new Map();
+const countIn = (tally: Tally, group: string) => tally.set(group, (tally.get(group) ?? 0) + 1);
+
+function countInGroups(tally: Tally, records: readonly Named[]): void {
+  for (const record of records) for (const group of groupsOf(record)) countIn(tally, group);
+  // Each of a million keys can have a folder of its own.
+  if (tally.size <= 100 * groupsMax) return;
+  const kept = largestOf(tally);
+  for (const group of tally.keys()) if (!(group in kept)) tally.delete(group);
+}
+
+const largestOf = (tally: Tally): ByGroup =>
+  Object.fromEntries([...tally].sort(([, a], [, b]) => b - a).slice(0, groupsMax));
+
+const largestFirst = (values: readonly (number | undefined)[]): number[] =>
+  values.filter((value) => value !== undefined).sort((a, b) => b - a);

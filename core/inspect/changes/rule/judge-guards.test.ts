@@ -1,0 +1,101 @@
+import { expect, it } from "vitest";
+import { hourMs } from "#core/kernel/durations.ts";
+import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
+import type { Falls } from "../losses/lost-counts.ts";
+import { toNameSet } from "../losses/missing.ts";
+import { toFolder } from "../losses/missing-parts.ts";
+import type { Summary } from "./amounts.ts";
+import { type Deletion, judgeDeletion } from "./judge.ts";
+
+const old = (name: string, more: Partial<MadeDeleted> = {}): MadeDeleted => ({
+  kind: "kv",
+  name,
+  age: 1_000,
+  isYoung: false,
+  wasRestored: false,
+  ...more,
+});
+const young = (name: string, more: Partial<MadeDeleted> = {}) =>
+  old(name, { age: 1, isYoung: true, ...more });
+const many = (count: number, make: typeof old) =>
+  [...Array(count).keys()].map((at) => make(`config/shop/${at}`));
+const entry = { kind: "config-entry" } as const;
+const source = { kind: "intention", record: { isItem: true, identity: "db" } } as const;
+const claimed = { isClaimed: true };
+
+const counts = { added: 0, changed: 0, removed: 10 };
+/** The datacenter loses ten keys and ten config entries every hour, so up to 20 are a usual amount. */
+const summaries = [1, 2, 3].map(
+  (hours): Summary => ({
+    takenAt: new Date(hours * hourMs).toISOString(),
+    kinds: [{ ...entry, ...counts }],
+    mostlyIn: [],
+    removedFrom: [{ ...toFolder(""), ...counts }],
+  }),
+);
+const surviving = ["config/", "vault/", "vault/sys/", "acme/", "acme/prod/"];
+
+async function judge(deleted: MadeDeleted[], facts: Partial<Deletion> = {}, falls: Falls = noFalls) {
+  const usual = { atMs: 4 * hourMs, summaries, survives: (folder: string) => surviving.includes(folder) };
+  return (await judgeDeletion(madeDeletion(deleted, { ...usual, ...facts }), falls)).loss;
+}
+
+it.each<[string, MadeDeleted[], MadeDeleted[]]>([
+  ["the young keys of an emptied folder", [old("config/shop/url"), young("config/shop/db/url")], []],
+  [
+    "those of a deep folder",
+    [old("acme/prod/shop/url"), young("acme/prod/shop/db")],
+    [young("acme/prod/exports/1")],
+  ],
+  ["no preview beside that folder", [old("config/shop/url")], [young("config/shop-pr-4/url")]],
+  ["no young key of a surviving folder", [old("vault/sys/policy")], [young("vault/sys/lease")]],
+  ["no young key outside of all folders", [old("url")], [young("job")]],
+  [
+    "no key of another loss",
+    [old("config/shop/url")],
+    [old("config/shop/a", claimed), young("config/shop/b", claimed)],
+  ],
+  [
+    "the rest of a folder that was emptied in steps",
+    [young("config/shop/db")],
+    [old("config/shop/url", claimed)],
+  ],
+  ["the young sources of a deleted entry", [old("db", entry), young("web to db", source)], []],
+  [
+    "no source that was deleted on purpose before its entry",
+    [old("db", entry)],
+    [old("web to db", { ...source, ...claimed })],
+  ],
+  ["no young entry beside it", [old("shop", entry)], [young("db", entry), young("web to db", source)]],
+  ["a young source of a surviving entry", [young("web to db", source)], []],
+])("a loss contains %s", async (_, inside, outside) => {
+  const deleted = [...inside, ...outside];
+  const missing = (await judge(deleted))?.missing;
+  const keys = toNameSet(missing?.keys ?? Buffer.alloc(0));
+  const isInside = ({ name }: MadeDeleted) =>
+    keys.has(Buffer.from(name)) || missing?.records.some(({ names }) => names.includes(name));
+  expect(deleted.filter(isInside)).toEqual(inside);
+});
+
+const fall = (left: number): Falls => ({ ...noFalls, lostCounts: [{ name: "keys", usual: 100, left }] });
+
+it.each<[string, string | undefined, MadeDeleted[], Partial<Deletion>?, Falls?]>([
+  ["a usual amount of young keys", undefined, many(20, young)],
+  ["more young keys", "notice", many(21, young)],
+  ["nine old keys", "small", many(9, old)],
+  ["ten old keys", "warning", many(10, old)],
+  ["nine old keys with a young one", "notice", [...many(9, old), young("config/shop/db")]],
+  ["ten old keys in the week after 1.1", undefined, many(10, old), { firstLessonAt: null }],
+  ["an old entry", "warning", [old("db", entry)]],
+  ["an old entry in the week after 1.1", "warning", [old("db", entry)], { firstLessonAt: null }],
+  [
+    "a role that nothing links to",
+    "small",
+    [old("unused", { kind: "acl-role", record: { isNeeded: false } })],
+  ],
+  ["a young key in a watched folder", "critical", many(1, young), { watchedFolders: ["config/"] }],
+  ["young keys that were most of all", "critical", many(20, young), {}, fall(19)],
+  ["young keys that end a slow fall", "notice", many(20, young), {}, fall(20)],
+])("the deletion of %s has the level %s", async (_, level, deleted, facts = {}, falls = noFalls) => {
+  expect((await judge(deleted, facts, falls))?.currentLevel).toBe(level);
+});

@@ -1,0 +1,176 @@
+// The rule for losses. It reads nothing itself, so tests and the bench run it on made-up facts.
+import { addKey, createNameSet, type KeyPath, type ListedKey } from "#core/engine/archive/changes/index.ts";
+import { keyBytesOfId } from "#core/engine/archive/contents-index/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { PathChange } from "../contract.ts";
+import {
+  type Falls,
+  fallsExplainedBy,
+  foldersOf,
+  isCountedIn,
+  type LostPart,
+} from "../losses/lost-counts.ts";
+import { type Missing, type MissingRecord, recordKey, type Shortfall, sizeOf } from "../losses/missing.ts";
+import { toFolder } from "../losses/missing-parts.ts";
+import { type Aged, type AgeFacts, type Batches, judgeAges, type Named } from "./ages.ts";
+import { createRoutine, type Summary } from "./amounts.ts";
+import { isLargeFall } from "./counts.ts";
+import { levelsOf } from "./level.ts";
+
+/** `isClaimed`: another loss has it. */
+type Deleted = Aged & { isClaimed: boolean };
+export type DeletedKey = Deleted & { key: ListedKey };
+export type DeletedRecord = Deleted & { record: MissingRecord };
+
+/** All that is gone since a snapshot, and what is known about the datacenter. */
+export type Deletion = AgeFacts & {
+  /** They are read several times. */
+  keys: () => Batches<DeletedKey>;
+  records: readonly DeletedRecord[];
+  /** The folders of the keys, and the shortfalls, that no loss has. */
+  keyPaths: readonly PathChange[];
+  shortfalls: readonly Shortfall[];
+  watchedFolders: readonly string[];
+  /** Of the past week. */
+  summaries: readonly Summary[];
+  firstLessonAt: Date | null;
+};
+
+/** A rotation deletes old tokens all the time, which says nothing about the only token of an application. */
+export const hasAge = ({ kind, isNeeded }: MissingRecord): boolean => isNeeded || kind !== "acl-token";
+
+/**
+ * Decides whether a deletion is a loss, what that contains, and how severe it is.
+ *
+ * A record is lost if it has no excuse (`ages.ts`), if its folder or type loses more than usual (`amounts.ts`), if its
+ * count has fallen far (`counts.ts`), or if it is watched. So the 20 keys of a preview are no loss where previews go every
+ * day, but 500 young keys in the same folder are. They only make a notice, because they have an excuse.
+ *
+ * A lost record takes its whole with it: the outermost folder with no key left, or its deleted config entry. So
+ * `config/payments/` includes the keys of this week, while the preview beside it and Vault's revoked leases stay out.
+ * What another loss has stays out, too, because a user may have marked that as intended.
+ *
+ * @returns `lesson` and `cleaned`: what to remember. `withExcuses` judges the records of an earlier loss of the same snapshot again.
+ */
+export async function judgeDeletion(deletion: Deletion, falls: Falls) {
+  const { records, keyPaths, summaries, firstLessonAt } = deletion;
+  const { lesson, cleaned, isExcused } = await judgeAges(agedIn(deletion), deletion);
+  const shortfalls = deletion.shortfalls.filter(
+    ({ kind, of, count }) => isCountedIn(falls.lostCounts, { kind }) || isLargeFall(of, of - count),
+  );
+  const unclaimed = records.filter(({ record, isClaimed }) => !record.isItem && !isClaimed);
+  const byKind = [...groupBy(unclaimed, ({ kind }) => kind)];
+  const amounts = [...shortfalls, ...byKind.map(([kind, { length }]) => ({ kind, count: length }))];
+  const isUnusual = unusualAmong(summaries, deletion, amounts);
+  // 1.1 stored no lessons. For a week after the upgrade, its amounts still excuse keys and tokens.
+  const untaught = summaries.filter(
+    ({ takenAt }) => firstLessonAt === null || new Date(takenAt) < firstLessonAt,
+  );
+  const wasUnusual = unusualAmong(untaught, deletion, amounts);
+  const wasUsual = (deleted: Deleted) =>
+    ["kv", "acl-token"].includes(deleted.kind) &&
+    !deleted.isClaimed &&
+    !deleted.wasRestored &&
+    !wasUnusual(deleted);
+  const isCounted = within(foldersOf(falls.lostCounts));
+  const tests: Tests = {
+    isExcused: (deleted) => isExcused(deleted) || wasUsual(deleted),
+    isTooMany: (named) =>
+      isUnusual(named) || (named.kind === "kv" ? isCounted(named) : isCountedIn(falls.lostCounts, named)),
+  };
+
+  const { unexcusedKeys, ...lostKeys } = await judgeKeys(deletion, tests);
+  const { unexcusedRecords, lostRecords } = judgeRecords(records, tests);
+  const withExcuses = (missing: Omit<Missing, "excusedKeys">): Missing => ({
+    ...missing,
+    excusedKeys: unexcusedKeys.lacking(missing.keys),
+    records: missing.records.map((record) => ({
+      ...record,
+      isExcused: !unexcusedRecords.has(recordKey(record)),
+    })),
+  });
+  const lostShortfalls = shortfalls.filter(({ kind }) => tests.isTooMany({ kind, name: "" }));
+  const missing = withExcuses({ ...lostKeys, records: lostRecords, shortfalls: lostShortfalls });
+  const keyParts = keyPaths.map((place) => ({ kind: "kv" as const, place, count: place.removed }));
+  const lostCounts = fallsExplainedBy([...keyParts, ...amounts], falls);
+  const loss = { missing, lostCounts, ...levelsOf(missing, lostCounts.length > 0) };
+  return { loss: sizeOf(missing) === 0 ? null : loss, lesson, cleaned, withExcuses };
+}
+
+type Tests = { isExcused: (deleted: Deleted) => boolean; isTooMany: (named: Named) => boolean };
+
+async function judgeKeys({ keys, watchedFolders, survives }: Deletion, { isExcused, isTooMany }: Tests) {
+  const isWatched = within(watchedFolders.map(toFolder));
+  const [lost, watched, unexcusedKeys] = [createNameSet(), createNameSet(), createNameSet()];
+  const emptiedFolders = new Set<string | null>();
+  for await (const batch of keys())
+    for (const deleted of batch) {
+      if (!isExcused(deleted)) addKey(unexcusedKeys, deleted.key);
+      else if (!isTooMany(deleted) && !isWatched(deleted)) continue;
+      emptiedFolders.add(emptiedFolderOf(deleted, survives));
+      if (deleted.isClaimed) continue;
+      addKey(lost, deleted.key);
+      if (isWatched(deleted)) addKey(watched, deleted.key);
+    }
+  emptiedFolders.delete(null);
+  for await (const batch of emptiedFolders.size === 0 ? [] : keys())
+    for (const deleted of batch)
+      if (!deleted.isClaimed && emptiedFolders.has(emptiedFolderOf(deleted, survives)))
+        addKey(lost, deleted.key);
+  return { keys: lost.hashes(), watchedKeys: watched.hashes(), unexcusedKeys };
+}
+
+function emptiedFolderOf({ name }: Named, survives: Deletion["survives"]): string | null {
+  for (let end = name.indexOf("/") + 1; end > 0; end = name.indexOf("/", end) + 1)
+    if (!survives(name.slice(0, end))) return name.slice(0, end);
+  return null;
+}
+
+/** A needed record that isn't young is lost even if it is routine. So is any item of a surviving config entry. */
+function judgeRecords(records: readonly DeletedRecord[], { isExcused, isTooMany }: Tests) {
+  const unexcused = new Set(records.filter((deleted) => hasAge(deleted.record) && !isExcused(deleted)));
+  const isLost = (deleted: DeletedRecord) =>
+    unexcused.has(deleted) ||
+    (deleted.record.isNeeded && !deleted.isYoung) ||
+    (!deleted.record.isItem && isTooMany(deleted));
+  const wholes = groupBy(
+    records,
+    ({ kind, record }) => `${record.isItem ? "config-entry" : kind} ${record.identity}`,
+  );
+  return {
+    unexcusedRecords: new Set([...unexcused].map(({ record }) => recordKey(record))),
+    lostRecords: [...wholes.values()]
+      .filter((whole) => whole.some(isLost) || whole.every(({ record }) => record.isItem))
+      .flatMap((whole) => whole.flatMap(({ record, isClaimed }) => (isClaimed ? [] : record))),
+  };
+}
+
+async function* agedIn({ records, keys }: Deletion): AsyncGenerator<readonly Aged[]> {
+  yield records.filter(({ record }) => hasAge(record));
+  yield* keys();
+}
+
+/** Whether the folder or type of a record loses more than it did in these summaries. */
+function unusualAmong(
+  history: readonly Summary[],
+  { atMs, keyPaths }: Deletion,
+  amounts: readonly LostPart[],
+) {
+  const unusual = createRoutine(history).lostIn({
+    takenAt: new Date(atMs + 1).toISOString(),
+    kinds: amounts.map(({ kind, count }) => ({ kind, added: 0, changed: 0, removed: count })),
+    mostlyIn: [],
+    removedFrom: keyPaths,
+  });
+  const isInFolder = within(unusual.keyPaths);
+  return (named: Named): boolean =>
+    named.kind === "kv" ? isInFolder(named) : unusual.kinds.some(({ kind }) => kind === named.kind);
+}
+
+function within(keyPaths: readonly KeyPath[]): (key: Named) => boolean {
+  const paths = keyPaths.map(({ keyId, isFolder }) => ({
+    path: keyBytesOfId(keyId).toString("latin1"),
+    isFolder,
+  }));
+  return ({ name }) => paths.some(({ path, isFolder }) => (isFolder ? name.startsWith(path) : name === path));
+}

@@ -1,0 +1,124 @@
+// Reads what the rule for losses has to know about a deletion.
+import {
+  createNameSet,
+  findMissingKeys,
+  isAmong,
+  keyNamesIn,
+  type ListedKey,
+  listKeys,
+  rootFolder,
+} from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { snapshotInventory } from "../losses/inventory.ts";
+import type { Followed } from "../losses/loss.ts";
+import { countOfParts } from "../losses/lost-counts.ts";
+import { recordKey, together, toNameSet } from "../losses/missing.ts";
+import { toFolder } from "../losses/missing-parts.ts";
+import type { LossStore } from "../losses/store.ts";
+import { learnedMs, type Named } from "../rule/ages.ts";
+import { routineMs } from "../rule/amounts.ts";
+import { type DeletedKey, type DeletedRecord, type Deletion, hasAge } from "../rule/judge.ts";
+import { findAbsentRecords } from "./absent-records.ts";
+import { addFolders, findAbsent, rawName } from "./find-absent.ts";
+import type { Observation } from "./observation.ts";
+import { createItemIndexes, readWeekAgo } from "./past-names.ts";
+import { readRestored } from "./restored.ts";
+
+/** @returns null if there is nothing to judge. A snapshot is always judged, because it teaches what is routine. */
+export async function readDeletion(
+  observation: Observation,
+  losses: readonly Followed[],
+  store: LossStore,
+): Promise<Omit<Deletion, "cleaned"> | null> {
+  const { base, snapshot, at } = observation;
+  if (base === null) return null;
+  const absent = await findAbsent(base.index, observation);
+  // After a restore, the base can have what a loss of another snapshot lacks.
+  const claimed = together(
+    losses.flatMap(({ missing, snapshotId }) =>
+      missing === null ? [] : { ...missing, shortfalls: snapshotId === base.id ? missing.shortfalls : [] },
+    ),
+  );
+  const [claimedKeys, claimedRecords] = [toNameSet(claimed.keys), new Set(claimed.records.map(recordKey))];
+  const keyPaths =
+    claimed.keys.length === 0 || absent.keyPaths.length === 0
+      ? absent.keyPaths
+      : await absent.keys.where((key) => !isAmong(claimedKeys, key)).paths();
+  const shortfalls = absent.shortfalls.flatMap(({ count, of, ...shortfall }) => {
+    const counted = countOfParts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
+    return count > counted ? { ...shortfall, count: count - counted, of: of - counted } : [];
+  });
+  const hasNewRecords = absent.records.some((record) => !claimedRecords.has(recordKey(record)));
+  if (snapshot === null && keyPaths.length + shortfalls.length === 0 && !hasNewRecords) return null;
+
+  const since = new Date(at.getTime() - learnedMs);
+  const weekAgo = await readWeekAgo(absent, observation, store);
+  const restored = await readRestored(observation, since, store);
+  const { lastIndex } = base.index.facts;
+  const ageOf = (createIndex: number): number | null =>
+    createIndex > 0 && createIndex <= lastIndex ? lastIndex - createIndex + 1 : null;
+  const toDeleted = (key: ListedKey): DeletedKey => ({
+    key,
+    kind: "kv",
+    name: rawName(key),
+    age: ageOf(key.createIndex),
+    isYoung: weekAgo.lacksKey(key),
+    wasRestored: restored.hasKey(key),
+    isClaimed: isAmong(claimedKeys, key),
+  });
+  const itemIndexOf = createItemIndexes(observation, store);
+  const records: DeletedRecord[] = [];
+  for (const record of absent.records)
+    records.push({
+      record,
+      kind: record.kind,
+      name: record.identity,
+      age: ageOf(record.isItem ? await itemIndexOf(record) : record.createIndex),
+      isYoung: weekAgo.lacksRecord(record),
+      wasRestored: restored.hasRecord(record),
+      isClaimed: claimedRecords.has(recordKey(record)),
+    });
+  const isEarlier = ({ id }: { id: string }) => id !== snapshot?.id;
+  return {
+    atMs: at.getTime(),
+    async *keys() {
+      for await (const keys of absent.keys.list(absent.keyPaths)) yield keys.map(toDeleted);
+    },
+    records,
+    keyPaths,
+    shortfalls,
+    watchedFolders: observation.watchedFolders,
+    added: addedSince(base.index, observation),
+    survives: await survivingFolders(absent.keyPaths, base.index, observation),
+    lessons: (await store.ages.since(observation, since)).filter(isEarlier),
+    firstLessonAt: await store.ages.firstAt(observation),
+    summaries: (await store.history(observation, new Date(at.getTime() - routineMs), at)).filter(isEarlier),
+  };
+}
+
+/** The live check only has hashes, so it can't tell in which folder a new key is. Its second look can. */
+async function* addedSince(base: ContentsIndex, { snapshot, primary }: Observation): AsyncGenerator<Named[]> {
+  if (snapshot === null) return;
+  const records = await findAbsentRecords(snapshot.index, { inventory: snapshotInventory(base), primary });
+  yield records.filter(hasAge).map(({ kind, identity }) => ({ kind, name: identity }));
+  const before = await keyNamesIn(base);
+  for await (const keys of findMissingKeys(snapshot.index, (key) => !isAmong(before, key)).list([rootFolder]))
+    yield keys.map((key) => ({ kind: "kv", name: rawName(key) }));
+}
+
+/** A lock doesn't keep its folder alive: an application takes it again as soon as it was deleted. */
+async function survivingFolders(
+  keyPaths: Deletion["keyPaths"],
+  base: ContentsIndex,
+  { snapshot, inventory }: Observation,
+) {
+  const present = (await inventory.names("kv")) ?? createNameSet();
+  const folders = createNameSet();
+  const firstLevels = keyPaths.map(({ text, isUtf8 }) =>
+    isUtf8 ? text.slice(0, text.indexOf("/") + 1) : "",
+  );
+  for (const firstLevel of new Set(firstLevels))
+    for await (const keys of listKeys(snapshot?.index ?? base, toFolder(firstLevel)))
+      for (const key of keys) if (!key.isLock && isAmong(present, key)) addFolders(folders, key);
+  return (folder: string): boolean => folders.has(Buffer.from(folder, "latin1"));
+}
