@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import { type Candidate, chooseSnapshot, type Intent } from "./choose.ts";
+import { type Candidate, type ChoiceOptions, chooseSnapshot } from "./choose.ts";
 
 /** The counts, or only the keys, by the hours before the latest snapshot. */
 type History = Record<number, number | RecordCounts>;
-type More = { intents?: Intent[]; sinceMs?: number; deleted?: number[] };
+type More = ChoiceOptions & { deleted?: number[] };
 
 const ago = (hours: number) => Date.UTC(2027, 0, 1) - hours * hourMs;
 
@@ -64,24 +64,34 @@ it.each<[string, More, string]>([
   ["that snapshot was deleted", { deleted: [2] }, "complete 3"],
   ["all full snapshots were deleted", { deleted: [2, 3] }, "complete 1"],
   ["all snapshots were deleted", { deleted: [1, 2, 3] }, "latest"],
-  ["it was intended", { intents: [{ untilMs: ago(1), left: { keys: 20 } }] }, "latest"],
-  ["most of it was intended", { intents: [{ untilMs: ago(1), removed: { keys: 60 } }] }, "latest"],
+  ["it was intended", { explanations: [{ untilMs: ago(1), left: { keys: 20 } }] }, "latest"],
+  ["most of it was intended", { explanations: [{ untilMs: ago(1), removed: { keys: 60 } }] }, "latest"],
   [
     "only its first step was intended",
-    { intents: [{ untilMs: ago(2), removed: { keys: 30 } }] },
+    { explanations: [{ untilMs: ago(2), removed: { keys: 30 } }] },
     "complete 1",
   ],
-  ["another type was intended", { intents: [{ untilMs: ago(1), left: { acl: 0 } }] }, "complete 2"],
+  ["another type was intended", { explanations: [{ untilMs: ago(1), left: { acl: 0 } }] }, "complete 2"],
   [
     "only later records were unwanted",
-    { intents: [{ fromMs: ago(2), untilMs: ago(1), left: { keys: 20 } }] },
+    { explanations: [{ fromMs: ago(2), untilMs: ago(1), left: { keys: 20 } }] },
     "complete 2",
   ],
   [
     "a plan has only deleted additions",
-    { intents: [{ untilMs: ago(1), removed: { keys: 90 }, least: { keys: 100 } }] },
+    { explanations: [{ untilMs: ago(1), removed: { keys: 90 }, least: { keys: 100 } }] },
     "complete 2",
   ],
 ])("chooses the snapshot before a deletion, or not, if %s", (_, more, chosen) => {
   expect(choose({ 0: 20, 1: 70, 2: 100, 3: 100 }, more)).toBe(chosen);
+});
+
+it.each<[string, number, number, string]>([
+  ["Snapkeep has restored them", 100, 30, "complete 99"],
+  ["it has restored a few others meanwhile", 100, 29, "latest"],
+  ["it has restored others before they fell", 169, 60, "latest"],
+  ["it has restored others after they rose", 98, 60, "latest"],
+])("keys that came back three times are missed, or not, if %s", (_, hours, keys, chosen) => {
+  const history = { 0: 40, 99: 100, 168: 40, 267: 100, 336: 40, 435: 100, 504: 40 };
+  expect(choose(history, { refills: [{ atMs: ago(hours), counts: { keys } }] })).toBe(chosen);
 });

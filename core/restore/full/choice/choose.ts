@@ -1,27 +1,27 @@
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import { isLargeFall } from "#core/inspect/changes/index.ts";
+import {
+  type Counted,
+  type Explanation,
+  isFull,
+  isLargeFall,
+  withoutExplained,
+} from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Counted, findLacks, isNearlyAll, type Lack } from "./lacks.ts";
+import { findLacks, type Lack } from "./lacks.ts";
 
 /** A snapshot with its counts. One that can't be restored still shows what the datacenter had. */
 export type Candidate = Counted & { id: string; isRestorable: boolean };
-
-/** Records that the snapshots of a period have, and that a user has since removed on purpose. */
-export type Intent = {
-  fromMs?: number;
-  untilMs: number;
-  /** How many were meant to be left. */
-  left?: RecordCounts;
-  /** How many were removed. */
-  removed?: RecordCounts;
-  /** How many that has left at least. */
-  least?: RecordCounts;
-};
 
 /** `pick` names the one to restore. With `none`, either would lose much, so the user decides. */
 export type Choice =
   | { pick: "latest"; latest: Candidate }
   | { pick: "complete" | "none"; latest: Candidate; complete: Candidate; lacks: Lack[] };
+
+export type ChoiceOptions = {
+  explanations?: readonly Explanation[];
+  /** How many records each restore by Snapkeep has written, at most. */
+  refills?: readonly Counted[];
+  sinceMs?: number;
+};
 
 /** How long records are missed, unless the caller knows a reason to look further back. */
 export const missedForMs = 31 * dayMs;
@@ -35,19 +35,18 @@ const recentMs = 3 * dayMs;
 export function chooseSnapshot(
   latest: Candidate,
   earlier: readonly Candidate[],
-  {
-    intents = [],
-    sinceMs = latest.atMs - missedForMs,
-  }: { intents?: readonly Intent[]; sinceMs?: number } = {},
+  options: ChoiceOptions = {},
 ): Choice {
-  const all = findLacks([latest, ...earlier.map((one) => withoutIntended(one, intents))], sinceMs);
+  const { explanations = [], refills = [], sinceMs = latest.atMs - missedForMs } = options;
+  const history = [latest, ...earlier.map((candidate) => withoutExplained(candidate, explanations))];
+  const all = findLacks(history, refills, sinceMs);
   const curable = all.filter((lack) => findComplete(earlier, [lack]) !== undefined);
   const urgent = curable.filter(isUrgent);
   const lacks = urgent.length > 0 ? urgent : curable;
   const found = findComplete(earlier, lacks) ?? findComplete(earlier, lacks.slice(0, 1));
   if (lacks.length === 0 || found === undefined) return { pick: "latest", latest };
   // That one can itself be from between two accidents.
-  const before = chooseSnapshot(found, earlier.slice(earlier.indexOf(found) + 1), { intents, sinceMs });
+  const before = chooseSnapshot(found, earlier.slice(earlier.indexOf(found) + 1), { ...options, sinceMs });
   const isStillUrgent = (lack: Lack) => isUrgent({ ...lack, forMs: lack.forMs + latest.atMs - found.atMs });
   const goesBack = before.pick === "complete" && (urgent.length === 0 || before.lacks.some(isStillUrgent));
   const complete = goesBack ? before.complete : found;
@@ -62,20 +61,7 @@ function findComplete(earlier: readonly Candidate[], lacks: readonly Lack[]): Ca
   const newest = (has: (count: number, lack: Lack) => boolean) =>
     earlier.find((one) => one.isRestorable && lacks.every((lack) => has(one.counts[lack.name] ?? 0, lack)));
   return (
-    newest((count, { usual }) => isNearlyAll(count, usual)) ??
+    newest((count, { usual }) => isFull(count, usual)) ??
     newest((count, { left }) => isLargeFall(count, left))
   );
-}
-
-function withoutIntended({ atMs, counts }: Counted, intents: readonly Intent[]): Counted {
-  const wanted = { ...counts };
-  const later = intents.filter(({ fromMs = 0, untilMs }) => fromMs <= atMs && atMs <= untilMs);
-  for (const { left, removed, least } of later.sort((a, b) => a.untilMs - b.untilMs))
-    for (const [name, count] of Object.entries(wanted))
-      wanted[name] = Math.min(
-        count,
-        left?.[name] ?? count,
-        Math.max(count - (removed?.[name] ?? 0), least?.[name] ?? 0),
-      );
-  return { atMs, counts: wanted };
 }

@@ -1,8 +1,5 @@
-import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import { fewerLeast, isLargeFall } from "#core/inspect/changes/index.ts";
+import { type Counted, fewerLeast, isFull, isLargeFall } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-
-export type Counted = { atMs: number; counts: RecordCounts };
 
 /** A large part of a record type that the latest snapshot lacks. `forMs`: since the first snapshot without it. */
 export type Lack = { name: string; usual: number; left: number; forMs: number };
@@ -18,35 +15,38 @@ export const burstMs = dayMs;
 /** A count that has risen and fallen back this often is part of the datacenter's rhythm. */
 const rhythmPeaks = 3;
 
-export const isNearlyAll = (count: number, usual: number): boolean => count >= usual * 0.9;
-
 /**
  * Finds the record types of which the first snapshot lacks a large part.
  * @param history newest first
+ * @param refills what Snapkeep has restored
  * @param sinceMs records that were already gone at this time aren't missed any more
  */
-export function findLacks(history: readonly Counted[], sinceMs: number): Lack[] {
+export function findLacks(history: readonly Counted[], refills: readonly Counted[], sinceMs: number): Lack[] {
   return judgedTypes.flatMap((name) => {
     if (history[0]?.counts[name] === undefined) return [];
-    const points = history.flatMap(({ atMs, counts: { [name]: count } }) =>
-      count === undefined ? [] : [{ atMs, count }],
-    );
-    const lack = lackIn(points, sinceMs);
+    const lack = lackIn(pointsOf(history, name), pointsOf(refills, name), sinceMs);
     return lack === null ? [] : [{ name, ...lack }];
   });
 }
 
-function lackIn(points: readonly Point[], sinceMs: number): Omit<Lack, "name"> | null {
+const pointsOf = (history: readonly Counted[], name: string): Point[] =>
+  history.flatMap(({ atMs, counts: { [name]: count } }) => (count === undefined ? [] : [{ atMs, count }]));
+
+function lackIn(
+  points: readonly Point[],
+  refills: readonly Point[],
+  sinceMs: number,
+): Omit<Lack, "name"> | null {
   const [latest, oldest] = [points[0], points.at(-1)];
   if (latest === undefined || oldest === undefined) return null;
   const left = latest.count;
   const peaks = peaksAbove(left, points).filter(({ after }) => after.atMs >= sinceMs);
-  const returned = peaks.filter((peak) => hasRisenFrom(left, peak));
+  const returned = peaks.filter((peak) => hasRisenFrom(left, peak) && !wasRestored(peak, refills));
   if (returned.length >= rhythmPeaks) return null;
   const lost = peaks.find((peak) => !(returned.includes(peak) && isBurst(peak, oldest)));
   if (lost === undefined) return null;
   const usual = countBeforeFall(lost);
-  const afterFull = points[points.findIndex(({ count }) => isNearlyAll(count, usual)) - 1] ?? lost.after;
+  const afterFull = points[points.findIndex(({ count }) => isFull(count, usual)) - 1] ?? lost.after;
   return { usual, left, forMs: latest.atMs - Math.max(lost.after.atMs, afterFull.atMs) };
 }
 
@@ -67,6 +67,17 @@ function peaksAbove(left: number, points: readonly Point[]): Peak[] {
 /** Every datacenter has once been empty, so that excuses nothing. */
 const hasRisenFrom = (left: number, { before }: Peak): boolean =>
   before !== undefined && Math.min(left, before.count) >= fewerLeast && !isLargeFall(left, before.count);
+
+/**
+ * Records that Snapkeep has restored were deleted by accident, however often that happens. A restore of a few other keys
+ * during a burst doesn't count: it has to explain half of the rise.
+ */
+function wasRestored({ points, before }: Peak, refills: readonly Point[]): boolean {
+  const first = points.at(-1);
+  if (first === undefined || before === undefined) return false;
+  const between = refills.filter(({ atMs }) => before.atMs <= atMs && atMs <= first.atMs);
+  return 2 * between.reduce((sum, { count }) => sum + count, 0) >= first.count - before.count;
+}
 
 /** On the first day, a burst can't be told from the datacenter's first data. */
 const isBurst = ({ points, after }: Peak, oldest: Point): boolean =>

@@ -5,7 +5,7 @@ import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { type Candidate, chooseSnapshot, missedForMs } from "./choose.ts";
 import type { SnapshotChoice } from "./contract.ts";
 import { describeChoice } from "./describe.ts";
-import { intentsOf } from "./intents.ts";
+import { explainCounts } from "./explanations.ts";
 import { burstMs } from "./lacks.ts";
 import type { ChoiceStore } from "./store.ts";
 
@@ -72,8 +72,8 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
 
     const latest = { id: row.id, atMs, counts: await count(row.id), isRestorable: true };
     const earlier = await readEarlier(dc, latest, since);
-    const intents = await intentsOf(decisions, [latest, ...earlier], countsOf);
-    const choice = describeChoice(chooseSnapshot(latest, earlier, { intents, sinceMs }));
+    const explained = await explainCounts(decisions, [latest, ...earlier], countsOf);
+    const choice = describeChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
     known.set(keyOf(dc), { basis, choice });
     return choice;
   };

@@ -1,10 +1,10 @@
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import { countedAs, type StoredLoss } from "#core/inspect/changes/index.ts";
+import { type Counted, countedAs, type Explanation, type StoredLoss } from "#core/inspect/changes/index.ts";
 import { parseFacts, removedByUndo } from "#core/restore/partial/index.ts";
-import type { Candidate, Intent } from "./choose.ts";
+import type { Candidate } from "./choose.ts";
 import type { ChoiceStore } from "./store.ts";
 
-/** What users have done in a datacenter that can explain lower counts. */
+/** What users have done in a datacenter that can explain its counts. */
 export type Decisions = {
   losses: readonly StoredLoss[];
   restores: Awaited<ReturnType<ChoiceStore["restores"]>>;
@@ -12,12 +12,13 @@ export type Decisions = {
 };
 
 /** @param history the datacenter's own snapshots */
-export async function intentsOf(
+export async function explainCounts(
   { losses, restores, partialRestores }: Decisions,
   history: readonly Candidate[],
   countsOf: (snapshotId: string) => Promise<RecordCounts | null>,
-): Promise<Intent[]> {
-  const intents = losses.filter(({ markedBy }) => markedBy !== null).flatMap(ofLoss);
+): Promise<{ explanations: Explanation[]; refills: Counted[] }> {
+  const explanations = losses.filter(({ markedBy }) => markedBy !== null).flatMap(ofLoss);
+  const refills: Counted[] = [];
   const sentMs = (id: string | null) =>
     restores.find((one) => one.id === id)?.firstByteSentAt?.getTime() ?? 0;
   for (const { id, snapshotId, returnOf } of restores) {
@@ -25,24 +26,34 @@ export async function intentsOf(
     // A restore only rejects what came after its snapshot, and a rollback what its restore had written. An accident
     // before that is still one.
     const fromMs = Math.max(history.find((one) => one.id === snapshotId)?.atMs ?? 0, sentMs(returnOf));
-    intents.push({ fromMs, untilMs: sentMs(id), left: (await countsOf(snapshotId)) ?? {} });
+    const counts = (await countsOf(snapshotId)) ?? {};
+    explanations.push({ fromMs, untilMs: sentMs(id), left: counts });
+    refills.push({ atMs: sentMs(id), counts });
   }
   for (const row of partialRestores) {
     const appliedMs = row.appliedAt?.getTime() ?? 0;
-    const deleted = parseFacts(row).counts.delete;
-    if (row.undoneAt !== null)
-      intents.push({ fromMs: appliedMs, untilMs: row.undoneAt.getTime(), removed: removedByUndo(row) });
-    else if (deleted > 0) {
+    if (row.undoneAt !== null) {
+      explanations.push({ fromMs: appliedMs, untilMs: row.undoneAt.getTime(), removed: removedByUndo(row) });
+      continue;
+    }
+    const { counts, created } = parseFacts(row);
+    const [acl, config] = [created?.acl ?? 0, created?.config ?? 0];
+    refills.push({ atMs: appliedMs, counts: { keys: counts.create - acl - config, acl, config } });
+    if (counts.delete > 0) {
       // A plan only deletes what its snapshot lacks.
       const least = (await countsOf(row.snapshotId)) ?? {};
-      intents.push({ untilMs: appliedMs, removed: { keys: deleted, config: deleted }, least });
+      explanations.push({
+        untilMs: appliedMs,
+        removed: { keys: counts.delete, config: counts.delete },
+        least,
+      });
     }
   }
-  return intents;
+  return { explanations, refills };
 }
 
 /** A mark only excuses its own records, not another accident that is open beside it. */
-function ofLoss({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): Intent[] {
+function ofLoss({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): Explanation[] {
   const left = Object.fromEntries(lostCounts.map((lost) => [lost.name, lost.left]));
   const removed: Record<string, number> = {};
   for (const { kind, count } of parts) removed[countedAs(kind)] = (removed[countedAs(kind)] ?? 0) + count;
