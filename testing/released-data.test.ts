@@ -8,8 +8,7 @@ import { storedMissing, toMissingJson } from "#core/inspect/changes/losses/missi
 import { storedCheck } from "#core/inspect/changes/losses/search-store.ts";
 import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/store.ts";
 import { storedReport } from "#core/inspect/changes/losses/upgrade.ts";
-import { toPaths } from "#core/inspect/changes/rows.ts";
-import { parseKinds } from "#core/inspect/changes/stored-kinds.ts";
+import { parseKinds, toPaths } from "#core/inspect/changes/rows.ts";
 import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
 import { readMessage } from "#core/monitoring/alerts/ended.ts";
 import { chosenAlerts } from "#core/monitoring/alerts/pending-messages.ts";

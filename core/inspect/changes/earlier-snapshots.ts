@@ -50,12 +50,7 @@ export function createEarlierSnapshots(deps: IndexAccess & { store: ChangeStore 
     for (const { beforeAt, removedFromJson } of removals) {
       // If the previous snapshot was deleted, an older one may have the keys, too.
       const source = good.find(({ takenAt }) => beforeAt !== null && takenAt <= beforeAt);
-      const keyPaths = toPaths(removedFromJson).map(({ keyId, text, isUtf8, isFolder }) => ({
-        keyId,
-        text,
-        isUtf8,
-        isFolder,
-      }));
+      const keyPaths = toPaths(removedFromJson).map(({ added, changed, removed, ...keyPath }) => keyPath);
       if (source !== undefined) found.set(source, [...(found.get(source) ?? []), ...keyPaths]);
     }
     const earlier = [...found].map(([source, keyPaths]) => ({

@@ -2,8 +2,8 @@ import type { z } from "zod";
 import { findLastHolders, type KeyPath } from "#core/engine/archive/changes/index.ts";
 import {
   type ContentsIndex,
-  ContentsIndexError,
   type KvEntry,
+  nullIfDamaged,
   parseKeyId,
   toKeyName,
 } from "#core/engine/archive/contents-index/index.ts";
@@ -88,11 +88,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     let nextCursor: string | null = null;
     for (const dc of datacenters) {
       const search = { q, limit, untilMs: clock.monotonicMs() + budgetMs };
-      const found = await findIn(dc, search, reach).catch((error: unknown) => {
-        if (error instanceof ContentsIndexError) return [];
-        throw error;
-      });
-      rows.push(...found);
+      rows.push(...((await findIn(dc, search, reach).catch(nullIfDamaged)) ?? []));
       if (clock.monotonicMs() <= endMs || dc === datacenters.at(-1)) continue;
       nextCursor = keyOf(dc);
       break;

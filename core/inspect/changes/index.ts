@@ -21,7 +21,7 @@ export { upgradeLosses } from "./losses/upgrade.ts";
 export { goodSnapshotOf, heldBy, type ShownLoss } from "./losses/views.ts";
 export { lostWords, missingWords } from "./losses/words.ts";
 export { createChangeOperations } from "./operations.ts";
-export { toChange } from "./rows.ts";
+export { parseKinds, toChange } from "./rows.ts";
 export { createRoutine, routineMs, type Unusual } from "./rule/amounts.ts";
 export {
   type Counted,
@@ -35,6 +35,5 @@ export {
 export { createSecondLooks } from "./search/second-look.ts";
 export { type ChangeService, createChangeService, sinceOf, singleDatacenterOf } from "./service.ts";
 export { type ChangeStore, createChangeStore } from "./store.ts";
-export { parseKinds } from "./stored-kinds.ts";
 export { createSummaries } from "./summaries.ts";
 export { createUsualCounts, type OwnWrites } from "./usual-counts.ts";

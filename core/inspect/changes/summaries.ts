@@ -15,10 +15,10 @@ import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { toKindsJson, totalsOf } from "./rows.ts";
 import { learnedMs } from "./rule/ages.ts";
 import { usualPeriod } from "./rule/counts.ts";
 import type { ChangeStore, Waiting } from "./store.ts";
-import { toKindsJson } from "./stored-kinds.ts";
 
 const checkEveryMs = 15_000;
 /** A summary stays after its snapshot is deleted, like the retention history. */
@@ -215,9 +215,3 @@ export function createSummaries(deps: SummariesDeps) {
     },
   };
 }
-
-export const totalsOf = (kinds: ChangeSummary["kinds"]) => ({
-  added: kinds.reduce((sum, one) => sum + one.added, 0),
-  changed: kinds.reduce((sum, one) => sum + one.changed, 0),
-  removed: kinds.reduce((sum, one) => sum + one.removed, 0),
-});

@@ -88,12 +88,8 @@ export function createUsualCounts(deps: {
     return { history, explanations: [...explanations, { untilMs, left }], restoreId: restored.id };
   }
 
-  /**
-   * The latest good snapshot with the usual records.
-   * @param lost see `hasUsual`
-   */
-  async function findFull(dc: Datacenter, usual: RecordCounts, lost?: readonly Lost[]) {
-    for await (const one of store.kept(dc)) if (hasUsual(one.counts, usual, lost)) return one;
+  async function latestWith(dc: Datacenter, usual: RecordCounts, mayLackFew = false): Promise<string | null> {
+    for await (const { id, counts } of store.kept(dc)) if (hasUsual(counts, usual, mayLackFew)) return id;
     return null;
   }
 
@@ -120,8 +116,10 @@ export function createUsualCounts(deps: {
     for (const dc of datacenters.filter((one) => !found.has(keyOf(one)))) {
       const { history, explanations } = await usualBefore(dc, now);
       const { usual } = referencesAt(now.getTime(), history, explanations);
-      const [latest, withoutLoss] = [await findFull(dc, usual, []), await findFull(dc, usual)];
-      found.set(keyOf(dc), { latest: latest?.id ?? null, withoutLoss: withoutLoss?.id ?? null });
+      found.set(keyOf(dc), {
+        latest: await latestWith(dc, usual, true),
+        withoutLoss: await latestWith(dc, usual),
+      });
     }
     return found;
   }

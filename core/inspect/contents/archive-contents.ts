@@ -1,8 +1,8 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   type ContentsIndex,
-  ContentsIndexError,
   type KvEntry,
+  nullIfDamaged,
   openContentsIndex,
   parseKeyId,
   shortKey,
@@ -33,11 +33,7 @@ export async function openContents(
   fingerprintKey: string,
   { signal, isOutdated = false }: { signal?: AbortSignal; isOutdated?: boolean } = {},
 ): Promise<ContentsIndex> {
-  const find = () =>
-    openStored(archive).catch((error: unknown) => {
-      if (error instanceof ContentsIndexError) return null;
-      throw error;
-    });
+  const find = () => openStored(archive).catch(nullIfDamaged);
   const found = isOutdated ? null : await find();
   if (found !== null) return found;
   // Parallel calls for the same index share its creation. If the first caller was stopped, the next one takes over.

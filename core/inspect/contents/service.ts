@@ -2,13 +2,13 @@ import type { z } from "zod";
 import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   type ContentsIndex,
-  ContentsIndexError,
   ContentsQueryError,
   isLongKey,
   type KvChild,
   type KvEntry,
   keyBytesOfId,
   longKeyStart,
+  nullIfDamaged,
   parseKeyId,
 } from "#core/engine/archive/contents-index/index.ts";
 import { type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
@@ -195,10 +195,7 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     async openWhole(id: string, making: AbortSignal | null): Promise<ContentsIndex | null> {
       const archive = await snapshots.storedUnseen(id);
       await createPostponed(archive, making);
-      const found = await openStored(archive, 0).catch((error: unknown) => {
-        if (error instanceof ContentsIndexError) return null;
-        throw error;
-      });
+      const found = await openStored(archive, 0).catch(nullIfDamaged);
       return found ?? (making === null ? null : openContents(archive, fingerprintKey, { signal: making }));
     },
     /** This snapshot is stored without an index. Its first reader creates it, usually to compare it with the one before. */

@@ -24,6 +24,12 @@ export class ContentsIndexError extends Error {
   }
 }
 
+/** For `catch`, where work can go on without an index. Other errors are thrown again. */
+export function nullIfDamaged(error: unknown): null {
+  if (error instanceof ContentsIndexError) return null;
+  throw error;
+}
+
 /** The query is invalid: a cursor of another query, a limit out of range, a bad pattern. */
 export class ContentsQueryError extends Error {
   readonly field: "after" | "limit" | "pattern" | "separator" | "key" | "budgetMs" | "filter";

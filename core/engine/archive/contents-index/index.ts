@@ -1,6 +1,6 @@
 export type { IndexSource } from "./blocks.ts";
 export * from "./contract.ts";
-export { ContentsIndexError, ContentsQueryError } from "./errors.ts";
+export { ContentsIndexError, ContentsQueryError, nullIfDamaged } from "./errors.ts";
 export { parseGlob } from "./glob.ts";
 export { keyBytesOfId, sharedFolder, toKeyName, toShortName } from "./key-bytes.ts";
 export { isSameNamespace, keyIdIn, parseKeyId, type WantedKey } from "./key-namespaces.ts";

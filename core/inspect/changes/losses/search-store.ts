@@ -3,9 +3,8 @@ import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { liveCheck } from "../contract.ts";
-import { toPaths } from "../rows.ts";
+import { parseKinds, toPaths } from "../rows.ts";
 import type { Summary } from "../rule/amounts.ts";
-import { parseKinds } from "../stored-kinds.ts";
 
 /** `validUntil`: the next check is overdue from then on. */
 const datedCheck = liveCheck.extend({ validUntil: z.string() });

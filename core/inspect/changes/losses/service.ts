@@ -1,10 +1,9 @@
 import { hasKey } from "#core/engine/archive/changes/index.ts";
-import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { createAnswers } from "../answers.ts";
 import type { ComingBack } from "../contract.ts";
 import { liveNamesOf } from "../live/check.ts";
 import { createLiveChecks, type LiveDeps } from "../live/worker.ts";
-import type { Summary } from "../rule/amounts.ts";
 import { createSearch, type SearchDeps } from "../search/search.ts";
 import { findComingBack } from "./coming-back.ts";
 import { openIndex } from "./inventory.ts";
@@ -14,16 +13,13 @@ export type Losses = ReturnType<typeof createLosses>;
 
 type Deps = Omit<LiveDeps, "search"> & ReportDeps & SearchDeps;
 
-/** Open pages repeat their requests. */
-const answersMax = 20;
-
 /** Says what is missing in a datacenter now. Only the checks in the background ask Consul. */
 export function createLosses(deps: Deps) {
   const { store, clock } = deps;
   const reports = createLossReports(deps);
   const search = createSearch(deps);
   const checks = createLiveChecks({ ...deps, search });
-  const answers = new Map<string, Promise<ComingBack | null>>();
+  const answer = createAnswers<ComingBack>();
   const keysOf = async (id: string) => (await store.recordsOf(id))?.missing?.keys;
 
   return {
@@ -37,8 +33,7 @@ export function createLosses(deps: Deps) {
     isSearched: async (dc: Datacenter) => (await store.unsearched(dc, clock.seenMs())).length === 0,
 
     /** The summaries from which `createRoutine` learns. */
-    history: (dc: Datacenter, since: Date, until?: Date): Promise<Summary[]> =>
-      store.history(dc, since, until),
+    history: store.history,
 
     /** Whether a key existed at the last check. null: there are no live names. */
     hasKey(dc: Datacenter, key: Uint8Array): boolean | null {
@@ -57,28 +52,11 @@ export function createLosses(deps: Deps) {
       const losses = (await reports.of(dc)).losses.filter(
         ({ missingIn }) => missingIn === null || missingIn.takenAt > takenAt,
       );
-      const key = JSON.stringify([
-        snapshotId,
-        latestId,
-        [...live.values()].map((names) => names.digest()),
-        losses,
-      ]);
-      const find = async () => {
+      const digests = [...live.values()].map((names) => names.digest());
+      return answer([snapshotId, latestId, digests, losses], async () => {
         const [picked, latest] = [await openIndex(deps, snapshotId), await openIndex(deps, latestId)];
-        return picked === null || latest === null
-          ? null
-          : findComingBack(snapshotId, { picked, latest, live }, losses, keysOf);
-      };
-      const answer = answers.get(key) ?? find();
-      answers.set(key, answer);
-      for (const old of [...answers.keys()].slice(0, -answersMax)) answers.delete(old);
-      const found = await answer.catch((error: unknown) => {
-        answers.delete(key);
-        if (error instanceof ContentsIndexError) return null;
-        throw error;
+        return picked && latest && findComingBack(snapshotId, { picked, latest, live }, losses, keysOf);
       });
-      if (found === null) answers.delete(key);
-      return found;
     },
   };
 }

@@ -127,10 +127,9 @@ describe("a large fall", () => {
 
 describe("a full snapshot", () => {
   const usual = { keys: 100, nodes: 3 };
-  it("has nine tenths of the lost records, and nearly all others", () => {
-    const lost = [{ name: "keys", usual: 100, left: 0 }];
-    expect(hasUsual({ keys: 90, nodes: 2 }, usual, lost)).toBe(true);
-    expect(hasUsual({ keys: 89, nodes: 3 }, usual, lost)).toBe(false);
+  it("has nine tenths of each type, or may lack a few", () => {
+    expect(hasUsual({ keys: 90, nodes: 2 }, usual, true)).toBe(true);
+    expect(hasUsual({ keys: 89, nodes: 3 }, usual, true)).toBe(false);
     expect(hasUsual({ keys: 100, nodes: 2 }, usual)).toBe(false);
     expect(hasUsual({ keys: 100 }, usual)).toBe(true);
   });

@@ -59,17 +59,14 @@ export function findLost(now: RecordCounts, { usual, recent, last }: References,
 export const isFull = (left: number, usual: number): boolean => left >= usual * fullShare;
 
 /**
- * Whether a snapshot has the usual number of records.
- * @param lost these types need nine tenths; others can lack a few, because one of three nodes is often down. undefined:
- * all types need nine tenths
+ * Whether a snapshot has nine tenths of the usual number of each type.
+ * @param mayLackFew because one of three nodes is often down
  */
-export function hasUsual(counts: RecordCounts, usual: RecordCounts, lost?: readonly Lost[]): boolean {
-  return Object.entries(usual).every(([name, normal]) => {
-    const count = counts[name];
-    if (count === undefined || isFull(count, normal)) return true;
-    return lost !== undefined && normal - count < fewerLeast && lost.every((one) => one.name !== name);
+export const hasUsual = (counts: RecordCounts, usual: RecordCounts, mayLackFew = false): boolean =>
+  Object.entries(usual).every(([name, normal]) => {
+    const count = counts[name] ?? normal;
+    return isFull(count, normal) || (mayLackFew && normal - count < fewerLeast);
   });
-}
 
 /** Today's counts aren't usual yet, so that a deletion in steps is compared with the state before all of them. */
 const todayMs = dayMs;

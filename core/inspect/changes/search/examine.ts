@@ -1,13 +1,10 @@
 import { type Followed, isLarge, isLater, isNotice } from "../losses/loss.ts";
 import { follow } from "./follow.ts";
-import { judge } from "./judge.ts";
+import { type JudgeDeps, judge } from "./judge.ts";
 import type { Observation } from "./observation.ts";
 
 /** Updates the stored losses of a datacenter by one observation. @returns the open ones */
-export async function examine(
-  observation: Observation,
-  deps: Parameters<typeof judge>[2],
-): Promise<Followed[]> {
+export async function examine(observation: Observation, deps: JudgeDeps): Promise<Followed[]> {
   const { store } = deps;
   const { snapshot, restore } = observation;
   const stored = await store.followed(observation, restore?.returnOf ?? null);

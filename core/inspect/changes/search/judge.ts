@@ -14,9 +14,12 @@ import { absentWithin, findAbsent } from "./find-absent.ts";
 import { findLostCounts } from "./large.ts";
 import type { Observation } from "./observation.ts";
 
-export type JudgeDeps = { store: LossStore; usualCounts: UsualCounts };
-/** By `keyOf`. A restart forgets them, which costs a running cleanup one more alert at most. */
-export type Cleanups = Map<string, { baseId: string | undefined; cleaned: ByGroup }>;
+export type JudgeDeps = {
+  store: LossStore;
+  usualCounts: UsualCounts;
+  /** By `keyOf`. A restart forgets them, which costs a running cleanup one more alert at most. */
+  cleanups: Map<string, { baseId: string | undefined; cleaned: ByGroup }>;
+};
 
 /**
  * Gives the rule the facts of an observation, and adds its answer to the losses.
@@ -26,7 +29,7 @@ export type Cleanups = Map<string, { baseId: string | undefined; cleaned: ByGrou
 export async function judge(
   observation: Observation,
   known: readonly Followed[],
-  { store, usualCounts, cleanups }: JudgeDeps & { cleanups: Cleanups },
+  { store, usualCounts, cleanups }: JudgeDeps,
 ): Promise<{ losses: Followed[]; lesson: Lesson; restoreId: string | null }> {
   const { base, snapshot, percent, counts, at } = observation;
   const deletion = await readDeletion(observation, known, store);

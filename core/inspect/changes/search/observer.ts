@@ -16,7 +16,7 @@ import type { Observation, OpenSnapshot, OwnDeletions, OwnRestore } from "./obse
 import { createPrimaries, type PrimaryDeps } from "./primaries.ts";
 
 export type ObserverDeps = IndexDeps &
-  JudgeDeps &
+  Omit<JudgeDeps, "cleanups"> &
   PrimaryDeps & {
     clusters: Pick<ClusterService, "get">;
     /** The latest restore between two times that may have replaced all data. */

@@ -1,0 +1,21 @@
+import { nullIfDamaged } from "#core/engine/archive/contents-index/index.ts";
+
+const answersMax = 20;
+
+/**
+ * Keeps the latest answers that were read from indexes, because open pages repeat their requests. null stands for an
+ * unreadable index, and isn't kept: it may be readable next time.
+ */
+export function createAnswers<Answer>(isFinal = (_: Answer) => true) {
+  const answers = new Map<string, Promise<Answer | null>>();
+  return (question: readonly unknown[], find: () => Promise<Answer | null>): Promise<Answer | null> => {
+    const key = JSON.stringify(question);
+    const pending = answers.get(key) ?? find().catch(nullIfDamaged);
+    const forget = () => answers.delete(key);
+    forget();
+    answers.set(key, pending);
+    pending.then((answer) => (answer !== null && isFinal(answer)) || forget(), forget);
+    for (const old of [...answers.keys()].slice(0, -answersMax)) answers.delete(old);
+    return pending;
+  };
+}
