@@ -4,6 +4,7 @@ import { conflict } from "#core/kernel/errors.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { withChangesHeld } from "./held-client.ts";
+import { readHealth } from "./read-health.ts";
 import { withoutChanges } from "./read-only-client.ts";
 
 const consul = prepareConsul();
@@ -37,4 +38,18 @@ it.each([
   const { client, token } = consul.connection();
   const sending = limit(client).change(path, { method: "PUT", token, body: JSON.stringify(body) });
   expect(await refusal(sending)).toBe(isSent ? "ok" : "conflict: Not sent.");
+});
+
+it.each([
+  ["Permission denied", []],
+  [
+    "ACL system must be bootstrapped before making any requests that require authorization: ACL not found",
+    ["tokenProblem"],
+  ],
+  ["A text of a later Consul", ["unclearAnswer"]],
+])("if a datacenter has a leader and then responds %j, its health has %j", async (text, fields) => {
+  const { proxy, connection } = await consul.behindProxy();
+  await proxy.use({ kind: "answer-at-once", status: 403, text }, { path: /autopilot/ });
+  const health = await readHealth(connection.client, connection.datacenter);
+  expect(Object.keys(health)).toEqual(["state", "leader", ...fields]);
 });

@@ -117,3 +117,20 @@ it.each<[string, boolean, LossChange]>([
   const holds = createLossHolds({ ...fixture.services, store: createLossStore(fixture.db) });
   expect((await holds.whyNeeded("s-1")) !== null).toBe(isNeeded);
 });
+
+it.each<[string, LossChange, Date | null]>([
+  ["is open", {}, at(5)],
+  ["has ended", { endedAt: at(1) }, at(0)],
+  ["was never sent", { alertedAt: null }, null],
+  ["belongs to another alert", { id: "m-2" }, at(0)],
+])("postponing the three days of a loss that %s, while a search saves it", async (_, change, alertedAt) => {
+  await addLoss({ alertedAt: at(0), ...change });
+  const store = createLossStore(fixture.db);
+  const before = await store.followed(dc1);
+  await store.postpone("c-1/dc1/loss/m-1", at(5));
+  await store.save(
+    before,
+    before.map((loss) => ({ ...loss, grewAt: at(2) })),
+  );
+  expect(await fixture.prisma.loss.findMany()).toMatchObject([{ alertedAt }]);
+});
