@@ -1,10 +1,12 @@
 // A partial restore changes what its button says, and nothing else: from a loss, from the list of differences, and from a
-// selection in the snapshot.
+// selection in the snapshot. Each story follows a week of routine deletions.
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { dayMs } from "#core/kernel/durations.ts";
 import type { RestorableKind, Selection } from "#core/restore/partial/contract.ts";
 import { type RecordState, readRecordState, tagsIn } from "#testing/consul/record-state.ts";
 import { type Datacenter, recordWriters, type Version } from "#testing/consul/record-writers.ts";
+import { createRoutineWeek, hotfixedKey, isOfShop, retiredService } from "#testing/consul/routine-week.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul } from "#testing/consul-http.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
@@ -18,6 +20,8 @@ const dc = { clusterId, datacenter: "dc1" };
 const names = [...recordWriters.keys()];
 let consul: SingleServer;
 let datacenter: Datacenter;
+let passedMs = 0;
+const clock = { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs };
 
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true, acl: true });
@@ -38,6 +42,11 @@ const stories = fc.record({
   accident: forEach<Writes[number]>(...untouched(4), null, null, null, null, 0, 1, 2),
   later: ofOtherTeams,
   ticks: forEach(false, true),
+  // A plan only names ten of the records that it leaves out.
+  whileListed: fc.array(fc.tuple(fc.constantFrom(...names), fc.constantFrom<Version>(null, 0, 1, 2)), {
+    minLength: 7,
+    maxLength: 7,
+  }),
 });
 type Story = typeof stories extends fc.Arbitrary<infer One> ? One : never;
 type Scene = Awaited<ReturnType<typeof playStory>>;
@@ -63,10 +72,22 @@ async function playStory(snapkeep: TestRuntime, story: Story) {
     await snapkeep.runtime.summarize();
     return { id, ...(await readRecordState(datacenter.target)) };
   }
+  const week = createRoutineWeek(datacenter.target);
   await write(names.map(() => null));
+  await week.begin();
   await write(story.start);
+  // Snapkeep learns a routine from three deletions.
+  for (const days of [3, 3, 2]) {
+    await week.turnOver();
+    await snapkeep.take();
+    await snapkeep.runtime.summarize();
+    passedMs += days * dayMs;
+  }
+  await week.turnOver();
+  await week.addYoungRecords();
   const good = await take();
   await write(story.earlier);
+  await week.retireService();
   // An entry keeps another item, so that only the intended one is marked.
   const intended = story.intended.filter(
     (name) => !name.includes("|") || name.replace("jobs", "web") in good.state,
@@ -76,10 +97,13 @@ async function playStory(snapkeep: TestRuntime, story: Story) {
     (name) => intended.includes(name),
   );
   await snapkeep.runtime.checkLive();
-  for (const { id } of (await snapkeep.execute("losses.list", dc)).datacenters[0]?.losses ?? [])
-    await snapkeep.execute("losses.markIntended", { id, reason: "no longer used" });
+  for (const { id, snapshot } of (await snapkeep.execute("losses.list", dc)).datacenters[0]?.losses ?? [])
+    if (snapshot.snapshotId === good.id)
+      await snapkeep.execute("losses.markIntended", { id, reason: "no longer used" });
   const earlier = await read();
   await write(story.accident, (name) => !intended.includes(name));
+  await week.haveAccident();
+  await week.turnOver();
   const bad = await take();
   // Other teams don't create lost ACL records again.
   await write(story.later, (name) => !isAcl(name) || name in bad.state || !(name in good.state));
@@ -89,20 +113,42 @@ async function playStory(snapkeep: TestRuntime, story: Story) {
     .filter((name) => isAcl(name) && name.includes("|"));
   const restores = partialRestoreWords(() => snapkeep, good.id);
   const planCase = { restores, read, wanted: good.state, links: new Set(links) };
-  return { snapkeep, good, bad, now, intended, planCase, isTicked: (at: number) => story.ticks[at] === true };
+  /** @returns the records that were written. ACL records are only changed, because a deletion also changes their holders. */
+  async function writeWhileListed(): Promise<string[]> {
+    const writes = story.whileListed.filter(
+      ([name, version]) => !isAcl(name) || (version !== null && name in now.state),
+    );
+    for (const [name, version] of writes) await recordWriters.get(name)?.(datacenter, version);
+    await week.hotfix();
+    return [hotfixedKey, ...writes.map(([name]) => recordOf(name))];
+  }
+  const isTicked = (at: number) => story.ticks[at % story.ticks.length] === true;
+  return {
+    snapkeep,
+    good,
+    bad,
+    now,
+    intended: [...intended, retiredService],
+    planCase,
+    isTicked,
+    writeWhileListed,
+  };
 }
 
 async function restoreLoss({ snapkeep, good, now, intended, planCase }: Scene): Promise<void> {
   const wanted = Object.fromEntries(Object.entries(good.state).filter(([name]) => !intended.includes(name)));
-  const missing = names.filter((name) => name in wanted && !(name in now.state) && name !== "token-issued");
+  const missing = [...names, ...Object.keys(wanted).filter(isOfShop)].filter(
+    (name) => name in wanted && !(name in now.state) && name !== "token-issued",
+  );
   const lost = unique(missing.map((name) => (has(now.state, recordOf(name)) ? name : recordOf(name))));
   const { comesBack } = await snapkeep.execute("datacenters.pick", { ...dc, snapshotId: good.id });
   const groups = comesBack.filter(({ isPreselected }) => isPreselected);
   const selections = groups.flatMap((group) => group.selections);
-  const { written, leftOut } =
-    selections.length === 0
-      ? { written: [], leftOut: [] }
-      : await judgePlan({ ...planCase, wanted }, await planCase.restores.beginPlan(selections), lost);
+  const { written, leftOut } = await judgePlan(
+    { ...planCase, wanted },
+    await planCase.restores.beginPlan(selections),
+    lost,
+  );
   expect(written).not.toContain("token-management");
   // Tokens that others have replaced are no loss.
   expect(
@@ -117,7 +163,8 @@ async function restoreLoss({ snapkeep, good, now, intended, planCase }: Scene): 
   ).toBe(counted.length + leftOut.length);
 }
 
-async function restoreDifferences({ snapkeep, good, bad, now, planCase, isTicked }: Scene): Promise<void> {
+async function restoreDifferences(scene: Scene): Promise<void> {
+  const { snapkeep, good, bad, now, planCase, isTicked } = scene;
   const { id } = await snapkeep.execute("comparisons.start", { a: { snapshotId: good.id }, b: dc });
   await waitFor("the comparison", async () => (await snapkeep.execute("comparisons.get", { id })).summary);
   const folder = { keyId: Buffer.from("app/").toString("base64url"), isFolder: true };
@@ -134,20 +181,35 @@ async function restoreDifferences({ snapkeep, good, bad, now, planCase, isTicked
     differs(good.state, bad.state, record) &&
     !differs(bad.state, now.state, record) &&
     Object.keys(now.state).every((name) => !isPartOf(name, record) || name in good.state);
-  const meant = unique(names.map(recordOf)).filter(
-    (record) => /^(?!team).+\//.test(record) && undoesChange(record),
+  const meant = unique(Object.keys(good.state).map(recordOf)).filter(
+    (record) => /^(?:app|\w+-\w+)\//.test(record) && undoesChange(record),
   );
   expect(namesOf(all.filter(({ isPreselected }) => isPreselected)), "preselected").toEqual(meant);
 
   const ticked = all.filter(({ isPreselected }, at) => isPreselected || isTicked(at));
+  const rewritten = await scene.writeWhileListed();
+  const atPlan = await read();
   const plan = await snapkeep.execute("recoveries.planDifferences", {
     ...request,
     ...dc,
     items: ticked.map((item) => item.id),
   });
   const { written, leftOut } = await judgePlan(planCase, plan.id, namesOf(ticked));
-  expect([...written, ...leftOut].sort(), "the button's changes").toEqual(namesOf(ticked));
-  expect(leftOut).toEqual(namesOf(ticked).filter((name) => name === "token-management"));
+  const isRepaired = (record: string) => rewritten.includes(record) && !differs(good.state, atPlan, record);
+  const selected = namesOf(ticked).filter((record) => !isRepaired(record));
+  expect(
+    [...written, ...leftOut].filter((record) => !isRepaired(record)).sort(),
+    "the button's changes",
+  ).toEqual(selected);
+  expect(
+    written.filter((record) => differs(now.state, atPlan, record)),
+    "overwritten, but never listed",
+  ).toEqual([]);
+  expect(
+    leftOut.filter((record) => !rewritten.includes(record) && record !== "token-management"),
+    "left out",
+  ).toEqual([]);
+  expect(written).not.toContain("token-management");
 }
 
 const kinds: Record<string, RestorableKind> = {
@@ -159,7 +221,7 @@ const kinds: Record<string, RestorableKind> = {
   query: "prepared-query",
 };
 
-async function restoreSelection({ good, now, planCase, isTicked }: Scene): Promise<void> {
+async function restoreSelection({ good, planCase, isTicked }: Scene): Promise<void> {
   const chosen = names.filter(
     (name, at) => name in good.state && (!isTicked(at) || name.startsWith("team/")),
   );
@@ -171,8 +233,9 @@ async function restoreSelection({ good, now, planCase, isTicked }: Scene): Promi
     if (identity === undefined) return { kind: "config-entry", identity: name };
     return { kind: kinds[name.split("-")[0] ?? ""] ?? "intention", identity };
   });
+  const before = await read();
   const { written } = await judgePlan(planCase, await planCase.restores.beginPlan(selections), selected);
-  expect(written.sort()).toEqual(selected.filter((name) => differs(good.state, now.state, name)));
+  expect(written.sort()).toEqual(selected.filter((name) => differs(good.state, before, name)));
 }
 
 // Starting Consul for each of a soak's seeds would take longer than its story, so each of them stands for twenty.
@@ -186,6 +249,7 @@ it.each(seeds)(
       const snapkeep = await startRuntime({
         consulAddress: consul.server.httpAddress,
         token: consul.target().token,
+        clock,
       });
       try {
         const scene = await playStory(snapkeep, story);
@@ -194,6 +258,12 @@ it.each(seeds)(
         await snapkeep.remove();
       }
     });
-    await fc.assert(property, { seed, numRuns: 1, unbiased: true, endOnFailure: true });
+    await fc.assert(property, {
+      seed,
+      numRuns: 1,
+      unbiased: true,
+      endOnFailure: true,
+      includeErrorInReport: true,
+    });
   },
 );
