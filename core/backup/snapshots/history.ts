@@ -67,7 +67,8 @@ export function createHistory(deps: {
     },
     lastSuggested: (datacenters: readonly Datacenter[]) =>
       store.lastSuggested(datacenters, withSlack(clock.nowMs())),
-    lastGood: (datacenters: readonly Datacenter[]) => store.lastGood(datacenters, withSlack(clock.nowMs())),
+    lastGood: (datacenters: readonly Datacenter[], until = withSlack(clock.nowMs())) =>
+      store.lastGood(datacenters, until),
     lastVerified: (datacenters: readonly Datacenter[]) =>
       store.lastVerified(datacenters, withSlack(clock.nowMs())),
     lastAttempts: (datacenters: readonly Datacenter[]) =>

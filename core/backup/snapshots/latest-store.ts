@@ -3,13 +3,15 @@ import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createAsk } from "./ask.ts";
 import { isFoundCopySql } from "./found-copy.ts";
-import type { SnapshotState } from "./names.ts";
+import type { SnapshotSource, SnapshotState } from "./names.ts";
 import { notReplacedSql } from "./row-filters.ts";
 import type { Span } from "./summary-sql.ts";
 
 type Latest = {
   id: string;
   state: SnapshotState;
+  source: SnapshotSource;
+  byName: string;
   takenAt: string;
   verifiedAt: string | null;
   archiveBytes: number | null;
@@ -24,7 +26,17 @@ const provenSql = `
   SELECT "clusterId", "datacenter", CASE WHEN "drillState" = 'passed' THEN "drilledAt" END AS "drilledAt", "drillMs", "restoredAt"
   FROM "Snapshot" WHERE "id" IN (SELECT "snapshotId" FROM "Drill" UNION SELECT "snapshotId" FROM "Restore")`;
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
-const columns = ["clusterId", "datacenter", "id", "state", "archiveBytes", "failureCode", "failureText"];
+const columns = [
+  "clusterId",
+  "datacenter",
+  "id",
+  "state",
+  "source",
+  "byName",
+  "archiveBytes",
+  "failureCode",
+  "failureText",
+];
 const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
 const isTaken = `"mode" <> 'file'`;
 const isGood = `"state" = 'verified' AND "takenAt" <= ? AND ${notReplacedSql('"id"')}`;

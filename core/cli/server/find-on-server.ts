@@ -49,6 +49,10 @@ export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: Com
   const { name, lastGood, toRestore } = await readDatacenter(flags);
   const id = await announce(name, lastGood, io);
   if (toRestore?.complete) await complain(io, choiceText(toRestore, "For a restore, consider both:"));
+  else if (toRestore && toRestore.latest.id !== id) {
+    const { id: laterId, takenAt } = toRestore.latest;
+    await complain(io, `A later snapshot exists: ${visible(laterId)}, from ${formatTime(takenAt)}.`);
+  }
   return id;
 }
 

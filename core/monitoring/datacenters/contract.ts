@@ -20,6 +20,7 @@ export const datacenterRow = z.object({
   verdict,
   facts: z.array(fact),
   health: datacenterHealth,
+  /** Skips a snapshot that Snapkeep took for a loss and that lacks its records. */
   lastGood: snapshotRow.pick({ id: true, takenAt: true, archiveBytes: true }).nullable(),
 });
 export type DatacenterRow = z.infer<typeof datacenterRow>;

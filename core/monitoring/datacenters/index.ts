@@ -1,3 +1,4 @@
+export { findLastGood } from "./last-good.ts";
 export { createDatacenterOperations } from "./operations.ts";
 export { named, say } from "./phrase.ts";
 export { namesInside } from "./pick-groups.ts";

@@ -23,7 +23,7 @@ type Deps = SituationDeps &
   Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch"> };
 
 function rowOf(known: FullSituation): DatacenterRow {
-  const { health, facts, lastGood } = known;
+  const { health, facts, lastGoodForPrograms: lastGood } = known;
   const { clusterId, clusterName, datacenter } = health;
   const verdict = withSnapshotToRestore(verdictOf(known), known);
   return { clusterId, clusterName, datacenter, verdict, facts, health, lastGood };

@@ -16,13 +16,18 @@ import { namesAmong } from "#core/platform/clusters/names.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterRow } from "./contract.ts";
+import { findLastGood, type LastGoodDeps } from "./last-good.ts";
 import { type Quorum, readQuorum } from "./quorum.ts";
 import type { Situation } from "./situation.ts";
 
-export type FullSituation = Omit<Situation, "facts" | "lastGood"> &
-  Pick<DatacenterRow, "lastGood"> & { facts: Fact[]; lastVerifiedAt: string | null };
+export type FullSituation = Omit<Situation, "facts"> & {
+  facts: Fact[];
+  lastVerifiedAt: string | null;
+  /** The `lastGood` of the API, which can be earlier than the one that the verdict goes by. */
+  lastGoodForPrograms: DatacenterRow["lastGood"];
+};
 
-export type SituationDeps = {
+export type SituationDeps = LastGoodDeps & {
   snapshots: Pick<
     SnapshotService,
     "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
@@ -54,11 +59,6 @@ export function createSituations(deps: SituationDeps) {
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
   const asking = new Map<string, Promise<void>>();
 
-  async function lastGoodOf(datacenters: readonly Datacenter[]) {
-    const found = [...(await deps.snapshots.lastGood(datacenters))];
-    return new Map(found.map(([key, { id, takenAt, archiveBytes }]) => [key, { id, takenAt, archiveBytes }]));
-  }
-
   /** @param viewer null: Snapkeep itself, which can see everything */
   async function read(viewer: Rights | null, only?: Datacenter) {
     const reach = viewer === null ? null : reachOf(viewer, "snapshot.read");
@@ -68,7 +68,7 @@ export function createSituations(deps: SituationDeps) {
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
     const nowMs = clock.nowMs();
     const [good, suggested, verified, attempts, proven, lives, alerts] = await Promise.all([
-      lastGoodOf(wanted),
+      deps.snapshots.lastGood(wanted),
       deps.snapshots.lastSuggested(wanted),
       deps.snapshots.lastVerified(wanted),
       deps.snapshots.lastAttempts(wanted),
@@ -103,6 +103,7 @@ export function createSituations(deps: SituationDeps) {
         health,
         nowMs,
         lastGood,
+        lastGoodForPrograms: null,
         laterCopy: latest?.id === lastGood?.id ? undefined : latest,
         toRestore: latest === undefined ? null : onlyLatest(latest),
         lastVerifiedAt: verified.get(keyOf(health))?.takenAt ?? null,
@@ -113,8 +114,15 @@ export function createSituations(deps: SituationDeps) {
         quorum: isCurrent ? asked.quorum : null,
       };
     });
-    for (const one of situations)
-      if (only !== undefined || mayLackRecords(one)) one.toRestore = await deps.findToRestore(one.health);
+    for (const situation of situations) {
+      const { clusterId, datacenter } = situation.health;
+      const dc = { clusterId, datacenter };
+      if (only !== undefined || mayLackRecords(situation)) situation.toRestore = await deps.findToRestore(dc);
+      const latest = good.get(keyOf(dc));
+      if (latest === undefined) continue;
+      const { id, takenAt, archiveBytes } = await findLastGood(deps, dc, latest);
+      situation.lastGoodForPrograms = { id, takenAt, archiveBytes };
+    }
     const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
     const sizes = new Map(
       [...groupBy(list.datacenters, (one) => one.clusterId)].map(([id, its]) => [id, its.length]),
@@ -132,7 +140,7 @@ export function createSituations(deps: SituationDeps) {
     /** @throws AppError `not_found` */
     of: async (viewer: Rights | null, dc: Datacenter) =>
       (await read(viewer, dc)).situations[0] as FullSituation,
-    lastGood: async (dc: Datacenter) => (await lastGoodOf([dc])).get(keyOf(dc)) ?? null,
+    lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(keyOf(dc)) ?? null,
     suggested: async (dc: Datacenter) => (await deps.snapshots.lastSuggested([dc])).get(keyOf(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */
     async askServers(dc: Datacenter): Promise<void> {

@@ -353,7 +353,9 @@ it.each([
   "with the alert %s and a good snapshot from %s, the overview has %i groups",
   (condition, takenAt, count) => {
     const lastGood = takenAt === null ? null : { id: "s-1", takenAt, archiveBytes: 1 };
-    const situations = [{ ...fine, facts: [], lastGood, lastVerifiedAt: takenAt }];
+    const situations = [
+      { ...fine, facts: [], lastGood, lastGoodForPrograms: lastGood, lastVerifiedAt: takenAt },
+    ];
     const alerts = [
       { clusterId: "c-1", datacenter: "dc1", condition, detail: "", silence: null } as AlertView,
     ];

@@ -1,7 +1,7 @@
 import { createCopier } from "#core/backup/destinations/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleClock } from "#core/backup/schedules/index.ts";
-import { createSecondLooks } from "#core/inspect/changes/index.ts";
+import { createSecondLooks, lossCheckName } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { createWatch } from "#core/monitoring/alerts/index.ts";
 import { systemRequest } from "#core/platform/audit/index.ts";
@@ -60,7 +60,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   const secondLooks = createSecondLooks({
     ...services,
     store: stores.lossRows,
-    take: (dc) => execute("snapshots.take", as("removal check"), dc, systemRequest()),
+    take: (dc) => execute("snapshots.take", as(lossCheckName), dc, systemRequest()),
     searchLosses: losses.search.catchUp,
     restoringDatacenters,
     everyMs: options.liveChecksEveryMs,

@@ -74,6 +74,9 @@ export function createLossReports({ store, clusters, datacenters, clock }: Repor
     backBeforeSnapshot: async (dc: Datacenter, period: LossPeriod, take: number) =>
       toLosses(await shown(await store.backBeforeSnapshot(dc, period, take)), clock.nowMs()),
 
+    /** The losses that Snapkeep takes snapshots for, also after their end, unless they were marked as intended. */
+    urgentIn: (dc: Datacenter) => store.urgent(new Date(0), dc),
+
     /** The open losses that can have an alert. */
     alerting: async (): Promise<ShownLoss[]> => shown(await store.open({}, "notice")),
     async ofAlert(key: string): Promise<ShownLoss | null> {

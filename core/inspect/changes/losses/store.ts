@@ -121,8 +121,9 @@ export function createLossStore(db: Database) {
       return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
     },
     /** The losses that channels get or have got, if they are open or their records have come back since a time. */
-    async urgent(backSince: Date) {
+    async urgent(backSince: Date, filter: LossFilter = {}) {
       const AND = [
+        within(filter),
         { OR: [{ currentLevel: { in: lossLevels.slice(rankOf("warning")) } }, { alertedAt: { not: null } }] },
         { OR: [{ endedAt: null }, { endedAt: { gte: backSince }, markedBy: null }] },
       ];

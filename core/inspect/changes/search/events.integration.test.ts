@@ -37,6 +37,20 @@ it("closes the incident of a warning after three days, and keeps the loss", asyn
   expect(await usual()).toMatchObject(resolved("Snapkeep keeps it until 2027-03-31 13:01 UTC."));
 });
 
+it("lastGood skips the second look until its loss is marked as intended", async () => {
+  const lastGoodIds = async () => [
+    (await snapkeep.execute("datacenters.get", dc)).lastGood?.id,
+    (await snapkeep.execute("snapshots.summary", {})).datacenters[0]?.lastGood?.id,
+  ];
+  await remove("payments/limits/");
+  const [loss] = (await checkTwice()).losses;
+  const secondLookId = loss?.missingIn?.snapshotId;
+  expect(await lastGoodIds()).toEqual([first, first]);
+  expect((await snapkeep.execute("datacenters.get", dc)).toRestore?.latest.id).toBe(secondLookId);
+  await snapkeep.execute("losses.markIntended", { id: loss?.id ?? "", reason: "They were obsolete." });
+  expect(await lastGoodIds()).toEqual([secondLookId, secondLookId]);
+});
+
 it("is as severe as what is still missing, and keeps its size and its snapshot", async () => {
   const usual = await channel("usual");
   await remove("app/");

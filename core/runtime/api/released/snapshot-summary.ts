@@ -1,10 +1,25 @@
 import { z } from "zod";
-import { snapshotSummary } from "#core/backup/snapshots/contract.ts";
+import { type SnapshotSummary, snapshotRow, snapshotSummary } from "#core/backup/snapshots/contract.ts";
 import { operation } from "#core/engine/db/index.ts";
+import { findLastGood } from "#core/monitoring/datacenters/index.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
 import { readsForeignWords } from "#core/platform/access/contract.ts";
 import type { Services } from "../../services.ts";
 
-export const createSummaryOperations = ({ snapshots, proxy }: Pick<Services, "proxy" | "snapshots">) => ({
+type Deps = Pick<Services, "losses" | "proxy" | "snapshots">;
+
+async function readSummary(deps: Deps, reach: Reach): Promise<SnapshotSummary> {
+  const summary = await deps.snapshots.summary(reach);
+  for (const row of summary.datacenters) {
+    const { clusterId, datacenter, lastGood } = row;
+    if (clusterId === null || lastGood === null) continue;
+    const { id } = await findLastGood(deps, { clusterId, datacenter }, lastGood);
+    if (id !== lastGood.id) row.lastGood = snapshotRow.parse(await deps.snapshots.get(id));
+  }
+  return summary;
+}
+
+export const createSummaryOperations = (deps: Deps) => ({
   "snapshots.summary": operation({
     api: ["GET /snapshots/summary", "Get the latest snapshot per datacenter"],
     output: snapshotSummary.extend({
@@ -17,8 +32,8 @@ export const createSummaryOperations = ({ snapshots, proxy }: Pick<Services, "pr
     auditAction: "snapshot.summary",
     target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
     run: async (context) => ({
-      ...(await snapshots.summary(context.reach)),
-      proxyFault: readsForeignWords(context.caller) ? await proxy.fault() : null,
+      ...(await readSummary(deps, context.reach)),
+      proxyFault: readsForeignWords(context.caller) ? await deps.proxy.fault() : null,
     }),
   }),
 });

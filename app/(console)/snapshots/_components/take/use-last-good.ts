@@ -10,7 +10,8 @@ export function useLastGood(dc: Datacenter | null): SnapshotDetail | null | unde
     ...datacenterPageQuery(dc ?? { clusterId: "", datacenter: "" }),
     enabled: dc !== null,
   });
-  const last = page.data?.lastGood;
+  // `lastGood` can skip the snapshots of a loss, which are still the latest in the raft log.
+  const last = page.data && (page.data.toRestore?.latest ?? null);
   const detail = useQuery({ ...snapshotDetailQuery(last?.id ?? ""), enabled: last != null });
   return last && detail.data;
 }

@@ -1,0 +1,64 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { isTakenForLoss, type Losses, type StoredLoss } from "#core/inspect/changes/index.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+
+export type LastGoodDeps = {
+  snapshots: Pick<SnapshotService, "lastGood">;
+  losses: Pick<Losses, "urgentIn">;
+};
+type GoodSnapshot = {
+  id: string;
+  takenAt: string;
+  archiveBytes: number | null;
+  source: string;
+  byName: string;
+};
+type LossSpan = Pick<StoredLoss, "startedAt" | "endedAt" | "originalParts">;
+
+const missingAt = (losses: readonly LossSpan[], { takenAt }: GoodSnapshot): LossSpan[] =>
+  losses.filter(
+    ({ startedAt, endedAt }) =>
+      startedAt <= new Date(takenAt) && (endedAt === null || endedAt > new Date(takenAt)),
+  );
+
+/**
+ * Chooses the `lastGood` of the API, which `latest` means in commands. Snapkeep takes a snapshot before it sends a loss,
+ * so without this rule, a runbook that starts at the alert would always get the damaged data.
+ *
+ * Such a snapshot gives way to an earlier one, back to the last that a schedule or a user took. But it stays if the
+ * earlier one lacks more: at 02:00 the schedule saves a wipe, at 02:10 a user restores most of it, and Snapkeep's
+ * snapshot of 02:11 is the better one.
+ * @param losses those that channels get, without the ones that were marked as intended
+ * @param before finds the previous good snapshot
+ */
+export async function chooseLastGood(
+  latest: GoodSnapshot,
+  losses: readonly LossSpan[],
+  before: (snapshot: GoodSnapshot) => Promise<GoodSnapshot | undefined>,
+): Promise<GoodSnapshot> {
+  let chosen = latest;
+  for (let candidate = latest; isTakenForLoss(candidate); ) {
+    const lacking = missingAt(losses, chosen);
+    const earlier = lacking.length === 0 ? undefined : await before(candidate);
+    if (earlier === undefined) break;
+    // A loss has `originalParts` once some of its records are back.
+    const lacksMore = missingAt(losses, earlier).some(
+      (loss) => !lacking.includes(loss) || loss.originalParts !== null,
+    );
+    if (!lacksMore) chosen = earlier;
+    candidate = earlier;
+  }
+  return chosen;
+}
+
+/** Applies `chooseLastGood` to a datacenter. It only needs queries if Snapkeep took the latest snapshot for a loss. */
+export async function findLastGood(
+  { snapshots, losses }: LastGoodDeps,
+  dc: Datacenter,
+  latest: GoodSnapshot,
+): Promise<GoodSnapshot> {
+  if (!isTakenForLoss(latest)) return latest;
+  return chooseLastGood(latest, await losses.urgentIn(dc), async ({ takenAt }) =>
+    (await snapshots.lastGood([dc], new Date(Date.parse(takenAt) - 1))).get(keyOf(dc)),
+  );
+}
