@@ -3,6 +3,7 @@ import type { Outcome } from "#core/engine/consul/index.ts";
 import { shellQuote } from "#core/kernel/words.ts";
 import {
   type CheckResult,
+  deletedTokenSteps,
   outsideSteps,
   type RemovedCounts,
   type WorkloadImpact,
@@ -98,6 +99,7 @@ export function nextSteps(
   };
   const steps = [
     ...(outcome === "unproven" ? [compare] : []),
+    ...deletedTokenSteps(lines),
     ...nodeSteps,
     ...toNextSteps({
       ...outsideSteps(lines),

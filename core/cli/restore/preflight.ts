@@ -15,6 +15,7 @@ import {
   liveLines,
   primaryLine,
   readSnapshotFacts,
+  type SnapshotFacts,
   serversLine,
   unreadableLine,
   type WorkloadImpact,
@@ -32,7 +33,11 @@ import { assertLoadable } from "./warnings.ts";
 type Question = { archive: ArchiveFile; facts: RestoreFacts; target: RestoreTarget; options: RestoreOptions };
 /** `index` is that of the file. */
 export type Preflight = { lines: CheckResult[]; index: ContentsIndex };
-type PreflightFacts = { index: ContentsIndex; targetVersion: string; createdAt: string | null };
+type PreflightFacts = Pick<SnapshotFacts, "administrators"> & {
+  index: ContentsIndex;
+  targetVersion: string;
+  createdAt: string | null;
+};
 
 /**
  * Runs the checks of the console's preflight that need no database.
@@ -60,7 +65,12 @@ export async function runPreflight(question: Question): Promise<Preflight> {
   const isCertain = target.isServer || (consulVersion !== null && file.edition === "community");
   if (isCertain) assertLoadable(lines);
   const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
-  const known = { index, targetVersion, createdAt: facts.inspection.createdAt };
+  const known = {
+    index,
+    targetVersion,
+    administrators: facts.administrators,
+    createdAt: facts.inspection.createdAt,
+  };
   lines.push(
     serversLine(serversHealthy, serversTotal),
     ...(await aclLines(fit, { ...target, fingerprintOf: createRunFingerprinter() })),
@@ -136,7 +146,7 @@ async function impactLines(
 async function compareWithLive(
   file: string,
   { archive, target }: Question,
-  { index, targetVersion }: PreflightFacts,
+  { index, targetVersion, administrators }: PreflightFacts,
 ) {
   const { datacenter, primary } = target;
   const report = await fetchSnapshot(target, file, undefined, new AbortController().signal);
@@ -144,7 +154,7 @@ async function compareWithLive(
   const { summary } = await compareArchives(open, () => archive.open(), { primary });
   const sides = { snapshot: await outlineOf(index), live: await outlineFile(file) };
   return {
-    lines: liveLines({ ...sides, datacenter, targetVersion, nowMs: Date.now() }),
+    lines: liveLines({ ...sides, administrators, datacenter, targetVersion, nowMs: Date.now() }),
     total: summary?.total ?? null,
     liveIndex: report.meta?.index ?? null,
   };

@@ -100,6 +100,27 @@ it("a restore indexes its snapshots only afterwards, also without an allowance f
   expect([hasIndex(safety?.id), hasIndex(kept?.id)]).toEqual([true, true]);
 });
 
+it("a deleted token is named before and after a restore, and stops only strict callers", async () => {
+  const { AccessorID } = await callConsul<AppToken>(consul.target(), "PUT", "/v1/acl/token", {
+    Description: "contractor",
+    Policies: [{ Name: "global-management" }],
+  });
+  const snapshotId = (await snapkeep.take(dc)).id;
+  await acls.remove(`token/${AccessorID}`);
+  const input = await words.input({ ...dc, snapshotId, accepted: [...alwaysRequired] });
+  await expect(words.begin({ ...input, strict: true })).rejects.toThrow(
+    '"deleted_tokens" (1 deleted ACL token becomes valid again)',
+  );
+  const { id, nextSteps } = await words.restore(input);
+  expect(nextSteps[0]?.text).toContain(`management token contractor (${AccessorID.slice(0, 8)})`);
+  const back = await snapkeep.execute("restores.returnToSafety", {
+    id,
+    confirmDatacenter: "dc1",
+    reason: "a test",
+  });
+  expect(JSON.stringify((await words.ended(back.id)).nextSteps)).not.toContain("contractor");
+});
+
 describe("workloads", () => {
   const warning = async () => (await words.preflight(dc)).lines.find(({ name }) => name === "workloads");
   const titlesOf = ({ nextSteps }: RestoreDetail) => nextSteps.map(({ title }) => title);

@@ -72,6 +72,7 @@ export const preflightNames = [
   "peering",
   "lost_peering",
   "ca_provider",
+  "deleted_tokens",
 ] as const;
 export type PreflightName = (typeof preflightNames)[number];
 /**

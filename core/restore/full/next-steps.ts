@@ -1,5 +1,6 @@
 import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
+import { deletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
 import type { CheckResult } from "./preflight/line.ts";
 import { outsideSteps } from "./preflight/outside-lines.ts";
 import { otherTrustDomain } from "./preflight/target-lines.ts";
@@ -31,5 +32,5 @@ export function nextStepsOf(
     cachedIntentions: workloads?.hasIntentionsBack === true,
   });
   // Workloads come last, because they need agents and Vault to start.
-  return [...joinSteps(lines), ...steps, ...workloadSteps(workloads)];
+  return [...deletedTokenSteps(warnings), ...joinSteps(lines), ...steps, ...workloadSteps(workloads)];
 }

@@ -98,7 +98,8 @@ export function toDetail(
     watch: watchOf(row, samples),
     nextSteps: nextStepsOf(
       { ...shown, openRepairs: parts.openRepairs },
-      parts.undoneLines ?? parts.lines,
+      // A rollback removes the tokens that its restore has brought back.
+      parts.undoneLines?.filter(({ name }) => name !== "deleted_tokens") ?? parts.lines,
       workloadsOf(row, parts.lines),
     ),
     canReturn: whyNoReturn === null,

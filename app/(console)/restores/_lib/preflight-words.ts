@@ -127,6 +127,7 @@ const lineNames: Record<PreflightName, string> = {
   peering: "Cluster peering",
   lost_peering: "Removed peerings",
   ca_provider: "CA provider",
+  deleted_tokens: "Deleted tokens",
 };
 
 export function acceptedWords(accepted: RestoreDetail["accepted"]): string {

@@ -29,7 +29,14 @@ export type Outline = {
 };
 
 const keptFields: { readonly [kind in RecordKind]?: readonly string[] } = {
-  "acl-token": ["AuthMethod", "Description", "ExpirationTime", "ServiceIdentities", "TemplatedPolicies"],
+  "acl-token": [
+    "AccessorID",
+    "AuthMethod",
+    "Description",
+    "ExpirationTime",
+    "ServiceIdentities",
+    "TemplatedPolicies",
+  ],
   "acl-policy": ["ID"],
   intention: ["Action"],
   "config-entry": ["Entry"],

@@ -13,6 +13,7 @@ import { isEmpty } from "./empty-target.ts";
 import { countImpact, readImpact } from "./impact.ts";
 import { pass } from "./line.ts";
 import { liveLines } from "./live-lines.ts";
+import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The slow checks, which read the whole archive and compare it with the live data. */
 export function createArchiveChecks(deps: PreflightDeps) {
@@ -67,7 +68,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
 
   async function checkLive(
     target: PreflightTarget,
-    sides: { live: Outline; snapshot: Outline },
+    sides: { live: Outline; snapshot: Outline } & Pick<SnapshotFacts, "administrators">,
     targetVersion: string | null,
   ) {
     return liveLines({
@@ -83,7 +84,11 @@ export function createArchiveChecks(deps: PreflightDeps) {
   async function archiveAndImpact(
     target: PreflightTarget,
     snapshot: SnapshotDetail,
-    { current, isSecondary }: { current: DatacenterHealth; isSecondary: boolean },
+    {
+      current,
+      isSecondary,
+      facts,
+    }: { current: DatacenterHealth; isSecondary: boolean; facts: SnapshotFacts },
     context: PreflightContext,
   ): Promise<PreflightFindings & { liveBytes: number | null }> {
     const none = { impact: null, liveIndex: null, comparisonId: null };
@@ -103,7 +108,9 @@ export function createArchiveChecks(deps: PreflightDeps) {
         const { impact, ...sides } = found;
         impact.isTargetEmpty = isEmpty(sides.live);
         const compared = pass("impact", "Compared with the live data");
-        const lines = [verified, compared, ...(await checkLive(target, sides, current.consulVersion))];
+        const { administrators } = facts;
+        const live = await checkLive(target, { ...sides, administrators }, current.consulVersion);
+        const lines = [verified, compared, ...live];
         return { lines, impact, liveIndex: ready.a.raftIndex, comparisonId: ready.id, liveBytes };
       }
       problem = ready.failureText;

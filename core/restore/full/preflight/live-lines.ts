@@ -1,8 +1,10 @@
 import type { Outline } from "#core/engine/archive/changes/index.ts";
+import { deletedTokenLines } from "./deleted-tokens-line.ts";
 import { fewerLine } from "./fewer-line.ts";
 import type { CheckResult } from "./line.ts";
 import { wayBackLine } from "./load-line.ts";
 import { lostPeeringLines } from "./outside-lines.ts";
+import type { AdministratorToken } from "./snapshot-facts.ts";
 import { findWorkloadImpact } from "./workloads.ts";
 import { workloadLines } from "./workloads-line.ts";
 
@@ -10,6 +12,8 @@ import { workloadLines } from "./workloads-line.ts";
 export function liveLines(question: {
   snapshot: Outline;
   live: Outline;
+  /** The management tokens of the snapshot. */
+  administrators: readonly AdministratorToken[];
   datacenter: string;
   targetVersion: string | null;
   /** The cluster's setting for alerts about removed records. */
@@ -23,6 +27,7 @@ export function liveLines(question: {
   return [
     wayBackLine(live.loadFaults, targetVersion),
     ...(fewer === null ? [] : [fewer]),
+    ...deletedTokenLines(question),
     ...workloadLines(findWorkloadImpact(question, nowMs)),
     ...lostPeeringLines(question),
   ];

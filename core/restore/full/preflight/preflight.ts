@@ -100,7 +100,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     context.signal.throwIfAborted();
     // The contents are checked while Consul writes its snapshot.
     const [{ liveBytes, ...found }] = await allEnded([
-      archiveAndImpact(target, snapshot, { current, isSecondary: primary !== null }, context),
+      archiveAndImpact(target, snapshot, { current, isSecondary: primary !== null, facts }, context),
       snapshotLines(target, { snapshot, facts, current }, context).then((more) => {
         lines.push(...more);
         context.onLines(inOrder(lines));

@@ -1,0 +1,70 @@
+import type { Outline } from "#core/engine/archive/changes/index.ts";
+import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
+import { tokenLabel } from "#core/engine/archive/names.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
+import { isEmpty } from "./empty-target.ts";
+import { type CheckResult, warning } from "./line.ts";
+import { type AdministratorToken, hasExpired, text } from "./snapshot-facts.ts";
+
+const namedMax = 5;
+
+const tokensIn = ({ records }: Outline) => records.filter(({ kind }) => kind === "acl-token");
+
+/**
+ * Warns of the tokens that only the snapshot has, because someone may have revoked them. Issued tokens are left out:
+ * every workload that has stopped leaves one behind.
+ * @param administrators the snapshot's management tokens
+ */
+export function deletedTokenLines(question: {
+  snapshot: Outline;
+  live: Outline;
+  administrators: readonly Pick<AdministratorToken, "accessorId">[];
+  nowMs: number;
+}): CheckResult[] {
+  const { snapshot, live, administrators, nowMs } = question;
+  const existing = new Set(tokensIn(live).map(({ identity }) => identity));
+  // With ACLs, a datacenter has at least the anonymous token.
+  if (existing.size === 0 || isEmpty(live)) return [];
+  const managementIds = new Set(administrators.map(({ accessorId }) => accessorId));
+  const tokens = tokensIn(snapshot)
+    .filter((token) => !existing.has(token.identity))
+    .filter((token) => !isIssuedToken(token) && !hasExpired(token.fields, nowMs))
+    .map(({ fields }) => ({
+      label: tokenLabel(text(fields.AccessorID), text(fields.Description)),
+      isManagement: managementIds.has(text(fields.AccessorID)),
+    }));
+  if (tokens.length === 0) return [];
+  const management = tokens.filter(({ isManagement }) => isManagement);
+  const names = [
+    ...management.map(({ label }) => `management token ${label}`),
+    ...tokens.filter(({ isManagement }) => !isManagement).map(({ label }) => label),
+  ];
+  const share =
+    management.length > namedMax ? ` ${countOf(management.length, "token")} can manage ACLs.` : "";
+  // Another cluster only shares the anonymous token, and has deleted nothing.
+  const hasSameTokens = tokensIn(snapshot).filter(({ identity }) => existing.has(identity)).length > 1;
+  const title = hasSameTokens
+    ? `${countOf(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
+    : `${countOf(tokens.length, "ACL token that the target lacks becomes", "ACL tokens that the target lacks become")} valid`;
+  return [
+    warning("deleted_tokens", title, {
+      reason: "deleted",
+      extent: tokens.length,
+      detail: `Restored with the snapshot: ${someOf(names, namedMax)}.${share}`,
+      todo: "If a token was revoked on purpose, delete it again right after the restore.",
+      accept: "I will delete revoked tokens again after the restore",
+    }),
+  ];
+}
+
+/** The step that this warning asks for, with the same names. */
+export const deletedTokenSteps = (lines: readonly CheckResult[]): ExplainedStep[] =>
+  lines
+    .filter(({ name }) => name === "deleted_tokens")
+    .map(({ detail }) => ({
+      title: "If a token was revoked on purpose, delete it again",
+      text: detail,
+      command: "consul acl token delete -id <start of its AccessorID>",
+      manual: "/manual/restores#next-steps",
+    }));
