@@ -25,6 +25,8 @@ it("names the next steps, starting with the most important one", () => {
   );
   expect(steps.at(-1)).toMatch(/^To roll back, .* Run: snapkeep restore safety\.snap$/);
   expect(steps.join()).not.toContain("token from");
+  expect(steps.join()).not.toContain("Vault");
+  expect(steps.join()).toContain("consul watch");
   expect(nextSteps({ outcome: "unchanged", safetyFile: null }, replaced)).toEqual([]);
 });
 

@@ -106,8 +106,8 @@ export function nextSteps(
       leader: isSecondary,
       oldTokens: hasAclTokens,
       agentTokens: hasAclTokens,
-      // The target can have a Vault's storage that the file lacks.
-      vault: true,
+      vault: lines.some(({ name }) => name === "vault"),
+      watchers: true,
       mesh: hasOtherCa,
       sessions: hasSessions,
       cachedIntentions: workloads?.hasIntentionsBack === true,

@@ -7,8 +7,12 @@ import { otherTrustDomain } from "./preflight/target-lines.ts";
 const restored = { state: "succeeded", openRepairs: null } as const;
 const warned = (name: PreflightName, reason = "") =>
   warning(name, "", { reason, detail: "", todo: "", accept: "" });
+const watchers = "If an application that watches Consul keeps a value from before the restore, restart it";
+/** Without the step that every restore has. */
 const titlesOf = (...about: Parameters<typeof nextStepsOf>) =>
-  nextStepsOf(...about).map(({ title }) => title);
+  nextStepsOf(...about)
+    .map(({ title }) => title)
+    .filter((title) => title !== watchers);
 const titles = (...names: PreflightName[]) =>
   titlesOf(
     restored,
@@ -54,7 +58,8 @@ describe("steps after a restore", () => {
   it("are there exactly where data was, or may have been, replaced", () => {
     for (const state of restoreStates) {
       const isTold = state === "succeeded" || state === "unknown";
-      expect(nextStepsOf({ ...restored, state }, [warned("vault")])).toHaveLength(isTold ? 1 : 0);
+      const steps = nextStepsOf({ ...restored, state }, [warned("vault")]);
+      expect(steps.map(({ title }) => title)).toEqual(isTold ? ["Start Vault again", watchers] : []);
     }
   });
 });

@@ -27,6 +27,7 @@ export function nextStepsOf(
     replicatedToken: has("token") && has("primary"),
     agentTokens: has("token", "administrators", "same_cluster"),
     vault: has("vault"),
+    watchers: true,
     mesh: warnings.some(({ reason }) => reason === otherTrustDomain),
     sessions: has("sessions"),
     cachedIntentions: workloads?.hasIntentionsBack === true,

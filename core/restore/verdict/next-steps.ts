@@ -53,6 +53,12 @@ const steps = {
     command: null,
     manual: "/manual/restores#next-steps",
   },
+  watchers: {
+    title: "If an application that watches Consul keeps a value from before the restore, restart it",
+    text: "A restore takes the indexes of records back, so blocking queries can miss it until they time out, usually after five minutes. Restart consul watch and similar programs. For the watches in an agent's configuration, reload that agent.",
+    command: "consul reload",
+    manual: "/manual/restores#next-steps",
+  },
   mesh: {
     title: "If an agent or proxy logs a different trust domain, restart it",
     text: "The snapshot has another certificate authority for the service mesh. An agent, dataplane or gateway that still uses the replaced one gets no new certificates. The others need no restart.",

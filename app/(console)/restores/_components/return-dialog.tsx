@@ -103,9 +103,9 @@ function Impact({ preflight, problem, name }: Seen & { name: string }) {
   const warnings = preflight?.lines.filter(({ name, result }) => result !== "pass" && name !== "age") ?? [];
   return (
     <>
-      {warnings.map(({ name, result, title, detail }) => (
+      {warnings.map(({ name, result, title, detail, todo }) => (
         <Note key={name} tone={result === "block" ? "bad" : "warn"} title={`${title}.`}>
-          {detail}
+          {detail} <b>{todo}</b>
         </Note>
       ))}
       <ImpactPanel preflight={preflight} name={name} />
