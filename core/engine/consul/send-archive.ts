@@ -74,7 +74,14 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
   for (const address of options.client.addressesInOrder()) {
     // Read in advance, because the restore can remove the token.
     const limits = await readTransferLimits(options.client, { address, token: options.token });
-    const sent: Sent = { address, limits, startedMs: performance.now(), started: false, whole: false };
+    const sent: Sent = {
+      address,
+      limits,
+      startedMs: performance.now(),
+      started: false,
+      whole: false,
+      hasEnded: false,
+    };
     const body = Readable.from(archiveBytes(options, sent), {
       objectMode: false,
       highWaterMark: 1024 * 1024,
@@ -95,6 +102,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
       last = notStarted(error, address, options.signal);
       if (options.signal.aborted) return last;
     } finally {
+      sent.hasEnded = true;
       body.destroy();
     }
   }
@@ -108,11 +116,14 @@ type Sent = {
   readonly startedMs: number;
   started: boolean;
   whole: boolean;
+  /** Its outcome is known. A read of the archive can still be pending, and must not report progress after that. */
+  hasEnded: boolean;
 };
 
 async function* archiveBytes(options: SendOptions, sent: Sent): AsyncGenerator<Buffer> {
   const stream = await options.archive.open();
   for await (const chunk of stream as AsyncIterable<Buffer>) {
+    if (sent.hasEnded) return;
     if (!sent.started) {
       // After this line, cancelling is too late.
       options.signal.throwIfAborted();
@@ -122,6 +133,7 @@ async function* archiveBytes(options: SendOptions, sent: Sent): AsyncGenerator<B
     options.onBytes(chunk.length);
     yield chunk;
   }
+  if (sent.hasEnded) return;
   sent.whole = true;
   options.onAllSent();
 }

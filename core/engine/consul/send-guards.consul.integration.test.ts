@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
@@ -61,4 +62,32 @@ it.each<[string, string, { fault?: Fault; isCancelled?: true; isUnrecorded?: tru
   expect(outcome.state).toBe(state);
   expect(isRecorded).toBe(!isCancelled && !isUnrecorded);
   expect(proxy.requests.some(({ requestBodyBytes }) => requestBodyBytes > 0)).toBe(isRecorded);
+});
+
+it.each([
+  ["the end of the file", 0],
+  ["a further part", 100],
+])("reports no progress after its outcome if a slow disk only then returns %s", async (_, lateBytes) => {
+  const bytes = await fetchArchive(consul.target());
+  const { connection, proxy } = await consul.behindProxy();
+  await proxy.use({ kind: "cut-request", when: { afterBytes: 100 } }, { method: "PUT" });
+  const file = new Readable({ read() {} });
+  file.push(bytes.subarray(0, bytes.length - lateBytes));
+  const progress: string[] = [];
+  const outcome = await sendArchive({
+    ...connection,
+    archive: { ...sourceOf(bytes), open: async () => file },
+    signal: new AbortController().signal,
+    idleTimeoutMs: minuteMs,
+    answerTimeoutMs: minuteMs,
+    beforeFirstByte: async () => {},
+    onBytes: () => progress.push("bytes"),
+    onAllSent: () => progress.push("all"),
+  });
+  expect(outcome.state).toBe("unknown");
+  file.push(bytes.subarray(bytes.length - lateBytes));
+  file.push(null);
+  await new Promise((resolve) => file.once("close", resolve));
+  await nextTurn();
+  expect(progress).toEqual(["bytes"]);
 });
