@@ -148,7 +148,10 @@ describe("if Consul can't be reached", () => {
       await proxy.use(refused, { path: "/v1/snapshot" });
       const row = await snapkeep.take();
       expect(row).toMatchObject({ failureCode: "consul_error" });
-      expect(row.failureText).toContain(`${text}. Newer snapshots on that server may have`);
+      expect(row.failureText).toContain(`${text}. If this repeats, raft.db was probably deleted`);
+      expect(row.failureText).toContain(
+        "Don't restart Consul until a snapshot has succeeded on that server.",
+      );
       await expectNothingStored(row);
       expect(asked()).toBe(4);
     });

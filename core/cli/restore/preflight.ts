@@ -39,6 +39,8 @@ type PreflightFacts = Pick<SnapshotFacts, "administrators"> & {
   createdAt: string | null;
 };
 
+const trialMs = 10_000;
+
 /**
  * Runs the checks of the console's preflight that need no database.
  * @throws AppError if the target's servers would crash.
@@ -131,7 +133,8 @@ async function impactLines(
       ? await withScratchFile((file) => compareWithLive(file, question, known)).catch((error: unknown) =>
           unread(toAppError(error).message),
         )
-      : unread("--without-safety takes no snapshot.");
+      : unread((await findFatalProblem(target)) ?? "--without-safety compares no snapshot.");
+  assertLoadable(lines.filter(({ name }) => name === "impact"));
   const age = ageLine({
     ageMs: known.createdAt === null ? 0 : Math.max(0, Date.now() - Date.parse(known.createdAt)),
     snapshotIndex: facts.report.meta?.index ?? null,
@@ -141,6 +144,17 @@ async function impactLines(
   });
   if (target.primary === null) return [...lines, age];
   return [...lines, age, primaryLine(target.datacenter, target.primary, total?.replicated ?? null)];
+}
+
+/** Tries a snapshot for a few seconds, only to see whether it fails in the way that makes a restore crash the leader. */
+async function findFatalProblem(target: RestoreTarget): Promise<string | null> {
+  const problem = await withScratchFile((file) =>
+    fetchSnapshot(target, file, undefined, AbortSignal.timeout(trialMs)),
+  ).then(
+    () => null,
+    (error: unknown) => toAppError(error).message,
+  );
+  return problem !== null && unreadableLine(problem).result === "block" ? problem : null;
 }
 
 async function compareWithLive(

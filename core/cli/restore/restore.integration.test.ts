@@ -384,8 +384,8 @@ describe("after the first byte, only the comparison says how it ended", () => {
 
   it("a token that Consul rejects at first, as right after a restore: retries until the result is known", async () => {
     const denied = { kind: "answer-at-once", status: 403, text: "ACL not found" } as const;
-    // With the pauses, the sixth attempt is about nine seconds after the first.
-    await proxy.use(denied, { method: "GET", path: "/v1/snapshot", times: 6 });
+    // With the pauses, the sixth attempt is about nine seconds after the first. The preflight makes one more.
+    await proxy.use(denied, { method: "GET", path: "/v1/snapshot", times: 7 });
     const { code, out, errors } = await restore(["--without-safety", "a test", "--json"]);
     expect({ code, told: found(out) }).toMatchObject({
       code: 0,

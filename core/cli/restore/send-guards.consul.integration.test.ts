@@ -39,6 +39,12 @@ const respond = (scope: FaultScope, status: number, text: string): [Fault, Fault
   scope,
 ];
 
+const cantOpen = respond(
+  ofSnapshots,
+  500,
+  "failed to open snapshot: open meta.json: no such file or directory",
+);
+
 async function restore(situation: Situation) {
   const { name = "a.snap", files, confirm = "dc1", flags = [], rules, fault, writtenMeanwhile } = situation;
   const folder = folderWith({ "a.snap": archive, ...files });
@@ -91,6 +97,12 @@ it.each<[string, Situation, string]>([
       ],
     },
     "must name all warnings",
+  ],
+  ["the leader can't open its snapshots", { fault: cantOpen }, "would crash it"],
+  [
+    "it can't open them, and the user skips the safety snapshot",
+    { fault: cantOpen, flags: ["--without-safety", "all snapshots fail"] },
+    "would crash it",
   ],
   [
     "the safety snapshot is damaged",

@@ -26,7 +26,7 @@ export const toText = ({ title, detail, todo }: Warning): string => `${title}: $
 
 /**
  * The leader would crash, then the next one, and each again whenever it starts.
- * @param lines the checks of the file's contents.
+ * @param lines the checks whose blockers are certain.
  * @throws AppError `archive_invalid`
  */
 export function assertLoadable(lines: readonly CheckResult[]): void {

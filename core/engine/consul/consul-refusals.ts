@@ -97,7 +97,8 @@ const rows: readonly Row[] = [
   {
     said: /failed to open snapshot/i,
     code: "consul_error",
-    help: "Newer snapshots on that server may have replaced it, or Consul can't read its data folder. Try again in a moment.",
+    // The client has retried by now. Raft keeps the two snapshots with the highest terms, and without raft.db, terms begin anew.
+    help: "If this repeats, raft.db was probably deleted, and Consul now removes each new snapshot in favour of its old ones. On each server, move the folders out of raft/snapshots, and keep them. Don't restart Consul until a snapshot has succeeded on that server. On a follower, take a stale one.",
     retryable: true,
   },
   {

@@ -310,6 +310,16 @@ describe("the target", () => {
     expect(line(found, "archive")?.result).toBe("pass");
   });
 
+  it("that can't open its snapshots blocks, but only while the preflight's own snapshot fails", async () => {
+    const text = "failed to open snapshot: open raft/snapshots/1-79-1/meta.json: no such file or directory";
+    await fixture.proxy.use({ kind: "answer-at-once", status: 500, text }, { path: "/v1/snapshot" });
+    const input = await fixture.input({ withoutSafetyReason: "All snapshots fail." });
+    expect(await refusal(fixture.begin(input))).toMatch(/^conflict: Blockers .* would crash it/);
+    expect((await fixture.snapkeep().take()).state).toBe("failed");
+    await fixture.proxy.clear();
+    expect(line(await look(), "impact")?.result).toBe("pass");
+  });
+
   it("in which a restore runs blocks; in which a snapshot is taken warns", async () => {
     const input = await fixture.input();
     const answer = await fixture.proxy.hold("answer", { method: "PUT", path: "/v1/snapshot" });

@@ -45,7 +45,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
       act={act}
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
-      blocked={missingInDraft(draft, name)}
+      blocked={crashOf(seen) ?? missingInDraft(draft, name)}
       onAct={() => act.mutate(toReturnInput(row.id, draft))}
     >
       <Note tone="bad" title={`All data in ${name} is reset to ${point}.`}>
@@ -84,6 +84,10 @@ function useRollbackPreflight(snapshotId: string): Seen {
   const problem = isWithout ? (preflight.failureText ?? first?.detail ?? "") : (error ?? startError)?.message;
   return { preflight, problem: problem ?? (can.allowed ? null : "") };
 }
+
+/** A rollback repeats the quick checks, but only this preflight has tried a snapshot. */
+const crashOf = ({ preflight }: Seen): string | undefined =>
+  preflight?.lines.find(({ name, result }) => name === "impact" && result === "block")?.title;
 
 /** One line above the fields, so that they don't move when the result arrives. */
 function summaryOf({ preflight, problem }: Seen): string {

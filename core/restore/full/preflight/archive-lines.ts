@@ -1,4 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { consulSays } from "#core/engine/consul/index.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { Impact } from "../contract.ts";
 import { block, type CheckResult, duration, moment, pass, warning } from "./line.ts";
@@ -79,7 +80,14 @@ export function damagedLine(detail: string): CheckResult {
   });
 }
 
+/** @param problem why the preflight's own snapshot of the target has failed */
 export function unreadableLine(problem: string): CheckResult {
+  // Raft stores a restored archive among its own snapshots, too, and panics if it can't open it there.
+  if (consulSays("snapshotOvertaken", problem))
+    return block("impact", "The leader can't open its own snapshots, so a restore would crash it", {
+      detail: problem,
+      todo: "Start the restore again once a snapshot has succeeded.",
+    });
   return warning("impact", "Impact unknown", {
     reason: "unread",
     detail: `Could not read the live data: ${problem}`,
