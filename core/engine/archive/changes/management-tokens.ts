@@ -9,7 +9,7 @@ const linksTo = (ids: ReadonlySet<string>, fields: RecordFields, list: string): 
   listIn(fields, list).some((link) => isFields(link) && ids.has(textOf(link, "ID")));
 
 /**
- * Returns a test for whether a token's policies and roles give it acl = "write".
+ * Returns a test for whether a token's policies and roles give it acl = "write", which snapshots and restores require.
  * @param indexes a policy or role counts if it has that permission in any of them.
  */
 export async function readManagementLinks(

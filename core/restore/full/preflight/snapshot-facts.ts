@@ -1,4 +1,4 @@
-import { recordsOf } from "#core/engine/archive/changes/index.ts";
+import { readManagementLinks, recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   type FieldValue,
@@ -6,7 +6,6 @@ import {
   type RecordFields,
   zeroTime,
 } from "#core/engine/archive/contract.ts";
-import { allowsAclWrite, globalManagementId } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 
 /** A token in a snapshot with full access to Consul. */
@@ -63,20 +62,10 @@ export async function hasToken(index: ContentsIndex, accessorId: string): Promis
 }
 
 async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<AdministratorToken[]> {
-  const policies = new Set([globalManagementId]);
-  for await (const { fields } of recordsOf(index, "acl-policy")) {
-    // Consul requires acl = "write" for snapshots and restores.
-    if (allowsAclWrite(text(fields.Rules))) policies.add(text(fields.ID));
-  }
-  const roles = new Set<string>();
-  for await (const { fields } of recordsOf(index, "acl-role")) {
-    if (idsOf(fields.Policies).some((id) => policies.has(id))) roles.add(text(fields.ID));
-  }
+  const hasManagementLink = await readManagementLinks(index);
   const found: AdministratorToken[] = [];
   for await (const { fields } of recordsOf(index, "acl-token")) {
-    const isByPolicy =
-      idsOf(fields.Policies).some((id) => policies.has(id)) ||
-      idsOf(fields.Roles).some((id) => roles.has(id));
+    const isByPolicy = hasManagementLink(fields);
     if ((isByPolicy || text(fields.Type) === "management") && !hasExpired(fields, nowMs)) {
       const accessorId = text(fields.AccessorID);
       found.push({ accessorId, fingerprint: fingerprintOf(fields.SecretID), isByType: !isByPolicy });
@@ -100,10 +89,6 @@ async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
 
 export function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: number): boolean {
   return typeof expires === "string" && expires !== zeroTime && Date.parse(expires) <= nowMs;
-}
-
-function idsOf(value: FieldValue | undefined): string[] {
-  return Array.isArray(value) ? value.filter(isMap).map((link) => text(link.ID)) : [];
 }
 
 export function isMap(value: FieldValue | undefined): value is RecordFields {
