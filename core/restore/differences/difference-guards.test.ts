@@ -6,7 +6,7 @@ import { isPreselected, parseWithin, toWithin } from "./focus.ts";
 import { createFolders } from "./folders.ts";
 import { whyLeftOut } from "./left-out.ts";
 import type { RecordFacts } from "./record-facts.ts";
-import { selectFrom } from "./select.ts";
+import { collectChoice, selectFrom } from "./select.ts";
 
 const side = { offset: 0, bytes: 1, modifyIndex: 1 };
 const keyId = (key: string) => Buffer.from(key).toString("base64url");
@@ -122,6 +122,19 @@ it.each<[string, DifferenceSelection, boolean, number[] | string]>([
   };
   if (typeof expected === "string") expect(select).toThrow(expected);
   else expect(select()).toEqual(expected);
+});
+
+it.each<[string, DifferenceLine["after"], boolean, number[]]>([
+  ["the index of a changed key", { ...side, modifyIndex: 7 }, true, [7]],
+  ["the absence of a removed key", null, true, [0]],
+  ["nothing that another datacenter had", { ...side, modifyIndex: 7 }, false, []],
+  ["no unknown index", { ...side, modifyIndex: null }, true, []],
+])("a plan is bound to %s", async (_, after, showsTarget, indexes) => {
+  async function* sorted() {
+    yield { id: 1, line: { ...changedKey, after }, group: group(0, "restore", [1]) };
+  }
+  const { listedIndexes } = await collectChoice(sorted(), () => true, showsTarget);
+  expect([...listedIndexes.values()]).toEqual(indexes);
 });
 
 it("keeps the list short if each key has its own folder", () => {

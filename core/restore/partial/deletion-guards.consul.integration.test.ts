@@ -2,6 +2,7 @@ import { beforeAll, expect, it } from "vitest";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { createListCheck } from "./as-listed.ts";
 import { createPartialRestoreFiles } from "./files.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import type { Reading } from "./read-keys.ts";
@@ -16,13 +17,13 @@ beforeAll(async () => {
 });
 
 /** Plans to delete the key and the config entry. */
-async function plan(reading: Reading) {
+async function plan(reading: Reading, listedIndexes = new Map<string, number>()) {
   const box = createSecretBox("a key for tests, and for nothing else");
   const values = await createPartialRestoreFiles(folderWith({}), box).append("p", "plan");
   const deleted: string[] = [];
   const wanted = { keys: [Buffer.from("key")], configEntries: ["service-defaults/web"] };
   const { labels } = await planDeletions(
-    reading,
+    { reading, listCheck: createListCheck({ listedIndexes }) },
     wanted,
     values,
     async (item) => void deleted.push(item.label),
@@ -38,4 +39,10 @@ it.each([
     `key "key" { policy = "${policy}" } service "web" { policy = "${policy}" }`,
   );
   expect(await plan({ ...consul.connection(), token })).toEqual(planned);
+});
+
+it("a plan doesn't delete what was written after the list of differences", async () => {
+  const names = [`kv:${Buffer.from("key").toString("base64url")}`, "config-entry:service-defaults/web"];
+  const { deleted } = await plan(consul.connection(), new Map(names.map((name) => [name, 1])));
+  expect(deleted).toEqual([]);
 });

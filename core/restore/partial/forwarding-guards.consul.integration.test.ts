@@ -7,6 +7,7 @@ import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { connectTo } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
+import { createListCheck } from "./as-listed.ts";
 import { createPartialRestoreFiles } from "./files.ts";
 import type { Wanted } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";
@@ -16,6 +17,7 @@ import { toChoice } from "./selection.ts";
 type Name = "primary" | "secondary" | "independent" | "unfederated";
 
 const entry = { Kind: "service-defaults", Name: "web", Protocol: "http" };
+const listCheck = createListCheck({ listedIndexes: new Map() });
 const selection = { kind: "config-entry", identity: "service-defaults/web" } as const;
 const wanted: Wanted = {
   records: [{ ...selection, fields: { Kind: entry.Kind, Entry: { ...entry, Protocol: "grpc" } } }],
@@ -57,13 +59,13 @@ async function openPlans(datacenter: Name, address: string) {
   const reading = { client, datacenter, token: undefined, signal: new AbortController().signal };
   return {
     async overwrite(): Promise<number> {
-      const sources = { reading, nowMs: 0, readLiveAcls: () => expect.unreachable() };
+      const sources = { reading, listCheck, nowMs: 0, readLiveAcls: () => expect.unreachable() };
       return (await planRecords(sources, toChoice([selection]), wanted, values)).items.length;
     },
     async delete(): Promise<number> {
       let writes = 0;
       const { labels } = await planDeletions(
-        reading,
+        { reading, listCheck },
         { keys: [], configEntries: [selection.identity] },
         values,
         async () => {
