@@ -4,7 +4,7 @@ import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
-import { stored, take } from "./support/acts.ts";
+import { send, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test.describe.configure({ mode: "serial" });
@@ -162,6 +162,28 @@ test("a deleted token comes back from a comparison, once its warning is accepted
   await restore.click();
   await expect(page.getByRole("heading", { name: "1 record restored in dc1" })).toBeVisible();
   expect(await acl.reads("shop/name", token)).toEqual([200]);
+});
+
+test("a plan names its tokens, and a revoked one can be left out", async ({ page, world }) => {
+  const acl = aclWords(world.dc1);
+  const shop = await acl.token([policy], [], { Description: "shop" });
+  const contractor = await acl.token([policy], [], { Description: "contractor" });
+  const snapshotId = await take(page, { datacenter: "dc1", note: "with both tokens" });
+  for (const { AccessorID } of [shop, contractor]) await acl.remove(`token/${AccessorID}`);
+  const selections = [{ kind: "acl-token", onlyMissing: true }];
+  const input = { snapshotId, clusterId: "c-environment", datacenter: "dc1", selections };
+  await page.goto(`/recoveries/${(await send<{ id: string }>(page, "post", "/recoveries", input)).id}`);
+  await page
+    .getByRole("button", { name: `Leave out contractor (${contractor.AccessorID.slice(0, 8)})` })
+    .click();
+  await expect(page.getByRole("list", { name: "Warnings" })).toContainText(
+    "1 deleted token becomes valid again",
+  );
+  await page.getByLabel("Reason").fill("only the contractor was revoked");
+  await page.getByRole("checkbox", { name: "None of these tokens was revoked on purpose" }).click();
+  await page.getByRole("button", { name: "Restore 1 record in dc1" }).click();
+  await expect(page.getByRole("heading", { name: "1 record restored in dc1" })).toBeVisible();
+  expect(await acl.reads("shop/name", shop, contractor)).toEqual([200, 403]);
 });
 
 test("recoveries are accessible and fit", async ({ page }) => {
