@@ -57,9 +57,17 @@ export function createChangeStore({ prisma, dialect }: Database) {
 
   return {
     find: (id: string) => prisma.snapshotChange.findFirst({ where: { id, ...compared } }),
-    /** The earlier snapshot that this one couldn't be compared with, or null. */
-    uncomparedWith: async (id: string): Promise<string | null> =>
-      (await prisma.snapshotChange.findFirst({ where: { id, beforeAt: null } }))?.beforeId ?? null,
+    /** For a snapshot without a good one before it: the damaged, missing or deleted one that it was never compared with. */
+    async uncomparedWith({ id, clusterId, datacenter, takenAt }: Waiting): Promise<string | null> {
+      const summary = await prisma.snapshotChange.findUnique({ where: { id } });
+      if (summary !== null) return summary.beforeAt === null ? summary.beforeId : null;
+      const damaged = await prisma.snapshot.findFirst({
+        where: { clusterId, datacenter, state: "corrupt", NOT: { mode: "file" }, takenAt: { lt: takenAt } },
+        orderBy: newestFirst,
+        select: { id: true },
+      });
+      return damaged?.id ?? null;
+    },
     put: (row: Prisma.SnapshotChangeUncheckedCreateInput, tx: Tx) =>
       tx.snapshotChange.upsert({ where: { id: row.id }, create: row, update: row }),
     /** Whether this is the latest good snapshot that Snapkeep took there. */

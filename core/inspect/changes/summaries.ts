@@ -102,7 +102,7 @@ export function createSummaries(deps: SummariesDeps) {
       archiveBytes,
       isTaken,
       // A period that wasn't checked stays so when its earlier snapshot is gone.
-      beforeId: earlier?.id ?? (await store.uncomparedWith(snapshot.id)),
+      beforeId: earlier?.id ?? (await store.uncomparedWith(snapshot)),
       beforeAt: isCompared ? (earlier?.takenAt ?? null) : null,
       kindsJson: toKindsJson(kinds),
       mostlyInJson: JSON.stringify(mostlyIn),

@@ -18,6 +18,7 @@ import {
   take,
 } from "#testing/fixtures/loss-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 
 prepareLossFixture();
 
@@ -64,6 +65,12 @@ it("says that the period wasn't checked if no copy is readable, and goes on", as
 
   await snapkeep.execute("snapshots.delete", { id: first });
   await take(2 * hourMs);
+  expect(await uncheckedRows()).toHaveLength(1);
+});
+
+it("says the same if the earlier snapshot is known to be missing", async () => {
+  await askRecords(snapkeep.dataFolder, `UPDATE "Snapshot" SET "state" = 'corrupt' RETURNING "id"`);
+  await take();
   expect(await uncheckedRows()).toHaveLength(1);
 });
 
