@@ -31,6 +31,21 @@ export async function replay({ records }: Cluster) {
     return { kind, name, age, isYoung: !hasName(record, weekBefore(hour)), wasRestored: false };
   }
 
+  /** A folder can have thousands of deleted records, so the search begins where it last ended. */
+  const survivorAt = new Map<string, number>();
+  function survives(folder: string, isLeft: (record: MadeRecord) => boolean): boolean {
+    const inside = byLevel.find((folders) => folders.has(folder))?.get(folder) ?? [];
+    const start = survivorAt.get(folder) ?? 0;
+    for (let step = 0; step < inside.length; step += 1) {
+      const at = (start + step) % inside.length;
+      const record = inside[at];
+      if (record === undefined || !isLeft(record)) continue;
+      survivorAt.set(folder, at);
+      return true;
+    }
+    return false;
+  }
+
   /** Beside an accident, the ordinary deletions count as another loss, so that only the accident can be sent. */
   async function judge(hour: number, victims: ReadonlyMap<MadeRecord, Aged> = new Map()) {
     const atMs = hour * hourMs;
@@ -42,7 +57,7 @@ export async function replay({ records }: Cluster) {
       atMs,
       lessons: lessons.filter((lesson) => lesson.atMs < atMs && lesson.atMs > atMs - learnedMs),
       added: [created.get(hour)?.filter((record) => !hasName(record, hour - 1)) ?? []],
-      survives: remembered((folder) => byLevel.some((folders) => folders.get(folder)?.some(isLeft))),
+      survives: remembered((folder) => survives(folder, isLeft)),
     });
     const { loss, lesson } = await judgeDeletion(deletion, noFalls);
     return { isSent: loss !== null && !isNotice(loss.currentLevel), lesson: { ...lesson, atMs } };
