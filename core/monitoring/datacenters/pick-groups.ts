@@ -13,6 +13,8 @@ function noteOf({ kind, selections }: MissingPart): string {
     return kind === "acl-token"
       ? "Management tokens and issued tokens may have been revoked on purpose. Select the tokens that you need under Details."
       : "Only a full restore brings them back.";
+  if (kind === "acl-token" && selections[0]?.lossId !== undefined)
+    return "Management tokens stay invalid, even if they are selected here.";
   return kind === "acl-policy" || kind === "acl-role" ? "The plan also restores the links to it." : "";
 }
 

@@ -5,6 +5,8 @@ const todos = {
   notInSnapshot: "For what this snapshot doesn't have, check the name or choose another snapshot.",
   hidden: "Create a new plan with an ACL token that can read everything you selected.",
   leftOut: "The notes say why the plan leaves something out. Fix that, then create a new plan.",
+  withheld:
+    "Management tokens and issued tokens stay invalid, because someone may have revoked them on purpose. Ask before you restore one, and then select it individually in the snapshot.",
   unsupported: "Restore the whole snapshot to get the keys that a partial restore can't write.",
   changedSinceList:
     "What has changed since the comparison stays, because it may be someone's repair. To restore it anyway, compare with now again.",

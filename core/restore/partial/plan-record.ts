@@ -26,6 +26,8 @@ export type LeftOut = {
   why: string;
   /** The datacenter lacks nothing without it. */
   isNeedless?: boolean;
+  /** It is a token that someone may have revoked, so its absence needs a decision, and no repair. */
+  mayBeRevoked?: boolean;
 };
 
 type Comparing = {

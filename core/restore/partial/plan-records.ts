@@ -49,7 +49,7 @@ export async function planRecords(
   const { reading, listCheck } = sources;
   const acls = await createAclPlanner(sources, choice, wanted);
   const forwarding = wanted.records.length === 0 ? null : await findForwarding(reading);
-  const { records, compared, remarks, leftOut, existing } = await compareAll(
+  const { records, compared, remarks, leftOut, withheld, existing } = await compareAll(
     { reading, choice, acls, forwarding, listCheck },
     wanted,
   );
@@ -78,6 +78,7 @@ export async function planRecords(
     losingLinks: losing,
     notInSnapshot,
     leftOut: [...leftOut, ...unlinked],
+    withheld,
     notes: [
       ...counted.flatMap(([count, one, many]) =>
         count > 0 ? `${countOf(count, `record ${one}`, `records ${many}`)}.` : [],
@@ -93,9 +94,10 @@ async function compareAll(planning: Planning, wanted: Wanted) {
   const compared: Compared[] = [];
   const remarks: Remark[] = [];
   const leftOut: string[] = [];
-  function leaveOut(label: string, { why, isNeedless }: LeftOut): void {
+  const withheld: string[] = [];
+  function leaveOut(label: string, { why, isNeedless, mayBeRevoked }: LeftOut): void {
     remarks.push({ label, why: ` is not included${why}` });
-    if (!isNeedless) leftOut.push(label);
+    if (!isNeedless) (mayBeRevoked ? withheld : leftOut).push(label);
   }
   let existing = 0;
   // Grows in the loop. The value names the record that needs it.
@@ -142,7 +144,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       for (const needed of [...needs, ...ofRoles]) if (!queue.has(needed)) queue.set(needed, label);
     }
   }
-  return { records: [...queue.keys()], compared: inOrder(compared), remarks, leftOut, existing };
+  return { records: [...queue.keys()], compared: inOrder(compared), remarks, leftOut, withheld, existing };
 }
 
 const isEntry = ({ kind, isEntryItem }: WantedRecord): boolean => kind === "config-entry" && !isEntryItem;
@@ -185,9 +187,12 @@ async function compare(
   if (owner === "consul") return because("Consul creates it automatically", true);
   if (owner === "elsewhere") return because("it is in an Enterprise namespace or partition");
   if (owner === "issuer" && choice.isOnlyLost(kind, identity))
-    return because(
-      "it was issued to a workload, and may have been revoked. Restart the workload, or select the token individually",
-    );
+    return {
+      ...because(
+        "it was issued to a workload, and may have been revoked. Restart the workload to get a new token",
+      ),
+      mayBeRevoked: true,
+    };
   const leftOut = isAclKind(kind) ? acls.leftOut(record, body) : null;
   return (
     leftOut ??

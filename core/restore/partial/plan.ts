@@ -101,6 +101,7 @@ function missingByCause(keys: KeyNotes, records: PlannedRecords, { elsewhere }: 
   const lostKeys = keys.absentLostKeys > 0 ? [`${countOf(keys.absentLostKeys, "key")} of the loss`] : [];
   return [
     ["leftOut", [...records.leftOut, ...keys.refused]],
+    ["withheld", records.withheld],
     ["hidden", [...keys.hidden]],
     ["unsupported", [...keys.unreachable, ...[...elsewhere].map(labelOf)]],
     ["notInSnapshot", [...records.notInSnapshot, ...keys.missing, ...prefixes, ...lostKeys]],

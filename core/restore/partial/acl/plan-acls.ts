@@ -23,6 +23,7 @@ export type AclPlanner = Awaited<ReturnType<typeof createAclPlanner>>;
 
 const isLinkable = ({ kind }: { kind: string }): boolean => kind === "acl-policy" || kind === "acl-role";
 
+const management = "it is a management token, and may have been revoked";
 const sameRule = "another binding rule of the snapshot does the same";
 
 const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
@@ -57,10 +58,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     if (live === null) return `the live tokens can't be read: ${read}`;
     if (isLocal(record) && !hasAgent) return noLocalAgentText(reading);
     const isSelected = choice.records.has(recordKey(kind, identity));
-    return (
-      whyNotToken(record, live, nowMs) ??
-      (isSelected || !isManagement(body, sets) ? null : "it is a management token. Select it individually")
-    );
+    return whyNotToken(record, live, nowMs) ?? (isSelected || !isManagement(body, sets) ? null : management);
   }
 
   return {
@@ -82,7 +80,9 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       const reason = whyNot(record, body);
       const hasExpired = (expiryMsOf(record.fields) ?? nowMs) < nowMs;
       const isNamed = choice.records.has(recordKey(record.kind, record.identity));
-      return reason === null ? null : because(reason, reason === sameRule || (hasExpired && !isNamed));
+      if (reason === null) return null;
+      const isNeedless = reason === sameRule || (hasExpired && !isNamed);
+      return { ...because(reason, isNeedless), mayBeRevoked: reason === management };
     },
 
     /** The parts of an item that only ACL records have. */
