@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { reviewWords } from "./difference-words.ts";
+import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
+import { reviewWords, toSections } from "./difference-words.ts";
 
 it.each([
   [{ changedIn: "s-2" }, true, true],
@@ -11,3 +12,19 @@ it.each([
     expect(reviewWords([{ isPreselected }], focus).includes("other teams")).toBe(warns);
   },
 );
+
+const group = (kind: DifferenceGroup["kind"], isPreselected: boolean): DifferenceGroup => ({
+  ...{ id: 0, action: "restore", title: "", removed: 0, changed: 1, added: 0, items: [] },
+  kind,
+  isPreselected,
+});
+
+it.each([
+  ["", [group("kv", false)], /^No keys are selected/],
+  ["kind:config-entry", [group("config-entry", true), group("kv", false)], /^No keys are selected/],
+  ["prefix:YS8", [group("kv", true), group("kv", false)], /^Keys outside the folders/],
+  ["prefix:YS8", [group("kv", false)], /^Nothing is selected/],
+  ["prefix:YS8", [group("kv", true)], /^$/],
+])("the list of a change within %j says which keys aren't selected (%#)", (within, groups, hint) => {
+  expect(toSections(groups, { within, changedIn: "s-2" }).hint).toMatch(hint);
+});

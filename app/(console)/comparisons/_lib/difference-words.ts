@@ -52,22 +52,24 @@ const focusWords = {
     title: "Restore what you searched for",
     emptyText: "Nothing that this list covers was removed or changed in what you searched for.",
   },
-  wideChange: {
-    title: "",
-    emptyText:
-      "Nothing is selected, because this change covers many folders and can include other teams' writes. Select the folders to restore.",
-  },
   none: { title: "", emptyText: "" },
 };
 
-function wordsFor({ within, changedIn }: DifferenceFocus) {
-  if (changedIn === undefined) return within === undefined ? focusWords.none : focusWords.search;
-  return within ? focusWords.change : focusWords.wideChange;
+/** A change can reach further than the folders that its row names, and restoring half of it must not look complete. */
+function unnamedKeysWords(
+  unselected: readonly DifferenceGroup[],
+  { within = "", changedIn }: DifferenceFocus,
+): string {
+  if (changedIn === undefined || !unselected.some(({ kind }) => kind === "kv")) return "";
+  return /(?:^|,)(?:prefix|key):/.test(within)
+    ? "Keys outside the folders that this change names aren't selected. Check below whether any belong to the accident."
+    : "No keys are selected, because this change names no folder, and other teams may have written some of them. Select the folders that you want to restore.";
 }
 
-/** The parts of the list, each with one checkbox for all its groups, and why nothing is selected. */
+/** The parts of the list, each with one checkbox for all its groups, and a hint about what isn't selected. */
 export function toSections(groups: readonly DifferenceGroup[], focus: DifferenceFocus) {
-  const words = wordsFor(focus);
+  const words =
+    focusWords[focus.changedIn !== undefined ? "change" : focus.within === undefined ? "none" : "search"];
   const meant = groups.filter(({ isPreselected }) => isPreselected);
   const others = groups.filter(({ action, isPreselected }) => action === "restore" && !isPreselected);
   const sections = [
@@ -75,9 +77,9 @@ export function toSections(groups: readonly DifferenceGroup[], focus: Difference
     { title: `Select all ${meant.length > 0 ? "else " : ""}that was removed or changed`, groups: others },
     { title: "Delete all that was added", groups: groups.filter(({ action }) => action === "delete") },
   ];
-  if (meant.length > 0) return { sections, emptyText: "" };
-  return {
-    sections,
-    emptyText: others.length > 0 ? words.emptyText : "Nothing that this list covers was removed or changed.",
-  };
+  if (meant.length + others.length === 0)
+    return { sections, hint: "Nothing that this list covers was removed or changed." };
+  const keysHint = unnamedKeysWords(others, focus);
+  const namesNothing = !focus.within && keysHint !== "";
+  return { sections, hint: meant.length > 0 || namesNothing ? keysHint : words.emptyText };
 }

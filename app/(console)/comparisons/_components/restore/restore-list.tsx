@@ -50,7 +50,7 @@ function Choices({
   groups,
   note,
 }: Props & { groups: DifferenceGroup[]; note: string }) {
-  const { sections, emptyText } = toSections(groups, focus);
+  const { sections, hint } = toSections(groups, focus);
   const [choice, setChoice] = useState(() => firstChoice(groups));
   const [token, setToken] = useState("");
   const router = useRouter();
@@ -67,7 +67,7 @@ function Choices({
     });
   return (
     <>
-      {emptyText !== "" && <p className={css.part}>{emptyText}</p>}
+      {hint !== "" && <p className={css.part}>{hint}</p>}
       {sections.map((section) => (
         <GroupList key={section.title} {...section} choice={choice} onChange={setChoice} />
       ))}
