@@ -94,8 +94,15 @@ describe("a deleted policy", () => {
     expect(await callConsul(fixture.target, "GET", `/v1/acl/token/${direct.AccessorID}`)).toMatchObject(kept);
     await snapshot.expectNoChange(one("acl-policy", policy));
 
+    const restored = await callConsul<{ ID: string }>(fixture.target, "GET", "/v1/acl/policy/name/config");
+    const afterRestore = await take();
     await snapshot.expectUndone(id);
     expect(await reads()).toEqual([403, 403, 403, 403]);
+
+    // The loss after an undo offers the snapshot that has the policy with its new ID.
+    const again = await afterRestore.restore(one("acl-policy", restored.ID));
+    expect(await reads()).toEqual([200, 200, 200, 403]);
+    await afterRestore.expectUndone(again.id);
     expect(await acl.reads("other", direct)).toEqual([200]);
 
     // Undoing has erased the dead links in Consul.

@@ -12,7 +12,7 @@ import type { LiveAcls } from "./live-acls.ts";
 
 type Linking = {
   live: LiveAcls;
-  /** The policies and roles of the plan that exist after it, by their ID in the snapshot. */
+  /** The policies and roles of the plan that exist after it, by their ID in the snapshot and by earlier ones. */
   targets: ReadonlyMap<string, WantedRecord>;
 };
 export type Link = Compared & { holder: WantedRecord };

@@ -114,7 +114,11 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       );
       const linking = {
         live: { ...live, names: liveNames },
-        targets: new Map(targets.map((one) => [one.identity, one])),
+        // A snapshot from after a restore has the new ID, while the links that an undo has erased have the old one.
+        targets: new Map([
+          ...targets.flatMap((target) => live.withOldIds(target.identity).map((id) => [id, target] as const)),
+          ...targets.map((target) => [target.identity, target] as const),
+        ]),
       };
       // Each token and role is written once. A selected one gets the links that it has in the snapshot.
       const reset = new Set(written.flatMap(({ kind, live: now }) => (now && live.get(kind, now.ref)) ?? []));
