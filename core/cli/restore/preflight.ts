@@ -11,7 +11,7 @@ import {
   ageLine,
   type CheckResult,
   contentLines,
-  findWorkloadImpact,
+  findLateImpact,
   liveLines,
   primaryLine,
   readSnapshotFacts,
@@ -19,6 +19,7 @@ import {
   serversLine,
   unreadableLine,
   type WorkloadImpact,
+  withDeletedTokens,
   workloadsIn,
 } from "#core/restore/full/preflight/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
@@ -81,17 +82,21 @@ export async function runPreflight(question: Question): Promise<Preflight> {
   return { lines, index };
 }
 
-/** Prefers the safety snapshot, because more workloads can have started while the command waited for its confirmation. */
-export async function findReplacedWorkloads(
+/** Prefers the safety snapshot, because more can have changed while the command waited for its confirmation. */
+export async function readLateImpact(
   { lines, index }: Preflight,
   safetyFile: string | null,
-): Promise<WorkloadImpact | undefined> {
-  if (safetyFile === null) return undefined;
+): Promise<{ lines: CheckResult[]; workloads: WorkloadImpact | undefined }> {
+  if (safetyFile === null) return { lines, workloads: undefined };
   try {
-    const live = await outlineFile(safetyFile);
-    return findWorkloadImpact({ live, snapshot: await outlineOf(index) }, Date.now());
+    const { workloads, deletedTokens } = await findLateImpact(
+      await outlineFile(safetyFile),
+      index,
+      Date.now(),
+    );
+    return { lines: withDeletedTokens(lines, deletedTokens), workloads };
   } catch {
-    return workloadsIn(lines);
+    return { lines, workloads: workloadsIn(lines) };
   }
 }
 

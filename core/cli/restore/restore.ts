@@ -18,7 +18,7 @@ import { checkRestore } from "./check.ts";
 import { checkNodes, type KnownNodes, readKnownNodes } from "./nodes.ts";
 import { type RestoreOptions, readRestoreOptions } from "./options.ts";
 import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound } from "./outcome.ts";
-import { findReplacedWorkloads, type Preflight, runPreflight } from "./preflight.ts";
+import { type Preflight, readLateImpact, runPreflight } from "./preflight.ts";
 import { countRemoved } from "./removed.ts";
 import { repairOnly } from "./repair-only.ts";
 import { type Safety, safetyFileOf, takeSafety } from "./safety.ts";
@@ -167,9 +167,8 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
         hasAclTokens: facts.hasAclTokens,
         hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
         isSecondary: target.primary !== null,
-        lines: before.lines,
+        ...(await readLateImpact(before, isSent ? safetyFile : null)),
         hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
-        workloads: isSent ? await findReplacedWorkloads(before, safetyFile) : undefined,
         nodeSteps: [...joinSteps(before.lines), ...(after?.steps ?? [])],
       },
     ),

@@ -101,24 +101,28 @@ it("a restore indexes its snapshots only afterwards, also without an allowance f
 });
 
 it("a deleted token is named before and after a restore, and stops only strict callers", async () => {
-  const { AccessorID } = await callConsul<AppToken>(consul.target(), "PUT", "/v1/acl/token", {
-    Description: "contractor",
-    Policies: [{ Name: "global-management" }],
-  });
+  const create = (Description: string) => acls.token(["global-management"], [], { Description });
+  const [contractor, late] = [await create("contractor"), await create("revoked after the preflight")];
   const snapshotId = (await snapkeep.take(dc)).id;
-  await acls.remove(`token/${AccessorID}`);
+  await acls.remove(`token/${contractor.AccessorID}`);
   const input = await words.input({ ...dc, snapshotId, accepted: [...alwaysRequired] });
   await expect(words.begin({ ...input, strict: true })).rejects.toThrow(
     '"deleted_tokens" (1 deleted ACL token becomes valid again)',
   );
+  await acls.remove(`token/${late.AccessorID}`);
+  const admin = await create("only in the safety snapshot");
   const { id, nextSteps } = await words.restore(input);
-  expect(nextSteps[0]?.text).toContain(`management token contractor (${AccessorID.slice(0, 8)})`);
+  expect(nextSteps[0]?.text).toContain(`management token contractor (${contractor.AccessorID.slice(0, 8)})`);
+  expect(nextSteps[0]?.text).toContain("management token revoked after the preflight");
   const back = await snapkeep.execute("restores.returnToSafety", {
     id,
     confirmDatacenter: "dc1",
     reason: "a test",
   });
-  expect(JSON.stringify((await words.ended(back.id)).nextSteps)).not.toContain("contractor");
+  const rollbackSteps = JSON.stringify((await words.ended(back.id)).nextSteps);
+  expect(rollbackSteps).toContain(admin.AccessorID.slice(0, 8));
+  expect(rollbackSteps).not.toContain("contractor");
+  await acls.remove(`token/${admin.AccessorID}`);
 });
 
 describe("workloads", () => {

@@ -19,12 +19,13 @@ import {
 } from "./contract.ts";
 import { nextStepsOf } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
+import { withDeletedTokens } from "./preflight/late-impact.ts";
 import { type CheckResult, warningsBut } from "./preflight/line.ts";
 import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
+import { lateImpactOf } from "./run/late-impact.ts";
 import { acceptedOf } from "./run/outcome-words.ts";
 import { removedOf } from "./run/removed.ts";
-import { workloadsOf } from "./run/replaced-workloads.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
 
 const storedFindings = storedJson(
@@ -73,6 +74,7 @@ export function toDetail(
   const shown = toRow(row, live);
   const found = findingsOf(row);
   const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
+  const { workloads, deletedTokens } = lateImpactOf(row, parts.lines);
   const whyNoReturn = noReturn(row, parts.safety, parts);
   return {
     ...shown,
@@ -98,9 +100,8 @@ export function toDetail(
     watch: watchOf(row, samples),
     nextSteps: nextStepsOf(
       { ...shown, openRepairs: parts.openRepairs },
-      // A rollback removes the tokens that its restore has brought back.
-      parts.undoneLines?.filter(({ name }) => name !== "deleted_tokens") ?? parts.lines,
-      workloadsOf(row, parts.lines),
+      withDeletedTokens(parts.undoneLines ?? parts.lines, deletedTokens),
+      workloads,
     ),
     canReturn: whyNoReturn === null,
     whyNoReturn,

@@ -45,7 +45,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
       act={act}
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
-      blocked={crashOf(seen) ?? missingInDraft(draft, name)}
+      blocked={crashOf(seen) ?? missingInDraft(draft, name) ?? waitWords(seen)}
       onAct={() => act.mutate(toReturnInput(row.id, draft))}
     >
       <Note tone="bad" title={`All data in ${name} is reset to ${point}.`}>
@@ -71,7 +71,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
 
 type Seen = { preflight: Preflight | undefined; problem: string | null };
 
-/** Runs a preflight of the safety snapshot. The rollback doesn't wait for it, because it can be urgent. */
+/** Runs a preflight of the safety snapshot. A rollback can be urgent, so it is also possible if this one fails. */
 function useRollbackPreflight(snapshotId: string): Seen {
   const [preflightId, setPreflightId] = useState<string | null>(null);
   const { preflight, can, error, startError } = useReview({
@@ -88,6 +88,12 @@ function useRollbackPreflight(snapshotId: string): Seen {
 /** A rollback repeats the quick checks, but only this preflight has tried a snapshot. */
 const crashOf = ({ preflight }: Seen): string | undefined =>
   preflight?.lines.find(({ name, result }) => name === "impact" && result === "block")?.title;
+
+/** The preflight names the tokens that become valid again, and finds a leader that the rollback would crash. */
+const waitWords = ({ preflight, problem }: Seen): string | null =>
+  problem === null && (preflight?.state ?? "running") === "running"
+    ? "Wait for the check of the impact"
+    : null;
 
 /** One line above the fields, so that they don't move when the result arrives. */
 function summaryOf({ preflight, problem }: Seen): string {

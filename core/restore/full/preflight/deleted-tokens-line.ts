@@ -7,8 +7,6 @@ import { isEmpty } from "./empty-target.ts";
 import { type CheckResult, warning } from "./line.ts";
 import { type AdministratorToken, hasExpired, text } from "./snapshot-facts.ts";
 
-const namedMax = 5;
-
 const tokensIn = ({ records }: Outline) => records.filter(({ kind }) => kind === "acl-token");
 
 /**
@@ -16,12 +14,15 @@ const tokensIn = ({ records }: Outline) => records.filter(({ kind }) => kind ===
  * every workload that has stopped leaves one behind.
  * @param administrators the snapshot's management tokens
  */
-export function deletedTokenLines(question: {
-  snapshot: Outline;
-  live: Outline;
-  administrators: readonly Pick<AdministratorToken, "accessorId">[];
-  nowMs: number;
-}): CheckResult[] {
+export function deletedTokenLines(
+  question: {
+    snapshot: Outline;
+    live: Outline;
+    administrators: readonly Pick<AdministratorToken, "accessorId">[];
+    nowMs: number;
+  },
+  namedMax = 5,
+): CheckResult[] {
   const { snapshot, live, administrators, nowMs } = question;
   const existing = new Set(tokensIn(live).map(({ identity }) => identity));
   // With ACLs, a datacenter has at least the anonymous token.

@@ -2,6 +2,7 @@
 export { ageLine, unreadableLine } from "./archive-lines.ts";
 export { deletedTokenSteps } from "./deleted-tokens-line.ts";
 export { aclLines, contentLines } from "./fit-lines.ts";
+export { findLateImpact, withDeletedTokens } from "./late-impact.ts";
 export { type CheckResult, warningText } from "./line.ts";
 export { liveLines } from "./live-lines.ts";
 export { outsideSteps } from "./outside-lines.ts";
@@ -9,5 +10,5 @@ export { primaryLine } from "./primary-line.ts";
 export { describeReplaced, type RemovedCounts, replacedIn } from "./replaced-counts.ts";
 export { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
 export { otherTrustDomain, serversLine } from "./target-lines.ts";
-export { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";
+export type { WorkloadImpact } from "./workloads.ts";
 export { workloadSteps, workloadsIn } from "./workloads-line.ts";

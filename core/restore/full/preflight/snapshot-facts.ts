@@ -61,7 +61,7 @@ export async function hasToken(index: ContentsIndex, accessorId: string): Promis
   return false;
 }
 
-async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<AdministratorToken[]> {
+export async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<AdministratorToken[]> {
   const hasManagementLink = await readManagementLinks(index);
   const found: AdministratorToken[] = [];
   for await (const { fields } of recordsOf(index, "acl-token")) {

@@ -10,18 +10,18 @@ import {
   type Unexamined,
 } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
-import type { WorkloadImpact } from "../preflight/workloads.ts";
+import type { LateImpact } from "../preflight/late-impact.ts";
 import { readPreviousToken } from "../repairs/previous-token.ts";
 import { toRow } from "../rows.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
 import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
+import { readLateImpact } from "./late-impact.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
 import { type Counted, countRemoved, removedOf } from "./removed.ts";
 import { repairAndKeep } from "./repair.ts";
-import { findReplacedWorkloads } from "./replaced-workloads.ts";
 import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
 import { tellToken } from "./token-step.ts";
 import { sample } from "./watch.ts";
@@ -89,12 +89,12 @@ export function createConclusion(deps: RunDeps) {
     const { found, outcome } = await steps.take("compared", words, async (say) => {
       const { signal } = job;
       // The stored snapshots are read while Consul writes the new one.
-      const [found, workloads, counted] = await allEnded([
+      const [found, lateImpact, counted] = await allEnded([
         examine(about, { clock, signal, say: steps.log }),
-        findReplacedWorkloads(deps, row, job.progress.safetyOutline),
+        readLateImpact(deps, row, job.progress.safetyOutline),
         countRemoved(deps, restoring),
       ]);
-      const outcome = await keepFinding(restoring, found, workloads, counted);
+      const outcome = await keepFinding(restoring, found, lateImpact, counted);
       say(outcome.text);
       if (!("problem" in found) && found.tokenAt > 0)
         await steps.log("Consul rejected the first token, so Snapkeep used another one.");
@@ -138,7 +138,7 @@ export function createConclusion(deps: RunDeps) {
   async function keepFinding(
     { row, job }: Restoring,
     found: ExaminationResult | Unexamined,
-    workloads: WorkloadImpact | undefined,
+    lateImpact: LateImpact | undefined,
     counted: Counted,
   ): Promise<Outcome> {
     if ("problem" in found) {
@@ -150,7 +150,7 @@ export function createConclusion(deps: RunDeps) {
     const checkedAt = new Date(clock.nowMs());
     const outcome = fromExamination(row, found);
     const removed = outcome.state === "succeeded" ? counted : {};
-    const verdictJson = JSON.stringify({ snapshot, safety, workloads, ...removed });
+    const verdictJson = JSON.stringify({ snapshot, safety, ...lateImpact, ...removed });
     await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
     return outcome;
   }

@@ -1,0 +1,32 @@
+// A preflight can be half an hour old, and a rollback has none. Only the safety snapshot shows what a restore has replaced.
+import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { deletedTokenLines } from "./deleted-tokens-line.ts";
+import type { CheckResult } from "./line.ts";
+import { findAdministrators } from "./snapshot-facts.ts";
+import { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";
+
+/** `deletedTokens` has the warning about tokens that are valid again, or is empty. */
+export type LateImpact = { workloads: WorkloadImpact; deletedTokens: CheckResult[] };
+
+/** The user has to go through these tokens, so the list is longer than in the preflight. */
+const namedMax = 50;
+
+export async function findLateImpact(
+  safety: Outline,
+  index: ContentsIndex,
+  nowMs: number,
+): Promise<LateImpact> {
+  const sides = { live: safety, snapshot: await outlineOf(index) };
+  const administrators = await findAdministrators(index, nowMs);
+  return {
+    workloads: findWorkloadImpact(sides, nowMs),
+    deletedTokens: deletedTokenLines({ ...sides, administrators, nowMs }, namedMax),
+  };
+}
+
+/** The checks of a preflight, with these instead of its own warning about deleted tokens. */
+export const withDeletedTokens = (
+  lines: readonly CheckResult[],
+  deletedTokens: readonly CheckResult[],
+): CheckResult[] => [...lines.filter(({ name }) => name !== "deleted_tokens"), ...deletedTokens];

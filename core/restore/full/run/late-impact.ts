@@ -1,0 +1,40 @@
+import { z } from "zod";
+import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import type { PreflightDeps } from "../preflight/deps.ts";
+import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
+import { type CheckResult, checkResult } from "../preflight/line.ts";
+import { workloadImpact } from "../preflight/workloads.ts";
+import { workloadsIn } from "../preflight/workloads-line.ts";
+import type { RestoreRecord } from "../store.ts";
+
+/** Finds the affected workloads and tokens in the safety snapshot. undefined: the snapshots can't be read. */
+export async function readLateImpact(
+  { snapshots, contents, clock }: Pick<PreflightDeps, "snapshots" | "contents" | "clock">,
+  { snapshotId, safetySnapshotId }: RestoreRecord,
+  /** After a restart, it is read from the index. */
+  safetyOutline: Outline | undefined,
+): Promise<LateImpact | undefined> {
+  if (safetySnapshotId === null) return undefined;
+  const indexOf = async (id: string) => contents.indexOf(await snapshots.stored(id));
+  try {
+    const safety = safetyOutline ?? (await outlineOf(await indexOf(safetySnapshotId)));
+    return await findLateImpact(safety, await indexOf(snapshotId), clock.nowMs());
+  } catch {
+    return undefined;
+  }
+}
+
+const stored = storedJson(
+  "the comparison after a restore",
+  z.object({ workloads: workloadImpact.optional(), deletedTokens: checkResult.array().optional() }),
+);
+
+/** What was saved with the verdict, or else what the preflight has found. */
+export function lateImpactOf({ verdictJson }: RestoreRecord, lines: readonly CheckResult[]) {
+  const { workloads, deletedTokens } = stored.readOr(verdictJson, {});
+  return {
+    workloads: workloads ?? workloadsIn(lines),
+    deletedTokens: deletedTokens ?? lines.filter(({ name }) => name === "deleted_tokens"),
+  };
+}
