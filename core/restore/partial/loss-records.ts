@@ -4,7 +4,7 @@ import { entryItemNames, type OtherRecord } from "#core/engine/archive/index.ts"
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import { someOf } from "#core/kernel/words.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
 import type { PartialRestore, PlannedSelection, Selection } from "./contract.ts";
 
 type ExactRecords = {
@@ -22,6 +22,8 @@ export type StoredLossRecords = Datacenter & {
   intendedAcls: readonly { id: string; markedAt: Date | null }[];
   hasEnded: boolean;
   markedBy: string | null;
+  /** How many of its keys and records exist again. */
+  backCount: number;
   missing: ExactRecords | null;
 };
 export type Entry = Pick<OtherRecord, "identity" | "fields">;
@@ -61,6 +63,10 @@ const endedNote = "This loss has ended, because its records are back or a user h
 const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan has everything that is missing in the selection. Check that nothing in it was deleted on purpose.";
 
+/** A loss only follows names, and an application may have written its defaults under them. */
+const backNote = (count: number): string =>
+  `The plan leaves out ${countOf(count, "key or record of this loss that exists", "keys and records of this loss that exist")} again. Snapkeep hasn't compared the values, which may be an application's defaults. To check that, pick the snapshot and compare it with now.`;
+
 function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
   const { hasEnded, missing, intendedAcls } = loss;
   if (hasEnded) return withOneAnswer(false, endedNote);
@@ -89,7 +95,7 @@ function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords
     keysToFind: loss.snapshotId === snapshotId ? 0 : keys.size(),
     hasIssuedTokens: missing.shortfalls.some(({ kind }) => kind === "acl-token"),
     intendedAclIds,
-    notes: [],
+    notes: loss.backCount > 0 ? [backNote(loss.backCount)] : [],
   };
 }
 

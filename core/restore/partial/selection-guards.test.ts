@@ -27,7 +27,15 @@ const entryWith = (...sources: string[]) => ({
   identity: entry,
   fields: { Kind: "service-intentions", Entry: { Name: "db", Sources: sources.map((Name) => ({ Name })) } },
 });
-const openLoss = { ...dc, snapshotId: "s-1", intendedAcls: [], hasEnded: false, markedBy: null, missing };
+const openLoss = {
+  ...dc,
+  snapshotId: "s-1",
+  intendedAcls: [],
+  backCount: 0,
+  hasEnded: false,
+  markedBy: null,
+  missing,
+};
 
 async function choose(loss: Partial<StoredLossRecords> | null, selections = selected): Promise<Choice> {
   const ofLoss = selections.map((one) => ({ ...one, lossId: "l-1" }));
@@ -141,4 +149,10 @@ it.each([
   [{ lossId: "l-1", identity: "" }, false],
 ])("a whole record type can be selected with %j: %s", (more, isValid) => {
   expect(selection.safeParse({ kind: "acl-policy", ...more }).success).toBe(isValid);
+});
+
+it("the plan of a loss says that it doesn't compare what exists again", async () => {
+  expect((await choose({ backCount: 40 })).notes).toEqual([
+    expect.stringMatching(/leaves out 40 keys and records .* hasn't compared the values/),
+  ]);
 });

@@ -11,7 +11,8 @@ import { type LossLevel, lossLevels } from "../names.ts";
 import type { LossRecord } from "../store.ts";
 import { createAgesStore } from "./ages-store.ts";
 import { aclIdsIn, withAclIds } from "./intended-acls.ts";
-import { endedAt, type Followed, rankOf, type StoredLoss } from "./loss.ts";
+import { endedAt, type Followed, originalPartsOf, rankOf, type StoredLoss } from "./loss.ts";
+import { countOfParts } from "./lost-counts.ts";
 import { storedMissing, toMissingJson } from "./missing.ts";
 import { createSearchStore } from "./search-store.ts";
 
@@ -149,7 +150,8 @@ export function createLossStore(db: Database) {
     async recordsOf(id: string) {
       const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] } });
       if (row === null) return null;
-      const { clusterId, datacenter, snapshotId, endedAt, markedBy, missingJson } = row;
+      const loss = toFollowed(row);
+      const { clusterId, datacenter, snapshotId, endedAt, markedBy, missing } = loss;
       return {
         clusterId,
         datacenter,
@@ -157,7 +159,8 @@ export function createLossStore(db: Database) {
         intendedAcls: await intendedAclsIn(clusterId),
         hasEnded: endedAt !== null,
         markedBy,
-        missing: storedMissing.readOr(missingJson, null),
+        backCount: countOfParts(originalPartsOf(loss)) - countOfParts(loss.parts),
+        missing,
       };
     },
     async ofAlert(alertKey: string): Promise<StoredLoss | null> {
