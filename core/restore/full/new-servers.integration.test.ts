@@ -225,6 +225,13 @@ describe("a restore onto new servers with the old names", () => {
     expect(await repairAlerts()).toEqual(["critical: Snapshots of dc1 in prod fail since its restore."]);
     await snapkeep.execute("restores.usePreviousToken", { id: row.id });
     expect(await repairAlerts()).toEqual([]);
+
+    // Once a snapshot has succeeded, the restore isn't blamed for a later rejection.
+    await snapkeep.take({ clusterId });
+    await snapkeep.execute("clusters.update", { id: clusterId, ...connection(rebuilt, later) });
+    await snapkeep.execute("restores.repairNodes", { id: row.id, token: old.management });
+    expect((await words.read(row.id)).openRepairs).toBeNull();
+    await snapkeep.execute("clusters.update", { id: clusterId, ...connection(rebuilt, old.own) });
   });
 
   it("shows the previous token's secret in no log, audit entry or response", async () => {

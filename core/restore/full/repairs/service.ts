@@ -78,6 +78,12 @@ export function createRepairs(deps: RepairsDeps) {
     );
   }
 
+  async function hasSnapshotSince({ clusterId, datacenter, finishedAt }: RestoreRecord): Promise<boolean> {
+    if (clusterId === null || finishedAt === null) return false;
+    const latest = await snapshots.lastGood([{ clusterId, datacenter }]);
+    return [...latest.values()].some(({ takenAt }) => takenAt > finishedAt);
+  }
+
   /**
    * Asks Consul what is open now. What it doesn't tell stays as it was last known. Only then is the stored value read,
    * so that a full answer replaces an unreadable one.
@@ -93,7 +99,9 @@ export function createRepairs(deps: RepairsDeps) {
       };
     const saved = await whereOf(row);
     const { hasToken } = await clusters.get(row.clusterId ?? "");
-    const isTokenRejected = hasToken && ((await isRejected(saved)) ?? last().isTokenRejected);
+    const isRejectedNow = hasToken && ((await isRejected(saved)) ?? last().isTokenRejected);
+    // If snapshots have worked since the restore, a new rejection has another cause, such as replaced servers.
+    const isTokenRejected = isRejectedNow && (!(await hasSnapshotSince(row)) || last().isTokenRejected);
     const working = isTokenRejected
       ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
       : undefined;
