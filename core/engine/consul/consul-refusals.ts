@@ -58,6 +58,11 @@ const rows: readonly Row[] = [
     snapshotHelp: 'Create a new token with acl = "write" and set it for this cluster.',
   },
   {
+    said: /acl system must be bootstrapped/i,
+    code: "consul_denied",
+    help: "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token.",
+  },
+  {
     said: /acl not found|cannot resolve root acl/i,
     code: "consul_denied",
     help: "The token was deleted, has expired or belongs to another cluster.",
