@@ -229,7 +229,7 @@ describe("a restore onto new servers with the old names", () => {
     // Once a snapshot has succeeded, the restore isn't blamed for a later rejection.
     await snapkeep.take({ clusterId });
     await snapkeep.execute("clusters.update", { id: clusterId, ...connection(rebuilt, later) });
-    await snapkeep.execute("restores.repairNodes", { id: row.id, token: old.management });
+    await snapkeep.execute("restores.repairNodes", { id: row.id, reason: "a check", token: old.management });
     expect((await words.read(row.id)).openRepairs).toBeNull();
     await snapkeep.execute("clusters.update", { id: clusterId, ...connection(rebuilt, old.own) });
   });

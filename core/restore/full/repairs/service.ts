@@ -81,7 +81,7 @@ export function createRepairs(deps: RepairsDeps) {
   async function hasSnapshotSince({ clusterId, datacenter, finishedAt }: RestoreRecord): Promise<boolean> {
     if (clusterId === null || finishedAt === null) return false;
     const latest = await snapshots.lastGood([{ clusterId, datacenter }]);
-    return [...latest.values()].some(({ takenAt }) => takenAt > finishedAt);
+    return [...latest.values()].some(({ takenAt }) => new Date(takenAt) > finishedAt);
   }
 
   /**
