@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import { IconArrowBackUp, IconCamera, IconRestore } from "@tabler/icons-react";
 import { lazy } from "react";
+import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
@@ -11,6 +12,7 @@ import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { openTake } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
+import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlan } from "../_lib/use-plan.ts";
 import css from "./verdict.module.css";
 
@@ -71,8 +73,10 @@ export function ActionButton({ action, ...rest }: Props) {
 
 export const failing = (title: string) => ({ onError: sayFailed(title) });
 
-function PartButton({ action: { label, snapshotId, selections }, dc, look }: Props<"restorePart">) {
+function PartButton({ action, dc, look }: Props<"restorePart">) {
+  const { label, snapshotId } = action;
   const plan = usePlan();
+  const selections = withoutTokens(action.selections, useLeftOutTokens().accessorIds);
   return (
     <GuardedButton
       {...looks[look]}

@@ -9,6 +9,7 @@ import { SilenceButton, SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { LeftOutTokensProvider } from "../_lib/left-out-tokens.tsx";
 import { useChecks } from "../_lib/use-checks.ts";
 import { ActionButton } from "./action-button.tsx";
 import { Approvals } from "./approvals.tsx";
@@ -28,31 +29,35 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
   const { verdict } = page;
   return (
     <WrittenAt value={dataUpdatedAt}>
-      <Crumbs
-        items={[{ label: "Overview", href: "/" }, { label: `${page.datacenter} in ${page.clusterName}` }]}
-      />
-      <VerdictHead
-        tone={verdict.tone}
-        headline={<PhraseText phrase={verdict.headlineParts} />}
-        sentence={verdict.sentenceParts}
-      >
-        {verdict.actions.map((action, at) => (
-          <ActionButton
-            key={`${action.kind} ${action.kind === "link" ? action.href : ""}`}
-            action={action}
-            dc={dc}
-            look={at === 0 && verdict.kind !== "protected" && verdict.kind !== "gap" ? "primary" : "default"}
-          />
-        ))}
-        <SilenceButton scope={{ ...dc, clusterName: page.clusterName }} />
-      </VerdictHead>
-      {demo !== null && dc.datacenter === demoDatacenter && <TryIt demo={demo} dc={dc} />}
-      <Approvals />
-      <SilenceNotes scope={dc} />
-      <ObjectiveNotes dc={dc} />
-      <FiveFacts row={page} />
-      <TimelineAndPick page={page} dc={dc} />
-      <TakeHost />
+      <LeftOutTokensProvider>
+        <Crumbs
+          items={[{ label: "Overview", href: "/" }, { label: `${page.datacenter} in ${page.clusterName}` }]}
+        />
+        <VerdictHead
+          tone={verdict.tone}
+          headline={<PhraseText phrase={verdict.headlineParts} />}
+          sentence={verdict.sentenceParts}
+        >
+          {verdict.actions.map((action, at) => (
+            <ActionButton
+              key={`${action.kind} ${action.kind === "link" ? action.href : ""}`}
+              action={action}
+              dc={dc}
+              look={
+                at === 0 && verdict.kind !== "protected" && verdict.kind !== "gap" ? "primary" : "default"
+              }
+            />
+          ))}
+          <SilenceButton scope={{ ...dc, clusterName: page.clusterName }} />
+        </VerdictHead>
+        {demo !== null && dc.datacenter === demoDatacenter && <TryIt demo={demo} dc={dc} />}
+        <Approvals />
+        <SilenceNotes scope={dc} />
+        <ObjectiveNotes dc={dc} />
+        <FiveFacts row={page} />
+        <TimelineAndPick page={page} dc={dc} />
+        <TakeHost />
+      </LeftOutTokensProvider>
     </WrittenAt>
   );
 }

@@ -10,6 +10,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
+import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlan } from "../_lib/use-plan.ts";
 import { Groups } from "./pick-groups.tsx";
 import css from "./picked.module.css";
@@ -20,7 +21,7 @@ type Props = { picked: PickedSnapshot; dc: Datacenter; onChoose: () => void };
 /** What Snapkeep knows without a comparison: the missing names. */
 export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose }: Props) {
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
-  const [leftOutTokens, setLeftOutTokens] = useState<readonly string[]>([]);
+  const { accessorIds: leftOutTokens, toggle: toggleLeftOut } = useLeftOutTokens();
   const [token, setToken] = useState("");
   const plan = usePlan();
   const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? isPreselected;
@@ -29,8 +30,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
     onChoose();
   };
   const toggleToken = (accessorId: string) => {
-    const others = leftOutTokens.filter((id) => id !== accessorId);
-    setLeftOutTokens(others.length < leftOutTokens.length ? others : [...others, accessorId]);
+    toggleLeftOut(accessorId);
     onChoose();
   };
   const selections = withoutTokens(
