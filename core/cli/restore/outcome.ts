@@ -99,7 +99,6 @@ export function nextSteps(
   };
   const steps = [
     ...(outcome === "unproven" ? [compare] : []),
-    ...deletedTokenSteps(lines),
     ...nodeSteps,
     ...toNextSteps({
       ...outsideSteps(lines),
@@ -112,6 +111,7 @@ export function nextSteps(
       sessions: hasSessions,
       cachedIntentions: workloads?.hasIntentionsBack === true,
     }),
+    ...deletedTokenSteps(lines),
     ...workloadSteps(workloads),
     ...(safetyFile === null ? [] : [back]),
   ];

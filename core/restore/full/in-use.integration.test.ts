@@ -112,8 +112,9 @@ it("a deleted token is named before and after a restore, and stops only strict c
   await acls.remove(`token/${late.AccessorID}`);
   const admin = await create("only in the safety snapshot");
   const { id, nextSteps } = await words.restore(input);
-  expect(nextSteps[0]?.text).toContain(`management token contractor (${contractor.AccessorID.slice(0, 8)})`);
-  expect(nextSteps[0]?.text).toContain("management token revoked after the preflight");
+  const { text } = nextSteps.find(({ title }) => title.includes("revoked on purpose")) ?? {};
+  expect(text).toContain(`management token contractor (${contractor.AccessorID.slice(0, 8)})`);
+  expect(text).toContain("management token revoked after the preflight");
   const back = await snapkeep.execute("restores.returnToSafety", {
     id,
     confirmDatacenter: "dc1",

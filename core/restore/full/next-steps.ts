@@ -32,6 +32,7 @@ export function nextStepsOf(
     sessions: has("sessions"),
     cachedIntentions: workloads?.hasIntentionsBack === true,
   });
-  // Workloads come last, because they need agents and Vault to start.
-  return [...deletedTokenSteps(warnings), ...joinSteps(lines), ...steps, ...workloadSteps(workloads)];
+  // Tokens follow the leader's restart, with which a secondary datacenter replicates their deletion again. Workloads come
+  // last, because they need agents and Vault to start.
+  return [...joinSteps(lines), ...steps, ...deletedTokenSteps(warnings), ...workloadSteps(workloads)];
 }
