@@ -25,7 +25,7 @@ prepareLossFixture();
 const patience = { timeout: 30_000 };
 
 /** Snapkeep loses its archives, and 20 keys are deleted meanwhile. @returns the file of the first snapshot's copy */
-async function loseArchives(): Promise<string> {
+async function loseArchives(wasSearched = true): Promise<string> {
   const disk = folderWith({});
   await snapkeep.execute("copies.saveDestination", { name: "nas", config: { kind: "folder", path: disk } });
   await snapkeep.runtime.copy();
@@ -34,6 +34,7 @@ async function loseArchives(): Promise<string> {
     for (const file of [archive, archive.replace(/snap$/, "contents")]) rmSync(file);
     const database = new Sqlite(path.join(snapkeep.dataFolder, "snapkeep.db"));
     database.exec(`UPDATE "Snapshot" SET "awayAt" = "takenAt"`);
+    if (!wasSearched) database.exec(`DELETE FROM "LossReport"`);
     database.close();
   });
   await remove("payments/limits/");
@@ -46,14 +47,17 @@ async function uncheckedRows() {
   return rows.filter(({ kind }) => kind === "unchecked");
 }
 
-it("finds what was deleted while the earlier snapshot was only in a destination", async () => {
-  await loseArchives();
-  await take();
-  await expect
-    .poll(async () => (await stored()).losses, patience)
-    .toMatchObject([{ count: 20, snapshot: { snapshotId: first } }]);
-  expect(await uncheckedRows()).toEqual([]);
-});
+it.each([true, false])(
+  "finds what was deleted while the earlier snapshot was only in a destination (searched before: %s)",
+  async (wasSearched) => {
+    await loseArchives(wasSearched);
+    await take();
+    await expect
+      .poll(async () => (await stored()).losses, patience)
+      .toMatchObject([{ count: 20, snapshot: { snapshotId: first } }]);
+    expect(await uncheckedRows()).toEqual([]);
+  },
+);
 
 it("says that the period wasn't checked if no copy is readable, and goes on", async () => {
   rmSync(await loseArchives());

@@ -49,13 +49,16 @@ export function createBaseDownloads(
     resumed = Promise.all([resumed, search]);
   }
 
+  const needsDownload = async (snapshotId: string): Promise<boolean> =>
+    isRemoteOnly(await snapshots.get(snapshotId)) && (await openIndex(deps, snapshotId)) === null;
+
   return {
+    needsDownload,
     /** Starts the download if this snapshot needs one. @returns whether the search has to wait for it */
     async isAwaited(dc: Datacenter, snapshotId: string): Promise<boolean> {
       const started = downloads.get(keyOf(dc));
       if (started?.snapshotId === snapshotId) return clock.monotonicMs() < started.untilMs;
-      if (!isRemoteOnly(await snapshots.get(snapshotId))) return false;
-      if ((await openIndex(deps, snapshotId)) !== null) return false;
+      if (!(await needsDownload(snapshotId))) return false;
       const download = { snapshotId, untilMs: clock.monotonicMs() + patienceMs };
       downloads.set(keyOf(dc), download);
       void run(dc, download);

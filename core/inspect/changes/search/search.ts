@@ -83,6 +83,12 @@ export function createSearch(deps: SearchDeps) {
       // Snapshots outlive their cluster.
       if (waiting[0] === undefined || !(await clusters.exists(dc.clusterId))) return true;
       let last = await store.takenUntil(dc, waiting[0].seenAt.getTime() - 1);
+      // A restored database can be from before these were searched. The latest of them is all that there is to compare with.
+      const hasNoEarlier = last === null;
+      while (hasNoEarlier && waiting[0] !== undefined && (await downloads.needsDownload(waiting[0].id))) {
+        await store.noteSearched(dc, waiting[0].seenAt);
+        last = waiting.shift() ?? null;
+      }
       for (const snapshot of waiting) {
         const { base } = await observer.baseAfter(dc, last, snapshot.takenAt);
         if (base !== null && (await downloads.isAwaited(dc, base.id))) return false;
