@@ -34,7 +34,7 @@ const quick = [
   "core/backup/snapshots/{take,take-under-way}",
   "server/{download,upload}",
   "core/restore/full/restore",
-  "core/restore/partial/keys",
+  "core/restore/partial/keys/keys",
   "core/backup/schedules/schedules",
   "core/platform/audit/service",
   "core/runtime/background/workers",

@@ -21,7 +21,7 @@ const longest = [
   "core/runtime/keyring/rotate",
   "core/inspect/changes/losses/large",
   "core/backup/schedules/schedules",
-  "core/restore/partial/keys",
+  "core/restore/partial/keys/keys",
 ];
 
 function rankOf({ moduleId }: TestSpecification): number {

@@ -19,8 +19,8 @@ import { parseGrants } from "#core/platform/access/grants.ts";
 import { parseTexts } from "#core/platform/clusters/view.ts";
 import { storedLines } from "#core/restore/full/preflight/line.ts";
 import { acceptedOf } from "#core/restore/full/run/outcome-words.ts";
-import { parsePlanItem } from "#core/restore/partial/plan-item.ts";
-import { storedResult } from "#core/restore/partial/results.ts";
+import { parsePlanItem } from "#core/restore/partial/plan-files/plan-item.ts";
+import { storedResult } from "#core/restore/partial/plan-files/results.ts";
 import { parseFacts, parseSelections, toFactsJson } from "#core/restore/partial/rows.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 

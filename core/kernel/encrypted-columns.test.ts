@@ -38,7 +38,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
     // `changeSignInKey` encrypts them again.
     "core/platform/access/second-factor.ts": 1,
     // Plan files keep their generation until they expire.
-    "core/restore/partial/files.ts": 1,
+    "core/restore/partial/plan-files/files.ts": 1,
     // The rotation itself.
     "core/platform/access/key-change.ts": 1,
     "core/runtime/keyring/encrypt-again.ts": 1,

@@ -5,7 +5,7 @@ import { conflict } from "#core/kernel/errors.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
 import { assertReadable, parseFacts, parseSelections } from "./rows.ts";
-import { selectsAcls } from "./selection.ts";
+import { selectsAcls } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
 /** Whether a partial restore needs approval like a full one: if it deletes, or changes permissions or many keys. */

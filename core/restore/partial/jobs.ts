@@ -9,29 +9,29 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { createJobs, type Job, type JobEnd } from "#core/platform/jobs/index.ts";
 import { readEarlierPlans } from "./acl/earlier-plans.ts";
 import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
-import { applyPlan } from "./apply.ts";
 import { countWrites } from "./contract.ts";
-import { endOf } from "./end.ts";
-import type { PartialRestoreFiles } from "./files.ts";
+import { endOf } from "./outcome/end.ts";
 import {
   activeStates,
   outcomeOfInterrupted,
   type ReadingFor,
   readTransactionResult,
   subjectOfInterrupted,
-} from "./interrupted.ts";
-import { withLeftToDo } from "./left-to-do.ts";
-import { updateOlderPlan } from "./older-plan.ts";
-import { type How, toApplyOutcome, toUndoOutcome } from "./outcome.ts";
-import { makePlan } from "./plan.ts";
-import type { PlanCleanup } from "./plan-cleanup.ts";
-import { createRetryingClient } from "./rate-limits.ts";
-import { firstRefusalIn, type Journal } from "./results.ts";
+} from "./outcome/interrupted.ts";
+import { withLeftToDo } from "./outcome/left-to-do.ts";
+import { type How, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
+import type { PartialRestoreFiles } from "./plan-files/files.ts";
+import type { PlanCleanup } from "./plan-files/plan-cleanup.ts";
+import { firstRefusalIn, type Journal } from "./plan-files/results.ts";
+import { updateOlderPlan } from "./planning/older-plan.ts";
+import { makePlan } from "./planning/plan.ts";
 import { type PartialRestoreProgress, parseFacts, parseSelections, toFactsJson } from "./rows.ts";
-import { countResults, noCounts } from "./run.ts";
-import type { Choice } from "./selection.ts";
+import type { Choice } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
-import { undoPlan } from "./undo.ts";
+import { applyPlan } from "./writing/apply.ts";
+import { createRetryingClient } from "./writing/rate-limits.ts";
+import { countResults, noCounts } from "./writing/run.ts";
+import { undoPlan } from "./writing/undo.ts";
 
 type Deps = {
   db: Database;

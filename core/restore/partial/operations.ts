@@ -20,9 +20,9 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
-import { assertNotIntended, type FindLoss, readLosses } from "./loss-records.ts";
-import { selectsAcls, toChoice } from "./selection.ts";
-import { labelOf } from "./selection-names.ts";
+import { assertNotIntended, type FindLoss, readLosses } from "./selection/loss-records.ts";
+import { selectsAcls, toChoice } from "./selection/selection.ts";
+import { labelOf } from "./selection/selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
 
 const all = { kind: "recovery", id: null, label: "recoveries" };

@@ -11,10 +11,10 @@ import {
   planKeptDays,
   valuesKeptDays,
 } from "./contract.ts";
-import { nothingMissing } from "./missing.ts";
 import type { PartialRestoreState } from "./names.ts";
-import { noCounts } from "./run.ts";
+import { nothingMissing } from "./outcome/missing.ts";
 import type { PartialRestoreRecord } from "./store.ts";
+import { noCounts } from "./writing/run.ts";
 
 export const undoableStates: readonly PartialRestoreState[] = [
   "applied",

@@ -27,12 +27,12 @@ import type {
   planInput,
   undoInput,
 } from "./contract.ts";
-import { createPartialRestoreFiles } from "./files.ts";
 import { createGuard, type RestoresThere } from "./guard.ts";
-import { readCreatedAcls, readItems } from "./items.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
-import { nothingMissing } from "./missing.ts";
-import { createPlanCleanup } from "./plan-cleanup.ts";
+import { nothingMissing } from "./outcome/missing.ts";
+import { createPartialRestoreFiles } from "./plan-files/files.ts";
+import { readCreatedAcls, readItems } from "./plan-files/items.ts";
+import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
 import {
   assertReadable,
   type Facts,
@@ -41,9 +41,9 @@ import {
   toPartialRestore,
   undoableStates,
 } from "./rows.ts";
-import { noCounts } from "./run.ts";
-import type { Choice } from "./selection.ts";
+import type { Choice } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
+import { noCounts } from "./writing/run.ts";
 
 export type PartialRestoreServiceDeps = {
   db: Database;

@@ -12,8 +12,8 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { planKeptDays, valuesKeptDays } from "./contract.ts";
-import { createPartialRestoreFiles } from "./files.ts";
-import { createPlanCleanup } from "./plan-cleanup.ts";
+import { createPartialRestoreFiles } from "./plan-files/files.ts";
+import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
 import { createPartialRestoreStore } from "./store.ts";
 
 type Row = Parameters<typeof partialRestoreRow>[1];

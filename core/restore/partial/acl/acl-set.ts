@@ -1,7 +1,7 @@
 import { allowsAclWrite, globalManagementId, ownerOf, recordName } from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { RestorableKind } from "../contract.ts";
-import type { WantedRecord } from "../plan-archive.ts";
+import type { WantedRecord } from "../planning/plan-archive.ts";
 import { type PlainFields, textIn } from "../records/kind.ts";
 
 export type AclSet = ReturnType<typeof toAclSet>;

@@ -1,11 +1,11 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { valuesKeptDays } from "../contract.ts";
-import type { PartialRestoreFiles } from "../files.ts";
-import { parsePlanItem } from "../plan-item.ts";
-import { loadResults } from "../results.ts";
+import type { PartialRestoreFiles } from "../plan-files/files.ts";
+import { parsePlanItem } from "../plan-files/plan-item.ts";
+import { loadResults } from "../plan-files/results.ts";
 import { parseSelections } from "../rows.ts";
-import { selectsAcls } from "../selection.ts";
+import { selectsAcls } from "../selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 
 /** What Snapkeep's own writes took from Consul's knowledge of links, so that a policy can be restored a second time. */

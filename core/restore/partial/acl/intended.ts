@@ -1,6 +1,6 @@
-import type { Wanted, WantedRecord } from "../plan-archive.ts";
+import type { Wanted, WantedRecord } from "../planning/plan-archive.ts";
 import { endpointOf } from "../records/index.ts";
-import type { Choice } from "../selection.ts";
+import type { Choice } from "../selection/selection.ts";
 import { toAclSet } from "./acl-set.ts";
 import type { LiveAcls } from "./live-acls.ts";
 import { needsOf } from "./needs.ts";

@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { someOf } from "#core/kernel/words.ts";
-import type { WantedRecord } from "../plan-archive.ts";
-import type { Compared } from "../plan-record.ts";
+import type { WantedRecord } from "../planning/plan-archive.ts";
+import type { Compared } from "../planning/plan-record.ts";
 import { linkFields, linkIds, linkNames, toLinks } from "../records/acl.ts";
 import { expiryMsOf } from "../records/acl-token.ts";
 import { indexOf } from "../records/ask.ts";

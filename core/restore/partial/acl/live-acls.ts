@@ -2,8 +2,8 @@ import { createArchiveVerifier, type OtherRecord } from "#core/engine/archive/in
 import { createTransfer } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind } from "../contract.ts";
-import { toWantedRecord, type WantedRecord } from "../plan-archive.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import { toWantedRecord, type WantedRecord } from "../planning/plan-archive.ts";
 import { linkIds } from "../records/acl.ts";
 import { indexOf } from "../records/ask.ts";
 import { textIn } from "../records/kind.ts";

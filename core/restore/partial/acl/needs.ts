@@ -1,5 +1,5 @@
 import type { RestorableKind } from "../contract.ts";
-import type { WantedRecord } from "../plan-archive.ts";
+import type { WantedRecord } from "../planning/plan-archive.ts";
 import { linkIds, linkNames } from "../records/acl.ts";
 import { type PlainFields, textIn } from "../records/kind.ts";
 import type { AclSet } from "./acl-set.ts";

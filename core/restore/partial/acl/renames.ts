@@ -1,6 +1,6 @@
 import { linkFields, linkNames, toLinks } from "../records/acl.ts";
 import type { PlainFields } from "../records/kind.ts";
-import type { Choice } from "../selection.ts";
+import type { Choice } from "../selection/selection.ts";
 import { type AclSet, nameOf } from "./acl-set.ts";
 
 const linkedKinds = { Policies: "acl-policy", Roles: "acl-role" } as const;

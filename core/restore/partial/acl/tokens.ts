@@ -1,6 +1,6 @@
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import type { WantedRecord } from "../plan-archive.ts";
+import type { WantedRecord } from "../planning/plan-archive.ts";
 import { linkIds, linkNames, toPermissions } from "../records/acl.ts";
 import { expiryMsOf } from "../records/acl-token.ts";
 import { listIn, type PlainFields, textIn } from "../records/kind.ts";

@@ -1,6 +1,6 @@
 import { consulSays, redactAnswer } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import { aclRights, getIfExists, permissionFields, toPermissions } from "./acl.ts";
 import { indexOf, nobodysId, send } from "./ask.ts";
 import { accepted, type KindEndpoint, type PlainFields, pick, type Said, textIn } from "./kind.ts";

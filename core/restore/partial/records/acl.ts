@@ -1,7 +1,7 @@
 import { globalManagementId } from "#core/engine/archive/index.ts";
 import { consulSays, type Right } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import { getOne } from "./ask.ts";
 import { isFields, listIn, type PlainFields, pick, textIn } from "./kind.ts";
 

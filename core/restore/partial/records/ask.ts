@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
 import { parseAs } from "#core/engine/consul/index.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import type { PlainFields, Said } from "./kind.ts";
 
 const plain: z.ZodType<PlainFields> = z.record(z.string(), z.json());

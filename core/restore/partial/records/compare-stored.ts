@@ -1,4 +1,4 @@
-import type { WantedRecord } from "../plan-archive.ts";
+import type { WantedRecord } from "../planning/plan-archive.ts";
 import { differingFields } from "./differences.ts";
 import { deletedItemNames } from "./entry-items.ts";
 import { endpointOf } from "./index.ts";

@@ -1,5 +1,5 @@
 import { consulSays, type Right } from "#core/engine/consul/index.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import { getOne, indexOf, send } from "./ask.ts";
 import {
   isFields,

@@ -1,6 +1,6 @@
 import { entryItemKind, entryItemNames } from "#core/engine/archive/index.ts";
-import type { WantedRecord } from "../plan-archive.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import type { WantedRecord } from "../planning/plan-archive.ts";
 import { configEntry, entryIn } from "./config-entry.ts";
 import { filterItems, onlyItem, withItems } from "./entry-items.ts";
 import {

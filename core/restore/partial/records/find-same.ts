@@ -1,6 +1,6 @@
 import { recordName } from "#core/engine/archive/index.ts";
 import type { RestorableKind } from "../contract.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import { getList } from "./ask.ts";
 import { differingFields } from "./differences.ts";
 import { type PlainFields, pick, textIn } from "./kind.ts";

@@ -6,7 +6,7 @@ import {
   withoutForwarding,
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import { isFields, isZero, type Json, type KindEndpoint, type PlainFields, type Said } from "./kind.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { consulSays } from "#core/engine/consul/index.ts";
-import { isHidden, type Reading } from "../read-keys.ts";
+import { isHidden, type Reading } from "../keys/read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
 import { type KindEndpoint, markOf, type PlainFields, pick, textIn } from "./kind.ts";
 

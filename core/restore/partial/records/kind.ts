@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Right } from "#core/engine/consul/index.ts";
 import type { RestorableKind } from "../contract.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 
 export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
 export type PlainFields = { [name: string]: Json };

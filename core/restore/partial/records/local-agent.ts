@@ -1,5 +1,5 @@
 import { readAgentSelf } from "#core/engine/consul/index.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 
 const found = new WeakMap<Reading, Promise<string | null>>();
 

@@ -2,7 +2,7 @@
 // sources of a config entry. Writing that entry erases both, and Consul then refuses the old API for its destination.
 import { entryItemName } from "#core/engine/archive/index.ts";
 import { allOf } from "#core/kernel/words.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import { send } from "./ask.ts";
 import { differingFields } from "./differences.ts";
 import {

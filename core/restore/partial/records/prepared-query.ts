@@ -1,6 +1,6 @@
 import { consulSays } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
 import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";

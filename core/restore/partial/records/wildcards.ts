@@ -2,7 +2,7 @@
 // instead of a `web to *` that someone has added since the snapshot.
 import { entryItemName, recordName } from "#core/engine/archive/index.ts";
 import { consulSays } from "#core/engine/consul/index.ts";
-import type { Reading } from "../read-keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
 import { getOne } from "./ask.ts";
 import { differingFields } from "./differences.ts";
 import { listIn, type PlainFields, pick, textIn } from "./kind.ts";

@@ -1,0 +1,68 @@
+import type { ValueReader } from "../plan-files/files.ts";
+import { needsWrite, type PlanItem, type StoredValue } from "../plan-files/plan-item.ts";
+import type { ItemResult } from "../plan-files/results.ts";
+import type { KeyState, LiveKey } from "./kv-json.ts";
+import type { KeyReading } from "./read-keys.ts";
+
+/** A check-and-set: if the key still has this `index` (0: doesn't exist), it becomes `to` (null: deleted). */
+export type KeyChange = { n: number; key: Buffer; index: number; to: KeyState | null };
+
+/**
+ * The state of a key after a lost response. `done`: the change was written. `untouched`: the key is unchanged. `moved`:
+ * someone else has written it.
+ */
+export type Settled =
+  /** `index` 0: the value is there, but its writer is unknown. */
+  { kind: "done"; index: number } | { kind: "untouched" | "moved" | "hidden" };
+
+const keyOf = (item: PlanItem): Buffer => Buffer.from(item.id, "base64url");
+
+async function read(values: ValueReader, stored: StoredValue): Promise<KeyState> {
+  return { value: await values.read(stored.at), flags: stored.flags };
+}
+
+/** Returns null if the item needs no change. */
+export async function toApplyChange(item: PlanItem, values: ValueReader): Promise<KeyChange | null> {
+  if (!needsWrite(item)) return null;
+  const to = item.want === null ? null : await read(values, item.want);
+  return { n: item.n, key: keyOf(item), index: item.index, to };
+}
+
+/** Restores the previous state if the key still has our write. */
+export async function toUndoChange(
+  item: PlanItem,
+  applied: ItemResult,
+  values: ValueReader,
+): Promise<KeyChange> {
+  const to = item.before === null ? null : await read(values, item.before);
+  return { n: item.n, key: keyOf(item), index: applied.index, to };
+}
+
+export function settle(change: KeyChange, now: KeyReading): Settled {
+  if (now === "hidden" || now === "refused") return { kind: "hidden" };
+  if (now === "absent") {
+    if (change.to === null) return { kind: "done", index: 0 };
+    return { kind: change.index === 0 ? "untouched" : "moved" };
+  }
+  if (now.index === change.index) return { kind: "untouched" };
+  return change.to !== null && isSame(now, change.to)
+    ? { kind: "done", index: now.index }
+    : { kind: "moved" };
+}
+
+/**
+ * Finds the results of a transaction after a lost response. Consul gives all writes of a transaction the same index. If
+ * at least two keys, and all readable ones, have the wanted values with the same index, the write was ours. Otherwise,
+ * equal values may be from someone else and must not be undone, so their index stays unknown.
+ */
+export function settleTogether(changes: readonly KeyChange[], now: readonly KeyReading[]): Settled[] {
+  const all = changes.map((change, at) => settle(change, now[at] ?? "hidden"));
+  const readable = all.filter((found, at) => found.kind !== "hidden" && changes[at]?.to !== null);
+  const indexes = new Set(readable.map((found) => (found.kind === "done" ? found.index : null)));
+  const isOurs = readable.length > 1 && indexes.size === 1;
+  return all.map((found) => (found.kind === "done" && !isOurs ? { kind: "done", index: 0 } : found));
+}
+
+function isSame(now: LiveKey, wanted: KeyState): boolean {
+  return now.flags === wanted.flags && now.value.equals(wanted.value);
+}

@@ -1,0 +1,103 @@
+import { type ConsulClient, consulSays, fromAnswer } from "#core/engine/consul/index.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { transactionOpsMax } from "../contract.ts";
+import { isNameRefused, isPathKey, isTransactionKey, toKeyPath } from "./keys.ts";
+import { getOp, type LiveKey, parseKeyList, parseTransaction } from "./kv-json.ts";
+
+/** The size of 64 values of Consul's default maximum in base64. */
+const answerBytesMax = 64 * 1024 * 1024;
+
+export type Reading = {
+  client: ConsulClient;
+  datacenter: string;
+  token: string | undefined;
+  signal: AbortSignal;
+};
+/** `hidden`: the token can't read it. `refused`: Consul rejects its name in both ways. */
+export type KeyReading = LiveKey | "absent" | "hidden" | "refused";
+
+/**
+ * Reads single keys from the leader. The results have the order of the keys.
+ * @throws AppError if there was no useful response.
+ */
+export async function readKeys(reading: Reading, keys: readonly Buffer[]): Promise<KeyReading[]> {
+  const found = new Map<string, KeyReading>();
+  const inTransactions = keys.filter(isTransactionKey);
+  for (let from = 0; from < inTransactions.length; from += transactionOpsMax)
+    await readBatch(reading, inTransactions.slice(from, from + transactionOpsMax), found);
+  for (const key of keys) {
+    const name = key.toString("latin1");
+    if (!found.has(name)) found.set(name, isPathKey(key) ? await readByPath(reading, key) : "refused");
+  }
+  return keys.map((key) => found.get(key.toString("latin1")) ?? "hidden");
+}
+
+/**
+ * A transaction of reads fails if a key is missing, and names it. It is repeated without that key. It also fails for a
+ * refused name, without naming it, and if the names are too long together. Then both halves are read separately, until the refused key is left for
+ * reading by path.
+ */
+async function readBatch(
+  reading: Reading,
+  keys: readonly Buffer[],
+  found: Map<string, KeyReading>,
+): Promise<void> {
+  const { client, datacenter, token, signal } = reading;
+  let left = keys;
+  while (left.length > 0) {
+    const body = `[${left.map(getOp).join(",")}]`;
+    const path = `/v1/txn?dc=${encodeURIComponent(datacenter)}&consistent=`;
+    const said = await client.change(path, { method: "PUT", body, token, signal, bytesMax: answerBytesMax });
+    if (said.status === 413 || (said.status === 400 && isNameRefused(said.text))) {
+      const half = Math.ceil(left.length / 2);
+      if (left.length === 1) return;
+      await readBatch(reading, left.slice(0, half), found);
+      return readBatch(reading, left.slice(half), found);
+    }
+    const answer = said.status === 200 || said.status === 409 ? parseTransaction(said.text) : null;
+    if (answer === null) throw fromAnswer(said);
+    if (said.status === 200) {
+      for (const { key, live } of answer.results) found.set(Buffer.from(key).toString("latin1"), live);
+      for (const key of left) {
+        const name = key.toString("latin1");
+        if (!found.has(name)) found.set(name, "hidden");
+      }
+      return;
+    }
+    for (const { at, what } of answer.errors) {
+      const key = left[at];
+      if (key === undefined) continue;
+      if (!consulSays("keyNotFound", what) && !consulSays("denied", what)) throw unclear(what);
+      found.set(key.toString("latin1"), consulSays("keyNotFound", what) ? "absent" : "hidden");
+    }
+    if (answer.errors.length === 0) throw unclear("409 without a reason");
+    left = left.filter((key) => !found.has(key.toString("latin1")));
+  }
+}
+
+async function readByPath({ client, datacenter, token, signal }: Reading, key: Buffer): Promise<KeyReading> {
+  const path = `${toKeyPath(key)}?dc=${encodeURIComponent(datacenter)}&consistent=`;
+  const times = { firstByteTimeoutMs: 10_000, idleTimeoutMs: 10_000 };
+  try {
+    const items = client.getItems(path, { token, signal, itemBytesMax: answerBytesMax, ...times });
+    for await (const text of items) return parseKeyList(`[${text}]`) ?? "absent";
+    return "absent";
+  } catch (error) {
+    if (isHidden(error)) return "hidden";
+    if (isPathRefused(error)) return "refused";
+    throw error;
+  }
+}
+
+/** Whether Consul doesn't take a name as a path. If it has unprintable characters, Consul responds with 400 and no text. */
+export const isPathRefused = (error: unknown): boolean =>
+  consulSays("keyNameInvalid", error) || (isAppError(error) && /responded with 400/i.test(error.userMessage));
+
+/** Whether Consul knows the token but denies the permission. */
+export function isHidden(error: unknown): boolean {
+  return isAppError(error) && error.code === "consul_denied" && consulSays("denied", error);
+}
+
+function unclear(what: string): AppError {
+  return new AppError({ code: "consul_error", userMessage: `Could not read the keys from Consul: ${what}.` });
+}

@@ -1,0 +1,66 @@
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
+import type { PartialRestoreFiles } from "../plan-files/files.ts";
+import { parsePlanItem } from "../plan-files/plan-item.ts";
+import { loadResults } from "../plan-files/results.ts";
+import { type Facts, parseSelections, toFactsJson } from "../rows.ts";
+import { namesBeyond } from "../selection/selection-names.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
+import type { Outcome } from "./outcome.ts";
+
+export type EndDeps = { store: PartialRestoreStore; files: PartialRestoreFiles; audit: AuditService };
+type Ended = { row: PartialRestoreRecord; outcome: Outcome; facts: Facts; subject: AuditSubject };
+
+/** The audit log cuts longer texts. */
+const entryCharsMax = 2_000;
+
+/** Writes the outcome of an operation. */
+export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Promise<JobEnd> {
+  const { row, outcome, facts, subject } = ended;
+  const { state, text } = outcome;
+  const countsJson = toFactsJson(facts);
+  const data = { state, outcomeText: text, countsJson, runner: null, heartbeatAt: null };
+  const hasWritten = state !== "planned" && state !== "failed";
+  const isUndo = state === "undone" || state === "undone-partial";
+  const names = hasWritten ? await namesOf(files, ended, isUndo) : [];
+  const action = isUndo ? "recovery.undo.names" : "recovery.apply.names";
+  const naming = { ...subject, action, target: { ...subject.target, snapshotId: null } };
+  return {
+    subject,
+    outcome: outcome.audit,
+    text: isUndo ? text : `${text} ${facts.unacceptedText}`.trim(),
+    row: async (tx) => {
+      await store.update(row.id, data, tx);
+      for (const detail of toEntries(names)) await audit.write(naming, "ok", detail, tx);
+    },
+  };
+}
+
+/** What a search of the audit log has to find besides the target: the rest of the selection, and each written record. */
+async function namesOf(
+  files: PartialRestoreFiles,
+  { row, subject }: Ended,
+  isUndo: boolean,
+): Promise<string[]> {
+  const selections = parseSelections(row);
+  const names = namesBeyond(subject.target.label, selections).map((name) => `Selected: ${name}`);
+  if (!selections.some((one) => "kind" in one)) return names;
+  const { of, open } = await loadResults(files, row.id);
+  for await (const { text } of files.lines(row.id, "items")) {
+    const { n, kind, label } = parsePlanItem(text);
+    const result = open.includes(n) ? "unknown" : of.get(n)?.result;
+    if (kind !== "kv" && result === (isUndo ? "undone" : "applied")) names.push(label);
+    if (kind !== "kv" && result === "unknown") names.push(`Result unknown: ${label}`);
+  }
+  return names;
+}
+
+function toEntries(names: readonly string[]): string[] {
+  const entries: string[] = [];
+  for (const name of names) {
+    const last = entries.at(-1);
+    if (last === undefined || last.length + name.length + 2 > entryCharsMax) entries.push(name);
+    else entries[entries.length - 1] = `${last}; ${name}`;
+  }
+  return entries;
+}

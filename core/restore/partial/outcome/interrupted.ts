@@ -1,0 +1,92 @@
+import { toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import type { PartialRestoreState } from "../names.ts";
+import type { PlanCleanup } from "../plan-files/plan-cleanup.ts";
+import { type PartialRestoreProgress, parseFacts, parseSelections } from "../rows.ts";
+import { labelOf } from "../selection/selection-names.ts";
+import type { PartialRestoreRecord } from "../store.ts";
+import { settleOpen } from "../writing/settle-open.ts";
+import { type EndDeps, endOf } from "./end.ts";
+import { withLeftToDo } from "./left-to-do.ts";
+import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
+
+/** How long reading continues, and where it reports its waiting time. */
+type ReadingOptions = Pick<Reading, "token" | "signal"> & {
+  stopping: AbortSignal;
+  progress?: PartialRestoreProgress;
+};
+
+export type ReadingFor = (row: PartialRestoreRecord, options: ReadingOptions) => Promise<Reading>;
+
+/** Short, because the console must also start if Consul doesn't respond. */
+const askForMs = 5_000;
+
+export const activeStates: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
+
+type Deps = EndDeps & {
+  planCleanup: PlanCleanup;
+  readingFor: ReadingFor;
+  log: Logger;
+};
+type Left = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
+
+/**
+ * The outcome of an interrupted partial restore. Its results have the known part. For requests without a response, it
+ * reads the keys.
+ */
+export async function outcomeOfInterrupted(
+  deps: Deps,
+  { row, token, subject }: Left,
+  { isStop, stopping }: { isStop: boolean; stopping: AbortSignal },
+): Promise<JobEnd> {
+  const { files } = deps;
+  const facts = parseFacts(row);
+  if (row.state === "planning") {
+    await files.remove(row.id);
+    const why = isStop ? "Snapkeep stopped" : brokeOffText;
+    const text = `${why} before the plan was ready. Nothing was written.`;
+    return endOf(deps, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });
+  }
+  await readTransactionResult(deps, { row, token }, stopping);
+  const counts = await deps.planCleanup.count(row.id, facts.counts);
+  const how = { stoppedBy: isStop ? null : "Interrupted by an internal error in Snapkeep.", stopped: isStop };
+  const isUndo = row.state === "undoing";
+  const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how, facts.missing.count);
+  // An unreadable plan can be the reason for the interruption.
+  const ended = isUndo ? facts : await withLeftToDo(files, row.id, facts).catch(() => facts);
+  return endOf(deps, { row, outcome, facts: { ...ended, counts }, subject });
+}
+
+const brokeOffText = "Snapkeep had an internal error";
+
+/** Changes that can't be read or saved stay open and count as unknown. */
+export async function readTransactionResult(
+  { files, readingFor, log }: Pick<Deps, "files" | "readingFor" | "log">,
+  { row, token }: Pick<Left, "row" | "token">,
+  stopping: AbortSignal,
+): Promise<void> {
+  try {
+    const reading = await readingFor(row, { token, signal: AbortSignal.timeout(askForMs), stopping });
+    await settleOpen({ files, id: row.id, reading });
+  } catch (error) {
+    log.error({ err: toAppError(error), recoveryId: row.id }, "result of a partial restore is unknown");
+  }
+}
+
+const actions: Partial<Record<PartialRestoreState, string>> = {
+  planning: "recovery.plan",
+  applying: "recovery.apply",
+  undoing: "recovery.undo",
+};
+
+export function subjectOfInterrupted(row: PartialRestoreRecord): AuditSubject {
+  const { id, snapshotId, clusterId, datacenter, correlationId } = row;
+  const label = labelOf({ ...row, selections: parseSelections(row) });
+  const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
+  const action = actions[row.state] ?? "recovery.apply";
+  const reason = row.reason === "" ? null : row.reason;
+  return systemSubject({ action, by: "restart", target, reason, correlationId });
+}

@@ -1,0 +1,67 @@
+import { sentence } from "#core/kernel/sentence.ts";
+import { formatCount } from "#core/kernel/words.ts";
+import type { PartialRestoreCounts, PartialRestoreState } from "../contract.ts";
+import { countWrites } from "../names.ts";
+import type { Ended } from "../writing/run.ts";
+
+export type Outcome = { state: PartialRestoreState; text: string; audit: "ok" | "failed" | "unknown" };
+/** `stopped`: Snapkeep was stopped, in order or not. `firstRefusal`: Consul's reason for the first rejected item. */
+export type How = Ended & { stopped: boolean; firstRefusal?: string | null };
+
+const stoppedWords = "Interrupted because Snapkeep stopped.";
+
+/**
+ * Describes the result of applying a plan: what was written and what wasn't.
+ * @param leftOut how many of the selected keys and records the plan doesn't have.
+ */
+export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: number): Outcome {
+  const { stoppedBy, stopped } = how;
+  const total = countWrites(counts) + leftOut;
+  const words = [
+    `${formatCount(counts.applied)} of ${formatCount(total)} ${counts.delete > 0 ? "restored or deleted" : "restored"}.`,
+    counts.matched > 0 ? `${formatCount(counts.matched)} already done by someone else.` : "",
+    leftOut > 0 ? `${formatCount(leftOut)} left out of the plan.` : "",
+    counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of changes in the meantime.` : "",
+    counts.refused > 0 ? refusedWords(counts.refused, how) : "",
+    counts.unknown > 0 ? `For ${formatCount(counts.unknown)} of them, the result is unknown.` : "",
+    stopped ? stoppedWords : "",
+    stoppedBy === null ? "" : sentence(stoppedBy),
+  ];
+  const text = words.filter((word) => word !== "").join(" ");
+  if (total === 0 && stoppedBy === null)
+    return {
+      state: "applied",
+      text: counts.unchanged > 0 ? "Everything already matched." : "There was nothing to restore.",
+      audit: "ok",
+    };
+  const done = counts.applied + counts.matched;
+  if (done === total) return { state: "applied", text, audit: "ok" };
+  if (counts.unknown > 0) return { state: "interrupted", text, audit: "unknown" };
+  if (total === leftOut && counts.unchanged > 0) return { state: "partial", text, audit: "ok" };
+  if (done === 0) return { state: "failed", text: `Nothing was written. ${text}`, audit: "failed" };
+  return stopped ? { state: "interrupted", text, audit: "failed" } : { state: "partial", text, audit: "ok" };
+}
+
+function refusedWords(count: number, { stoppedBy, firstRefusal = null }: How): string {
+  const refused = `${formatCount(count)} rejected by Consul`;
+  // A refusal that ended the run follows later.
+  if (firstRefusal === null || stoppedBy !== null) return `${refused}.`;
+  return `${refused}${count === 1 ? "" : ", the first one with"}: ${sentence(firstRefusal)}`;
+}
+
+/** Describes the result of undoing. Items that are still `applied` were not undone. */
+export function toUndoOutcome(counts: PartialRestoreCounts, { stoppedBy, stopped }: How): Outcome {
+  const words = [
+    `${formatCount(counts.undone)} undone.`,
+    counts.undoConflict > 0 ? `${formatCount(counts.undoConflict)} skipped because of later changes.` : "",
+    counts.applied > 0 ? `${formatCount(counts.applied)} not undone.` : "",
+    counts.unknown > 0 ? `${formatCount(counts.unknown)} unknown.` : "",
+    stopped ? stoppedWords : "",
+    stoppedBy === null ? "" : sentence(stoppedBy),
+  ];
+  const text = words.filter((word) => word !== "").join(" ");
+  const isWhole = counts.applied + counts.undoConflict + counts.unknown === 0;
+  if (isWhole) return { state: "undone", text, audit: "ok" };
+  if (counts.unknown > 0) return { state: "undone-partial", text, audit: "unknown" };
+  return { state: "undone-partial", text, audit: counts.undone > 0 ? "ok" : "failed" };
+}

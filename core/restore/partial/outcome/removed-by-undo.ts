@@ -1,0 +1,19 @@
+import { parseFacts, parseSelections } from "../rows.ts";
+import type { PartialRestoreRecord } from "../store.ts";
+
+/**
+ * The maximum number of keys, ACL records and config entries that an undo removed: those that the partial restore had
+ * created.
+ */
+export function removedByUndo(row: Pick<PartialRestoreRecord, "countsJson" | "selectionJson">) {
+  const { counts, created } = parseFacts(row);
+  const made = Math.min(counts.create, counts.undone);
+  // Plans of older versions have one record per selection.
+  const selected = (...kinds: string[]) =>
+    parseSelections(row).filter((one) => "kind" in one && kinds.includes(one.kind)).length;
+  return {
+    keys: made,
+    acl: Math.min(made, created?.acl ?? selected("acl-policy", "acl-role")),
+    config: Math.min(made, created?.config ?? selected("config-entry", "intention")),
+  };
+}

@@ -1,0 +1,85 @@
+import type { z } from "zod";
+import { pageKeyBytesFull, toShortName } from "#core/engine/archive/contents-index/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import {
+  isAclKind,
+  type PartialRestoreItem,
+  type PartialRestoreItemsPage,
+  partialRestoreActions,
+  type partialRestoreItemsInput,
+  partialRestoreResults,
+} from "../contract.ts";
+import type { PartialRestoreFiles } from "./files.ts";
+import { type PlanItem, parsePlanItem } from "./plan-item.ts";
+import { type ItemResult, loadResults } from "./results.ts";
+
+/** Reads one page of a plan from its file. The cursor is the position of the next line. */
+export async function readItems(
+  files: PartialRestoreFiles,
+  input: z.output<typeof partialRestoreItemsInput>,
+): Promise<PartialRestoreItemsPage> {
+  const from = toOffset(input.cursor, await files.bytesOf(input.id, "items"));
+  const show = toShown(input.show);
+  const results = await loadResults(files, input.id);
+  const rows: PartialRestoreItem[] = [];
+  let nameBytes = 0;
+  for await (const { text, at } of files.lines(input.id, "items", from)) {
+    const item = parsePlanItem(text);
+    const result = results.of.get(item.n);
+    if (show !== null && !show.has(item.action) && !(result !== undefined && show.has(result.result)))
+      continue;
+    if (rows.length === input.limit || nameBytes >= pageKeyBytesFull) return { rows, nextCursor: String(at) };
+    rows.push(toRow(item, result));
+    nameBytes += item.id.length;
+  }
+  return { rows, nextCursor: null };
+}
+
+/** The labels of the ACL records that a plan creates, by their identity in the snapshot. */
+export async function readCreatedAcls(files: PartialRestoreFiles, id: string): Promise<Map<string, string>> {
+  const labels = new Map<string, string>();
+  for await (const { text } of files.lines(id, "items")) {
+    const item = parsePlanItem(text);
+    if (item.action === "create" && isAclKind(item.kind)) labels.set(item.id, item.label);
+  }
+  return labels;
+}
+
+function toRow(item: PlanItem, result: ItemResult | undefined): PartialRestoreItem {
+  const { kind, id, label, action, liveBytes, snapshotBytes, closed, parts } = item;
+  const name = kind === "kv" ? toShortName(id) : null;
+  return {
+    key: `${kind}:${name?.keyId ?? id}`,
+    kind,
+    label: name?.text ?? label,
+    name,
+    action,
+    liveBytes,
+    snapshotBytes,
+    closed,
+    parts,
+    detail: item.detail ?? "",
+    result: result?.result ?? null,
+    resultText: result?.text ?? "",
+  };
+}
+
+function toOffset(cursor: string | undefined, fileBytes: number): number {
+  const from = Number(cursor ?? 0);
+  if (Number.isSafeInteger(from) && from >= 0 && from <= fileBytes) return from;
+  throw new AppError({ code: "invalid_input", field: "cursor", userMessage: "Invalid page." });
+}
+
+const shown: readonly string[] = [...partialRestoreActions, ...partialRestoreResults];
+
+function toShown(show: string | undefined): ReadonlySet<string> | null {
+  const words = (show ?? "").split(",").flatMap((word) => (word.trim() === "" ? [] : [word.trim()]));
+  const wrong = words.find((word) => !shown.includes(word));
+  if (wrong !== undefined)
+    throw new AppError({
+      code: "invalid_input",
+      field: "show",
+      userMessage: `Unknown filter ${wrong}.`,
+    });
+  return words.length === 0 ? null : new Set(words);
+}

@@ -1,0 +1,51 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { PartialRestoreCounts } from "../contract.ts";
+import { valuesKeptUntilMs } from "../rows.ts";
+import type { PartialRestoreStore } from "../store.ts";
+import { countResults } from "../writing/run.ts";
+import type { PartialRestoreFiles } from "./files.ts";
+import { loadResults, type ResultName } from "./results.ts";
+
+const sweepEveryMs = 3_600_000;
+
+/** Deletes expired values. Files without a row stay. */
+export function createPlanCleanup(deps: {
+  store: PartialRestoreStore;
+  files: PartialRestoreFiles;
+  clock: Clock;
+  log: Logger;
+}) {
+  const { store, files, clock, log } = deps;
+
+  async function sweep(): Promise<void> {
+    const rows = await store.findAll(await files.withValues());
+    const old = rows.filter(
+      (row) => valuesKeptUntilMs(row) <= clock.nowMs() && row.state !== "applying" && row.state !== "undoing",
+    );
+    for (const { id } of old) await files.removeValues(id);
+    if (old.length > 0) log.info({ recoveries: old.length }, "saved values of old partial restores deleted");
+  }
+
+  const rounds = createRounds(sweep, {
+    name: "plan cleanup",
+    firstAfterMs: 0,
+    everyMs: sweepEveryMs,
+    log,
+    failure: "cleanup of partial restores failed",
+  });
+
+  return {
+    /** Counts the results on disk. A sent request without a result is unknown. */
+    async count(id: string, planned: PartialRestoreCounts): Promise<PartialRestoreCounts> {
+      const { of, open } = await loadResults(files, id);
+      const results = new Map<number, { result: ResultName }>(of);
+      for (const n of open) results.set(n, { result: "unknown" });
+      return countResults(planned, results.values());
+    },
+    start: rounds.start,
+    stop: rounds.stop,
+  };
+}
+export type PlanCleanup = ReturnType<typeof createPlanCleanup>;

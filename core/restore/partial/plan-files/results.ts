@@ -1,0 +1,81 @@
+import { z } from "zod";
+import { parseIfJson, storedJson } from "#core/kernel/stored-json.ts";
+import { partialRestoreResults } from "../contract.ts";
+import type { PartialRestoreFiles } from "./files.ts";
+
+export type ResultName = (typeof partialRestoreResults)[number];
+const itemResult = z.object({
+  result: z.enum(partialRestoreResults),
+  /** The ModifyIndex of our write. 0: unknown, so it can't be undone. */
+  index: z.number(),
+  text: z.string(),
+  /** The current ID of a record. */
+  ref: z.string().exactOptional(),
+});
+export type ItemResult = z.infer<typeof itemResult>;
+export const storedResult = storedJson(
+  "the results of a partial restore",
+  z.union([itemResult.extend({ n: z.number() }), z.object({ sent: z.array(z.number()), undo: z.boolean() })]),
+);
+export type Results = {
+  of: Map<number, ItemResult>;
+  /** Sent requests without a result at the end of the file: at most one transaction or one record. */
+  open: number[];
+  openIsUndo: boolean;
+};
+
+/** Returns null for an empty line, and for an incomplete one after a crash. */
+const parseLine = (text: string) =>
+  parseIfJson(text) === undefined ? null : storedResult.readOr(text, null);
+
+export async function loadResults(files: PartialRestoreFiles, id: string): Promise<Results> {
+  const results: Results = { of: new Map(), open: [], openIsUndo: false };
+  let open = new Set<number>();
+  for await (const { text } of files.lines(id, "results")) {
+    const line = parseLine(text);
+    if (line === null) continue;
+    if ("sent" in line) {
+      open = new Set(line.sent);
+      results.openIsUndo = line.undo;
+    } else {
+      const { n, ...result } = line;
+      results.of.set(n, result);
+      open.delete(n);
+    }
+  }
+  results.open = [...open];
+  return results;
+}
+
+/** Consul's reason for the first rejected item, or null. */
+export function firstRefusalIn({ of }: Results): string | null {
+  const refused = [...of].filter(([, { result }]) => result === "refused").sort(([a], [b]) => a - b);
+  return refused[0]?.[1].text ?? null;
+}
+
+export type Journal = Awaited<ReturnType<typeof openJournal>>;
+
+/** Each result is saved to disk before the next request is sent to Consul. */
+export async function openJournal(files: PartialRestoreFiles, id: string, isUndo: boolean) {
+  const results = await loadResults(files, id);
+  const file = await files.append(id, "results");
+  // The last line may be incomplete after a crash.
+  if ((await files.bytesOf(id, "results")) > 0) file.add(Buffer.from("\n"));
+  return {
+    results,
+    /** Call it before sending. An empty list means that the previous request was never sent. */
+    async sent(ns: readonly number[]): Promise<void> {
+      file.addLine({ sent: ns, undo: isUndo });
+      await file.sync();
+    },
+    async result(found: readonly (ItemResult & { n: number })[]): Promise<void> {
+      for (const one of found) {
+        file.addLine(one);
+        const { n, ...result } = one;
+        results.of.set(n, result);
+      }
+      await file.sync();
+    },
+    close: () => file.close(),
+  };
+}

@@ -1,0 +1,26 @@
+// A plan from a list of differences is bound to what that list showed. If a colleague repairs a key while the user reads
+// the list, the plan must not take the repair for the damage.
+import type { NewItem } from "../plan-files/plan-item.ts";
+import { type Choice, recordKey } from "../selection/selection.ts";
+import { listed } from "./plan-notes.ts";
+
+/** `index`: its ModifyIndex in the datacenter now, or 0 if it is missing. */
+type Write = Pick<NewItem, "kind" | "id" | "label" | "index">;
+export type ListCheck = ReturnType<typeof createListCheck>;
+
+export function createListCheck({ listedIndexes }: Pick<Choice, "listedIndexes">) {
+  const skippedLabels: string[] = [];
+  return {
+    /** Whether the plan has to skip this write, because the key or record has changed since the list was made. */
+    skips({ kind, id, label, index }: Write): boolean {
+      const hasChanged = (listedIndexes.get(recordKey(kind, id)) ?? index) !== index;
+      if (hasChanged) skippedLabels.push(label);
+      return hasChanged;
+    },
+    skippedLabels,
+    notes: (): string[] =>
+      skippedLabels.length === 0
+        ? []
+        : [`The plan skips what has changed since the comparison: ${listed(skippedLabels)}.`],
+  };
+}

@@ -1,0 +1,29 @@
+import { consulSays, type Right, readRights } from "#core/engine/consul/index.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { Reading } from "../keys/read-keys.ts";
+
+function toRule({ Resource, Segment, Access }: Right): string {
+  if (Segment === undefined) return `${Resource} = "${Access}"`;
+  const [block, field] = Resource === "intention" ? ["service", "intentions"] : [Resource, "policy"];
+  return `${block} ${JSON.stringify(Segment)} { ${field} = "${Access}" }`;
+}
+
+/** Adds the rules to a denial that doesn't name them. */
+export function withRules(text: string, lacking: readonly Right[]): string {
+  if (!consulSays("deniedWithoutRule", text) || lacking.length === 0) return text;
+  return `${sentence(text.trim())} The ACL token needs ${[...new Set(lacking.map(toRule))].join(" and ")}.`;
+}
+
+/** Asks Consul which of these permissions the token lacks, and adds their rules to a denial. */
+export async function withMissingRules(
+  reading: Reading,
+  text: string,
+  needed: readonly Right[],
+): Promise<string> {
+  if (!consulSays("deniedWithoutRule", text)) return text;
+  const allowed = await readRights(reading.client, reading, needed).catch(() => null);
+  return withRules(
+    text,
+    needed.filter((_, at) => allowed?.[at] === false),
+  );
+}

@@ -1,0 +1,56 @@
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { Selection } from "../contract.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import type { PartialRestoreFiles, ValueSink } from "../plan-files/files.ts";
+import { parsePlanItem } from "../plan-files/plan-item.ts";
+import type { Facts } from "../rows.ts";
+import { type Choice, nameOfKey, toChoice } from "../selection/selection.ts";
+import { isLockIn } from "./plan.ts";
+import { readWanted } from "./plan-archive.ts";
+import { readLive } from "./plan-live.ts";
+import { locksNote } from "./plan-notes.ts";
+
+type Deps = {
+  files: PartialRestoreFiles;
+  id: string;
+  reading: Reading;
+  archive: () => Promise<StoredArchive>;
+};
+
+/** These notes say that the values of locks are restored. */
+const olderLockNote = /^[\d,]+ keys? [a-z ]*\blocked\b/;
+const linksNote =
+  "An older version created this plan, so it doesn't link policies and roles to their tokens. To do that, restore the same records again.";
+
+/**
+ * Takes the locks out of a plan of an older version, before it is applied. Check-and-set doesn't protect a lock that was
+ * already held at the time of the plan, and only the archive knows those of the snapshot.
+ * @throws AppError if the archive or the keys can't be read.
+ */
+export async function updateOlderPlan(deps: Deps, selections: readonly Selection[], facts: Facts) {
+  const { files, id } = deps;
+  const choice = toChoice(selections);
+  const isLeftOut = choice.prefixes.length === 0 ? () => false : await readLocks(deps, choice);
+  const counts = { ...facts.counts };
+  const [kept, locks]: [string[], string[]] = [[], []];
+  for await (const { text } of files.lines(id, "items")) {
+    const { kind, id: keyId, label, action } = parsePlanItem(text);
+    if (kind === "kv" && isLeftOut(nameOfKey(Buffer.from(keyId, "base64url")))) {
+      counts[action] -= 1;
+      locks.push(label);
+    } else kept.push(text);
+  }
+  if (locks.length > 0) await files.replaceItems(id, kept);
+  const notes =
+    locks.length === 0
+      ? facts.notes
+      : [locksNote(locks), ...facts.notes.filter((note) => !olderLockNote.test(note))];
+  return { ...facts, counts, notes: choice.hasAcls ? [linksNote, ...notes] : notes };
+}
+
+async function readLocks({ archive, reading }: Deps, choice: Choice): Promise<(name: string) => boolean> {
+  const nowhere: ValueSink = { add: () => [0, 0], isFull: () => false, flush: async () => undefined };
+  const wanted = await readWanted(await archive(), choice, nowhere, reading.signal);
+  const live = await readLive(reading, choice, wanted, nowhere);
+  return (name) => isLockIn(name, wanted, live) && !choice.isNamed(name);
+}

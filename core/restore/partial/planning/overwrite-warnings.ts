@@ -1,0 +1,109 @@
+// The warnings about what is lost when a plan overwrites an existing record, or adds one whose surroundings have changed.
+import { groupBy } from "#core/kernel/group-by.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import { isAclKind, type PlanWarning, warnedNamesMax } from "../contract.ts";
+import { deletedItemNames } from "../records/entry-items.ts";
+import { intentionsIn, isDeny } from "../records/wildcards.ts";
+import type { PlannedRecords } from "./plan-records.ts";
+import type { Change } from "./surroundings.ts";
+
+type Planned = { records: PlannedRecords };
+export type Words = Omit<PlanWarning, "name"> | null;
+
+export function changedAcls({ records }: Planned): Words {
+  const changed = records.restored.filter(({ kind, live }) => isAclKind(kind) && live !== null);
+  if (changed.length === 0) return null;
+  const names = changed.map(({ label, parts }) => `${label} (${parts.join(", ")})`);
+  return {
+    title: `${countOf(changed.length, "ACL record is", "ACL records are")} reset to the snapshot`,
+    detail: `${someOf(names, warnedNamesMax)}. Permissions that were revoked since then come back, and newer ones are removed.`,
+    todo: "Ask who has changed them, or create a plan without them.",
+    accept: "None of these records was changed on purpose",
+  };
+}
+
+export function droppedFields({ records }: Planned): Words {
+  const [unwritten, changed] = [unwrittenFields(records), changedSettings(records)];
+  if (unwritten === null || changed === null) return unwritten ?? changed;
+  return {
+    title: unwritten.title,
+    detail: `${unwritten.detail} ${changed.title}: ${changed.detail}`,
+    todo: `${unwritten.todo} ${changed.todo}`,
+    accept: "These fields may be lost, and the current settings apply",
+  };
+}
+
+function changedSettings(records: PlannedRecords): Words {
+  const names = [...changesByItem(records, "setting")].map(([item, fields]) => `${item} (${fields})`);
+  if (names.length === 0) return null;
+  return {
+    title: `${countOf(names.length, "intention or service comes", "intentions or services come")} back with other settings`,
+    detail: `${someOf(names, warnedNamesMax)}. These fields of the config entry have changed since the snapshot, and stay as they are now.`,
+    todo: "Ask who has changed them. To restore them, too, select the whole config entry in the snapshot.",
+    accept: "The current settings may apply to them",
+  };
+}
+
+function unwrittenFields({ dropped }: PlannedRecords): Words {
+  if (dropped.length === 0) return null;
+  const more = dropped.length - warnedNamesMax;
+  return {
+    title: "The plan drops stored fields",
+    detail: [...dropped.slice(0, warnedNamesMax), ...(more > 0 ? [`The plan drops ${more} more.`] : [])].join(
+      " ",
+    ),
+    todo: "If programs need them, write these records manually, or restore the whole snapshot. An undo doesn't restore them.",
+    accept: "These fields may be lost",
+  };
+}
+
+export function deletedEntryItems({ records }: Planned): Words {
+  const names = records.restored.flatMap(({ wanted, live }) =>
+    deletedItemNames(wanted.body, live?.body ?? {}),
+  );
+  if (names.length === 0) return null;
+  return {
+    title: `${countOf(names.length, "newer intention or service is", "newer intentions or services are")} deleted`,
+    detail: `${someOf(names, warnedNamesMax)}. A selected config entry is restored as a whole.`,
+    todo: "Add them again afterwards, or create a plan without their config entry.",
+    accept: "These intentions and services may be deleted",
+  };
+}
+
+export function liftedDenies({ records }: Planned): Words {
+  const overwritten = records.restored.flatMap(({ wanted, live }) => {
+    const denied = new Set(
+      intentionsIn(live?.body ?? {})
+        .filter(isDeny)
+        .map(({ name }) => name),
+    );
+    return intentionsIn(wanted.body).flatMap((intention) =>
+      !isDeny(intention) && denied.has(intention.name) ? intention.name : [],
+    );
+  });
+  const overriding = changesByItem(records, "deny");
+  const names = [
+    ...overwritten.filter((name) => !overriding.has(name)),
+    ...[...overriding].map(([item, denies]) => `${item} (despite ${denies})`),
+  ];
+  if (names.length === 0) return null;
+  return {
+    title: `${countOf(names.length, "denied connection is", "denied connections are")} allowed again`,
+    detail: `${someOf(names, warnedNamesMax)}. Someone has denied this since the snapshot.`,
+    todo: "Ask who has changed these intentions, or create a plan without them.",
+    accept: "None of these connections was denied on purpose",
+  };
+}
+
+/** The names of what has changed around each item. */
+function changesByItem({ restored }: PlannedRecords, type: Change["type"]): Map<string, string> {
+  const changes = restored
+    .flatMap(({ wanted }) => wanted.surroundings?.changes ?? [])
+    .filter((change) => change.type === type);
+  return new Map(
+    [...groupBy(changes, ({ item }) => item)].map(([item, its]) => [
+      item,
+      someOf(its.map(({ name }) => name)),
+    ]),
+  );
+}

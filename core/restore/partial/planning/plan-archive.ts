@@ -1,0 +1,176 @@
+import { createHash } from "node:crypto";
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import {
+  createArchiveVerifier,
+  createVaultFinder,
+  type KvRecord,
+  type OtherRecord,
+  toPlainFields,
+} from "#core/engine/archive/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import {
+  isAclKind,
+  plannedBytesMax,
+  plannedKeysMax,
+  type RestorableKind,
+  restorableKinds,
+} from "../contract.ts";
+import { isLock } from "../keys/locks.ts";
+import type { ValueSink } from "../plan-files/files.ts";
+import type { StoredValue } from "../plan-files/plan-item.ts";
+import { entryIn } from "../records/config-entry.ts";
+import type { PlainFields } from "../records/kind.ts";
+import { hasWildcard, type Intention, intentionsIn } from "../records/wildcards.ts";
+import { type Choice, listedName, nameOfKey } from "../selection/selection.ts";
+
+export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
+/** `isEntryItem`: it is one source or service of a config entry. */
+export type WantedRecord = {
+  kind: RestorableKind;
+  identity: string;
+  fields: PlainFields;
+  isEntryItem?: true;
+};
+export type Wanted = {
+  keys: Map<string, WantedKey>;
+  /** All keys that a partial restore could write, selected or not. 0 if no key was selected. */
+  allKeys: number;
+  /** The selected prefixes and single keys of which the snapshot has nothing, and how many keys of the losses it lacks. */
+  absent: { prefixes: Set<string>; keys: Set<string>; lostKeys: number };
+  records: WantedRecord[];
+  /** All ACL records, selected or not. Empty if none was selected. */
+  acls: WantedRecord[];
+  /** All intentions with a wildcard, selected or not. */
+  wildcards: Intention[];
+  /** The paths under which Vault stores its data. Empty if no key was selected. */
+  vaults: string[];
+  /** Keys of Enterprise's namespaces and partitions, which are left out. */
+  elsewhere: ReadonlySet<string>;
+  /**
+   * Keys that also exist in the default namespace. They are left out there, too, because it is unknown which one was
+   * meant.
+   */
+  ambiguous: ReadonlySet<string>;
+};
+
+export const digestOf = (value: Uint8Array): string => createHash("sha256").update(value).digest("base64");
+
+/**
+ * Reads the selected data from an archive and verifies it in the same pass. Values go into the plan's file, so memory
+ * only holds a few words per key.
+ * @throws AppError `archive_invalid`, `too_large`.
+ */
+export async function readWanted(
+  archive: StoredArchive,
+  choice: Choice,
+  plan: ValueSink,
+  signal: AbortSignal,
+): Promise<Wanted> {
+  const [elsewhere, ambiguous] = [new Set<string>(), new Set<string>()];
+  const absent = {
+    prefixes: new Set(choice.prefixes),
+    keys: new Set(choice.keys),
+    lostKeys: choice.keysToFind.reduce((sum, { count }) => sum + count, 0),
+  };
+  const wanted: Wanted = {
+    keys: new Map(),
+    allKeys: 0,
+    absent,
+    records: [],
+    acls: [],
+    wildcards: [],
+    vaults: [],
+    elsewhere,
+    ambiguous,
+  };
+  const vaults = createVaultFinder();
+  let plannedBytes = 0;
+  const kv = (record: KvRecord): void => {
+    const name = nameOfKey(record.key);
+    const isHere = !isEnterpriseOnly(record);
+    if (isHere) wanted.allKeys += 1;
+    vaults.take(record.key);
+    absent.keys.delete(listedName(name));
+    for (const prefix of absent.prefixes) if (name.startsWith(prefix)) absent.prefixes.delete(prefix);
+    for (const { has } of choice.keysToFind) if (isHere && has(record.key)) absent.lostKeys -= 1;
+    if (!choice.wantsKey(name)) return;
+    if (isHere ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
+    if (!isHere) {
+      if (elsewhere.size >= plannedKeysMax) throw tooMuch();
+      elsewhere.add(name);
+    }
+    if (!isHere || ambiguous.has(name)) return;
+    plannedBytes += record.valueBytes;
+    if (wanted.keys.size >= plannedKeysMax || plannedBytes > plannedBytesMax) throw tooMuch();
+    // The record's bytes are only there during this call.
+    const bytes = Buffer.from(record.value ?? new Uint8Array());
+    const value = { at: plan.add(bytes), flags: String(record.flags) };
+    wanted.keys.set(name, {
+      value,
+      bytes: bytes.length,
+      digest: digestOf(bytes),
+      isLock: isLock({ session: record.session, flags: value.flags }),
+    });
+  };
+  const other = (record: OtherRecord): void => {
+    const isWanted = choice.wantsRecord(record);
+    const isAcl = choice.hasAcls && isAclKind(record.kind);
+    const hasIntentions = record.kind === "intention" || record.identity.startsWith("service-intentions/");
+    const found = isWanted || isAcl || hasIntentions ? toWantedRecord(record) : null;
+    if (found === null) return;
+    if (isWanted) wanted.records.push(found);
+    if (isAcl) wanted.acls.push(found);
+    if (hasIntentions) {
+      const body = found.kind === "intention" ? found.fields : entryIn(found.fields);
+      wanted.wildcards.push(...intentionsIn(body).filter(hasWildcard));
+    }
+  };
+  await pass(archive, choice.hasKeys ? { kv, other } : { other }, plan, signal);
+  return { ...wanted, vaults: vaults.result() };
+}
+
+/** Returns null for the kinds that can't be restored. */
+export function toWantedRecord({
+  kind,
+  identity,
+  fields,
+}: Pick<OtherRecord, "kind" | "identity" | "fields">): WantedRecord | null {
+  const known = restorableKinds.find((one) => one === kind);
+  return known === undefined ? null : { kind: known, identity, fields: toPlainFields(fields) };
+}
+
+type Visitor = { kv?: (record: KvRecord) => void; other: (record: OtherRecord) => void };
+
+async function pass(
+  archive: StoredArchive,
+  visitor: Visitor,
+  plan: ValueSink,
+  signal: AbortSignal,
+): Promise<void> {
+  const verifier = createArchiveVerifier({ visitor, values: visitor.kv !== undefined });
+  try {
+    for await (const chunk of await archive.store.open(archive.id)) {
+      signal.throwIfAborted();
+      await verifier.write(chunk);
+      if (plan.isFull()) await plan.flush();
+      if (verifier.isBroken()) break;
+    }
+    const report = await verifier.end();
+    if (report.ok && report.digests.stateSha256 === archive.stateSha256) return;
+    const text = report.findings[0]?.text ?? "Its contents are different.";
+    const userMessage = `The stored archive has changed since it was verified: ${text}`;
+    throw new AppError({ code: "archive_invalid", userMessage });
+  } finally {
+    verifier.abort();
+  }
+}
+
+function isEnterpriseOnly({ namespace, partition }: KvRecord): boolean {
+  return [namespace, partition].some((ns) => ns !== "" && ns !== "default");
+}
+
+export function tooMuch(): AppError {
+  const keys = plannedKeysMax.toLocaleString("en-US");
+  const userMessage = `The selection exceeds ${keys} keys or 512 MB. Select less, or restore the whole snapshot.`;
+  return new AppError({ code: "too_large", userMessage });
+}

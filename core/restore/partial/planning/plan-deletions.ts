@@ -1,0 +1,125 @@
+import { toShortName } from "#core/engine/archive/contents-index/index.ts";
+import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { someOf } from "#core/kernel/words.ts";
+import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
+import { isPathKey, transactionValueBytesMax } from "../keys/keys.ts";
+import { isLock } from "../keys/locks.ts";
+import { isHidden, type KeyReading, type Reading, readKeys } from "../keys/read-keys.ts";
+import type { Appender } from "../plan-files/files.ts";
+import type { NewItem } from "../plan-files/plan-item.ts";
+import { endpointOf, standOf } from "../records/index.ts";
+import type { Deletions } from "../selection/selection.ts";
+import type { ListCheck } from "./as-listed.ts";
+import { findForwarding } from "./forwarding.ts";
+import { tooMuch } from "./plan-archive.ts";
+
+type Sources = { reading: Reading; listCheck: ListCheck };
+type KeptItem = { label: string; why: string };
+
+const deletion = { action: "delete", snapshotBytes: null, want: null } as const;
+const unreadable = "the token can't read it";
+
+/**
+ * Adds the deletions to a plan, each with the current value for an undo. What is already gone needs no item.
+ * @returns what has to stay, and why.
+ */
+export async function planDeletions(
+  sources: Sources,
+  { keys, configEntries }: Deletions,
+  plan: Appender,
+  add: (item: NewItem) => Promise<void>,
+) {
+  const kept: KeptItem[] = [];
+  let savedBytes = 0;
+  for (const items of [keyItems(sources, keys, plan), entryItems(sources, configEntries, plan)])
+    for await (const item of items) {
+      if ("why" in item) {
+        kept.push(item);
+        continue;
+      }
+      savedBytes += item.liveBytes ?? 0;
+      if (savedBytes > plannedBytesMax) throw tooMuch();
+      await add(item);
+      if (plan.isFull()) await plan.flush();
+    }
+  const labelsOf = (items: KeptItem[]) => items.map(({ label }) => label);
+  const notes = [...groupBy(kept, ({ why }) => why)].map(
+    ([why, items]) => `The plan doesn't delete an item if ${why}: ${someOf(labelsOf(items), 10)}.`,
+  );
+  return { labels: labelsOf(kept), notes };
+}
+
+/** Returns null if the key can be deleted. */
+export function whyKeyStays(key: Buffer, live: Exclude<KeyReading, "absent">): string | null {
+  if (live === "hidden") return unreadable;
+  if (live === "refused") return "Consul rejects its name";
+  if (isLock(live)) return "it is a lock";
+  return live.value.length > transactionValueBytesMax && !isPathKey(key) ? "an undo can't write it" : null;
+}
+
+async function* keyItems(
+  { reading, listCheck }: Sources,
+  keys: readonly Buffer[],
+  plan: Appender,
+): AsyncGenerator<NewItem | KeptItem> {
+  for (let from = 0; from < keys.length; from += transactionOpsMax) {
+    const batch = keys.slice(from, from + transactionOpsMax);
+    const answers = await readKeys(reading, batch);
+    for (const [at, key] of batch.entries()) {
+      const live = answers[at] ?? "hidden";
+      if (live === "absent") continue;
+      const id = key.toString("base64url");
+      const label = toShortName(id).text;
+      const why = whyKeyStays(key, live);
+      if (why !== null) yield { label, why };
+      else if (typeof live === "object" && !listCheck.skips({ kind: "kv", id, label, index: live.index }))
+        yield {
+          ...deletion,
+          kind: "kv",
+          id,
+          label,
+          parts: [],
+          closed: credentialRule(label),
+          index: live.index,
+          liveBytes: live.value.length,
+          before: { at: plan.add(live.value), flags: live.flags },
+        };
+    }
+  }
+}
+
+async function* entryItems(
+  { reading, listCheck }: Sources,
+  identities: readonly string[],
+  plan: Appender,
+): AsyncGenerator<NewItem | KeptItem> {
+  const endpoint = endpointOf("config-entry");
+  const forwarding = identities.length === 0 ? null : await findForwarding(reading);
+  for (const id of identities) {
+    const slash = id.indexOf("/");
+    const name = { Kind: id.slice(0, slash), Name: id.slice(slash + 1) };
+    const label = endpoint.label(name);
+    const live = await endpoint.find(reading, name, "").catch((error: unknown) => {
+      if (isHidden(error)) return "hidden" as const;
+      throw error;
+    });
+    if (live === null) continue;
+    if (forwarding !== null) yield { label, why: `Consul would delete it in ${forwarding.datacenter}` };
+    else if (live === "hidden") yield { label, why: unreadable };
+    else if (!listCheck.skips({ kind: endpoint.kind, id, label, index: live.index })) {
+      const record = { body: live.body, ref: live.ref };
+      yield {
+        ...deletion,
+        kind: endpoint.kind,
+        id,
+        label,
+        parts: [],
+        closed: null,
+        index: standOf(live),
+        liveBytes: Buffer.byteLength(JSON.stringify(record)),
+        before: { at: plan.addRecord({ ...record, atCreation: live.atCreation ?? {} }), flags: "0" },
+      };
+    }
+  }
+}

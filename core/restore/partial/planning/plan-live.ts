@@ -1,0 +1,119 @@
+import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
+import { isClearInLists, shorterPrefix, toListPath } from "../keys/keys.ts";
+import { type LiveKey, parseKey } from "../keys/kv-json.ts";
+import { isLock } from "../keys/locks.ts";
+import { isHidden, isPathRefused, type Reading, readKeys } from "../keys/read-keys.ts";
+import type { ValueSink } from "../plan-files/files.ts";
+import type { StoredValue } from "../plan-files/plan-item.ts";
+import { type Choice, keyOfName, nameOfKey } from "../selection/selection.ts";
+import { digestOf, tooMuch, type Wanted, type WantedKey } from "./plan-archive.ts";
+
+/** The current state of a wanted key in the datacenter. */
+export type LiveMatch = {
+  index: number;
+  bytes: number;
+  parts: string[];
+  isLock: boolean;
+  /** null if nothing differs. */
+  before: StoredValue | null;
+};
+export type LiveKeys = {
+  matches: Map<string, LiveMatch>;
+  /** Keys that the token can't read. They can't be planned. */
+  hidden: Set<string>;
+  /** Keys whose names this Consul refuses. */
+  refused: Set<string>;
+  /** Existing keys that were only selected in case they are missing. */
+  left: Set<string>;
+  /** Keys under the chosen prefixes that the snapshot hasn't. */
+  liveOnly: number;
+};
+
+const listing = {
+  itemBytesMax: 64 * 1024 * 1024,
+  // A leader with a million keys needs some time before its first byte.
+  firstByteTimeoutMs: 120_000,
+  idleTimeoutMs: 60_000,
+};
+
+/**
+ * Reads the current state of the selected keys: prefixes as lists, and then single keys that were missing there. Consul
+ * silently leaves out keys that the token can't read, and those don't count as new. If a value would change, its
+ * previous value goes into the plan's file.
+ */
+export async function readLive(
+  reading: Reading,
+  choice: Choice,
+  wanted: Wanted,
+  plan: ValueSink,
+): Promise<LiveKeys> {
+  const found: LiveKeys = {
+    matches: new Map(),
+    hidden: new Set(),
+    refused: new Set(),
+    left: new Set(),
+    liveOnly: 0,
+  };
+  let plannedBytes = 0;
+  const take = (name: string, want: WantedKey, live: LiveKey): void => {
+    if (!choice.mayChange(name)) {
+      found.left.add(name);
+      return;
+    }
+    const parts: string[] = [];
+    if (live.value.length !== want.bytes || digestOf(live.value) !== want.digest) parts.push("value");
+    if (live.flags !== want.value.flags) parts.push("flags");
+    plannedBytes += parts.length > 0 ? live.value.length : 0;
+    if (plannedBytes > plannedBytesMax) throw tooMuch();
+    const before = parts.length === 0 ? null : { at: plan.add(live.value), flags: live.flags };
+    found.matches.set(name, {
+      index: live.index,
+      bytes: live.value.length,
+      parts,
+      before,
+      isLock: isLock(live),
+    });
+  };
+
+  for (const prefix of choice.prefixes) {
+    for await (const { name, live } of list(reading, prefix)) {
+      const want = wanted.keys.get(name);
+      if (want !== undefined) take(name, want, live);
+      else if (choice.wantsKey(name)) found.liveOnly += 1;
+      if (plan.isFull()) await plan.flush();
+    }
+  }
+  const single = [...wanted.keys.keys()].filter((name) => !found.matches.has(name) && !found.left.has(name));
+  for (let from = 0; from < single.length; from += transactionOpsMax) {
+    const names = single.slice(from, from + transactionOpsMax);
+    const answers = await readKeys(reading, names.map(keyOfName));
+    for (const [at, name] of names.entries()) {
+      const live = answers[at] ?? "hidden";
+      const want = wanted.keys.get(name);
+      if (live === "hidden") found.hidden.add(name);
+      else if (live === "refused") found.refused.add(name);
+      else if (live !== "absent" && want !== undefined) take(name, want, live);
+    }
+    await plan.flush();
+  }
+  return found;
+}
+
+async function* list(reading: Reading, prefix: string) {
+  const { client, datacenter, token, signal } = reading;
+  for (let head = keyOfName(prefix); ; head = shorterPrefix(head)) {
+    const path = `${toListPath(head)}?recurse=&dc=${encodeURIComponent(datacenter)}&consistent=`;
+    try {
+      for await (const text of client.getItems(path, { token, signal, ...listing })) {
+        const { key, live } = parseKey(text);
+        const name = nameOfKey(Buffer.from(key));
+        if (isClearInLists(key) && name.startsWith(prefix)) yield { name, live };
+      }
+      return;
+    } catch (error) {
+      // With `acl.enable_key_list_policy`, a token can have the permission to read keys but not to list them.
+      if (isHidden(error)) return;
+      if (!isPathRefused(error) || head.length === 0) throw error;
+    }
+  }
+}

@@ -1,0 +1,116 @@
+import { isAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import type { Appender } from "../plan-files/files.ts";
+import type { NewItem, StoredRecord } from "../plan-files/plan-item.ts";
+import { itemChangeWords } from "../records/entry-items.ts";
+import { differingFields, endpointOf, fitted, type LiveRecord, standOf } from "../records/index.ts";
+import { type PlainFields, textIn, without } from "../records/kind.ts";
+import { unwrittenFields } from "../records/unknown-fields.ts";
+import { withMissingRules } from "./missing-rules.ts";
+import type { Wanted, WantedRecord } from "./plan-archive.ts";
+import { compareSurroundings } from "./surroundings.ts";
+
+/** A record as it should be and as it is. */
+export type Compared = Omit<WantedRecord, "fields"> & {
+  label: string;
+  wanted: StoredRecord;
+  live: LiveRecord | null;
+  /** The fields that differ. */
+  parts: string[];
+  /** Sentences about the stored fields that it loses. */
+  dropped: string[];
+};
+export type LeftOut = {
+  /** The rest of the sentence "… is not included". */
+  why: string;
+  /** The datacenter lacks nothing without it. */
+  isNeedless?: boolean;
+  /** It is a token that someone may have revoked, so its absence needs a decision, and no repair. */
+  mayBeRevoked?: boolean;
+};
+
+type Comparing = {
+  mayChange: boolean;
+  /** Whether that is known already. */
+  isMissing: boolean;
+  renameLinks: (body: PlainFields) => PlainFields;
+  wildcards: Wanted["wildcards"];
+};
+
+export const because = (reason: string, isNeedless = false): LeftOut => ({
+  why: `, because ${sentence(reason)}`,
+  isNeedless,
+});
+export const isWritten = ({ live, parts }: Compared): boolean => live === null || parts.length > 0;
+
+/**
+ * Compares a record of the snapshot with the current one. null: it exists, and was only wanted in case it is missing.
+ */
+export async function compareRecord(
+  reading: Reading,
+  selected: WantedRecord,
+  full: PlainFields,
+  how: Comparing,
+): Promise<Compared | LeftOut | null> {
+  const { fields, ...record } = selected;
+  const endpoint = endpointOf(record.kind, record.isEntryItem);
+  const ref = textIn(fields, "ID");
+  async function unreadable(error: unknown): Promise<LeftOut> {
+    if (!isAppError(error) || (error.code !== "consul_denied" && error.code !== "consul_error")) throw error;
+    return { why: `: ${await withMissingRules(reading, error.userMessage, endpoint.rights(full))}` };
+  }
+  let live = how.isMissing ? null : await endpoint.find(reading, full, ref).catch(unreadable);
+  if (live !== null && "why" in live) return live;
+  if (live !== null && !how.mayChange) return null;
+  live &&= { ...live, body: how.renameLinks(live.body) };
+  const label = endpoint.label(full);
+  const atCreation = (live === null && endpoint.atCreation?.(fields)) || {};
+  const unwritten = unwrittenFields(fields, full, live?.unknown ?? {});
+  const dropped = unwritten.map(
+    (name) => `${label} doesn't get its ${name} back, because Snapkeep doesn't know this field.`,
+  );
+  const same = { ...record, label, wanted: { body: full, ref, atCreation }, live, parts: [], dropped };
+  if (live !== null && differingFields(full, live.body).length === 0) return same;
+  const writable = await endpoint.writable?.(reading, { ...full, ...atCreation }, live);
+  const fit = await fitted(endpoint, reading, writable?.body ?? { ...full, ...atCreation });
+  if ("refusal" in fit) return because(fit.refusal);
+  const body = without(fit.body, new Set(Object.keys(atCreation)));
+  const parts = live === null ? [] : differingFields(body, live.body);
+  const surroundings = await compareSurroundings(reading, selected, body, how.wildcards).catch(unreadable);
+  if (surroundings !== null && "why" in surroundings) return surroundings;
+  return {
+    ...same,
+    wanted: { body, ref, atCreation, ...(surroundings !== null && { surroundings }) },
+    parts,
+    dropped: [...dropped, ...(writable?.dropped ?? [])],
+  };
+}
+
+const bytesOf = ({ body, ref }: StoredRecord): number => Buffer.byteLength(JSON.stringify({ body, ref }));
+
+function entryFacts({ kind, isEntryItem, wanted, live }: Compared): Pick<NewItem, "isEntryItem" | "detail"> {
+  if (isEntryItem) return { isEntryItem };
+  return kind === "config-entry" ? { detail: itemChangeWords(wanted.body, live?.body ?? {}) } : {};
+}
+
+/** Saves the values in the plan's file. */
+export function toRecordItem(compared: Compared, plan: Appender): NewItem {
+  const { kind, identity: id, label, wanted, live, parts } = compared;
+  const store = (record: StoredRecord) => ({ at: plan.addRecord(record), flags: "0" });
+  const common = {
+    kind,
+    id,
+    label,
+    parts,
+    closed: null,
+    snapshotBytes: bytesOf(wanted),
+    ...entryFacts(compared),
+  };
+  if (live === null)
+    return { ...common, action: "create", index: 0, liveBytes: null, want: store(wanted), before: null };
+  const before = { body: live.body, ref: live.ref };
+  const found = { ...common, index: standOf(live), liveBytes: bytesOf(before) };
+  if (parts.length === 0) return { ...found, action: "unchanged", want: null, before: null };
+  return { ...found, action: "update", want: store(wanted), before: store(before) };
+}

@@ -1,0 +1,234 @@
+import { entryItemKind, entryItemNames, ownerOf, recordName } from "#core/engine/archive/index.ts";
+import type { WriteTarget } from "#core/engine/consul/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import { lostPoliciesOf, needsOf } from "../acl/needs.ts";
+import { type AclPlanner, type AclSources, createAclPlanner } from "../acl/plan-acls.ts";
+import { isAclKind } from "../contract.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import type { Appender } from "../plan-files/files.ts";
+import type { NewItem } from "../plan-files/plan-item.ts";
+import { entryIn } from "../records/config-entry.ts";
+import { toEntryItem } from "../records/entry-item.ts";
+import { filterItems } from "../records/entry-items.ts";
+import { differingFields, endpointOf, orderOf } from "../records/index.ts";
+import type { PlainFields } from "../records/kind.ts";
+import { type Choice, recordKey } from "../selection/selection.ts";
+import type { ListCheck } from "./as-listed.ts";
+import { findForwarding, whyForwarded } from "./forwarding.ts";
+import type { Wanted, WantedRecord } from "./plan-archive.ts";
+import {
+  because,
+  type Compared,
+  compareRecord,
+  isWritten,
+  type LeftOut,
+  toRecordItem,
+} from "./plan-record.ts";
+import { withoutWarnedItems } from "./unattended.ts";
+
+export type RecordSources = AclSources;
+export type PlannedRecords = Awaited<ReturnType<typeof planRecords>>;
+type Planning = {
+  reading: Reading;
+  choice: Choice;
+  acls: AclPlanner;
+  forwarding: WriteTarget | null;
+  listCheck: ListCheck;
+};
+/** `why`: the rest of a sentence that starts with the label. */
+type Remark = { label: string; why: string };
+
+/** Compares the selected records other than keys with the current ones, and adds what they need to work. */
+export async function planRecords(
+  sources: RecordSources & Pick<Planning, "listCheck">,
+  choice: Choice,
+  wanted: Wanted,
+  plan: Appender,
+) {
+  const { reading, listCheck } = sources;
+  const acls = await createAclPlanner(sources, choice, wanted);
+  const forwarding = wanted.records.length === 0 ? null : await findForwarding(reading);
+  const { records, compared, remarks, leftOut, withheld, existing } = await compareAll(
+    { reading, choice, acls, forwarding, listCheck },
+    wanted,
+  );
+  const { links, losing, unlinked, notes } = await acls.links(records, compared, forwarding !== null);
+  const linked = new Set(links.map(({ kind, identity }) => recordKey(kind, identity)));
+  const own = compared.filter(({ kind, live }) => !linked.has(recordKey(kind, live?.ref ?? "")));
+  const items: NewItem[] = [];
+  for (const one of [...own, ...links]) {
+    items.push({ ...toRecordItem(one, plan), ...acls.describe(one) });
+    if (plan.isFull()) await plan.flush();
+  }
+  const inSnapshot = new Set(wanted.records.flatMap(keysOf));
+  const notInSnapshot = [...new Set([...choice.records, ...choice.lostRecords])].filter(
+    (key) => !inSnapshot.has(key),
+  );
+  const counted = [
+    [notInSnapshot.length, "you selected isn't in the snapshot", "you selected aren't in the snapshot"],
+    [existing, "isn't missing in the live data", "aren't missing in the live data"],
+  ] as const;
+  return {
+    items,
+    /** The records that are written as they are in the snapshot. */
+    restored: own.filter(isWritten),
+    dropped: own.flatMap(({ dropped }) => dropped),
+    acls,
+    losingLinks: losing,
+    notInSnapshot,
+    leftOut: [...leftOut, ...unlinked],
+    withheld,
+    notes: [
+      ...counted.flatMap(([count, one, many]) =>
+        count > 0 ? `${countOf(count, `record ${one}`, `records ${many}`)}.` : [],
+      ),
+      ...toSentences(remarks),
+      ...notes,
+    ],
+  };
+}
+
+async function compareAll(planning: Planning, wanted: Wanted) {
+  const { acls, choice, reading, listCheck } = planning;
+  const compared: Compared[] = [];
+  const remarks: Remark[] = [];
+  const leftOut: string[] = [];
+  const withheld: string[] = [];
+  function leaveOut(label: string, { why, isNeedless, mayBeRevoked }: LeftOut): void {
+    remarks.push({ label, why: ` is not included${why}` });
+    if (!isNeedless) (mayBeRevoked ? withheld : leftOut).push(label);
+  }
+  let existing = 0;
+  // Grows in the loop. The value names the record that needs it.
+  const queue = new Map<WantedRecord, string | null>(
+    inOrder(wanted.records).map((one) => [withWantedItems(one, choice), null]),
+  );
+  const lost = new Set<WantedRecord>();
+  for (const [record, neededBy] of queue) {
+    reading.signal.throwIfAborted();
+    const endpoint = endpointOf(record.kind, record.isEntryItem);
+    const body = endpoint.toBody(record.fields, acls.names);
+    const label = endpoint.label(body);
+    const found = await compare(planning, record, body, wanted.wildcards);
+    if (found === null) {
+      const items = lostItemsOf(record, choice);
+      for (const item of items) queue.set(item, null);
+      existing += neededBy === null && items.length === 0 ? 1 : 0;
+      // A needed record that exists isn't part of the plan, so it gets no links, unless a needed role has lost it.
+      if (neededBy !== null && !lost.has(record)) queue.delete(record);
+    } else if ("why" in found) {
+      leaveOut(label, found);
+    } else if (
+      isWritten(found) &&
+      listCheck.skips({ kind: record.kind, id: record.identity, label, index: found.live?.index ?? 0 })
+    ) {
+      // It gets no links either.
+      queue.delete(record);
+    } else {
+      const { rest, warned } = isUnattended(record, choice)
+        ? withoutWarnedItems(found)
+        : { rest: found, warned: [] };
+      for (const item of warned) leaveOut(item.label, item);
+      if (rest !== null) compared.push(rest);
+      if (neededBy !== null)
+        remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
+      for (const intended of isWritten(found) ? acls.intendedNeedsOf(record) : [])
+        remarks.push({
+          label,
+          why: ` is restored without ${intended}, whose deletion was marked as intended.`,
+        });
+      const needs = needsOf(record.kind, body, acls.snapshot);
+      const ofRoles = needs.flatMap((one) => lostPoliciesOf(one, acls.snapshot, acls.live));
+      for (const policy of ofRoles) lost.add(policy);
+      for (const needed of [...needs, ...ofRoles]) if (!queue.has(needed)) queue.set(needed, label);
+    }
+  }
+  return { records: [...queue.keys()], compared: inOrder(compared), remarks, leftOut, withheld, existing };
+}
+
+const isEntry = ({ kind, isEntryItem }: WantedRecord): boolean => kind === "config-entry" && !isEntryItem;
+
+/** A record and its items, as selections name them. */
+const keysOf = (record: WantedRecord): string[] => [
+  recordKey(record.kind, record.identity),
+  ...entryItemNames(record.fields).map((name) => recordKey(entryItemKind(record.fields), name)),
+];
+
+const isUnattended = ({ kind, identity, fields, isEntryItem }: WantedRecord, choice: Choice): boolean =>
+  isEntryItem
+    ? choice.isUnattended("config-entry", recordName("config-entry", fields))
+    : choice.isUnattended(kind, identity);
+
+/** A lost config entry comes back without the items that were deleted apart from it. */
+function withWantedItems(record: WantedRecord, choice: Choice): WantedRecord {
+  if (!isEntry(record)) return record;
+  const names = choice.wantedItemsOf(record);
+  const Entry = filterItems(entryIn(record.fields), (name) => names.has(name));
+  return { ...record, fields: { ...record.fields, Entry } };
+}
+
+const lostItemsOf = (record: WantedRecord, choice: Choice): WantedRecord[] =>
+  isEntry(record) ? [...choice.lostItemsOf(record)].map((name) => toEntryItem(record, name)) : [];
+
+async function compare(
+  { reading, choice, acls, forwarding }: Planning,
+  record: WantedRecord,
+  body: PlainFields,
+  wildcards: Wanted["wildcards"],
+): Promise<Compared | LeftOut | null> {
+  const { kind, identity } = record;
+  const mayChange = choice.mayChangeRecord(kind, identity);
+  const exists = acls.exists(record);
+  const owner = ownerOf(record);
+  if (!mayChange && (exists === true || owner === "consul")) return null;
+  if (forwarding !== null && !isLocal(record))
+    return because(whyForwarded(forwarding), await isInPlace(reading, record, body));
+  if (owner === "consul") return because("Consul creates it automatically", true);
+  if (owner === "elsewhere") return because("it is in an Enterprise namespace or partition");
+  if (owner === "issuer" && choice.isOnlyLost(kind, identity))
+    return {
+      ...because(
+        "it was issued to a workload, and may have been revoked. Restart the workload to get a new token",
+      ),
+      mayBeRevoked: true,
+    };
+  const leftOut = isAclKind(kind) ? acls.leftOut(record, body) : null;
+  return (
+    leftOut ??
+    compareRecord(reading, record, body, {
+      mayChange,
+      isMissing: exists === false,
+      renameLinks: acls.renameLinks,
+      wildcards,
+    })
+  );
+}
+
+/** A policy of the primary datacenter is also selected only to link local tokens to it. */
+async function isInPlace(
+  reading: Reading,
+  { kind, identity }: WantedRecord,
+  body: PlainFields,
+): Promise<boolean> {
+  const live = await endpointOf(kind)
+    .find(reading, body, identity)
+    .catch(() => null);
+  return live !== null && differingFields(body, live.body).length === 0;
+}
+
+const inOrder = <One extends Pick<WantedRecord, "kind" | "identity">>(all: readonly One[]): One[] =>
+  all.toSorted((a, b) => orderOf(a.kind, a.identity) - orderOf(b.kind, b.identity));
+
+/** The records that a secondary datacenter owns itself. */
+const isLocal = ({ kind, fields }: WantedRecord): boolean =>
+  ["prepared-query", "acl-auth-method", "acl-binding-rule"].includes(kind) || fields.Local === true;
+
+/** A sentence for each record, or one for many with the same reason. */
+function toSentences(remarks: readonly Remark[]): string[] {
+  return [...groupBy(remarks, ({ why }) => why)].flatMap(([why, all]) => {
+    const [first, ...others] = all.map(({ label }) => label);
+    if (others.length < 10) return all.map(({ label }) => `${label}${why}`);
+    return `${first}${why} The same applies to ${someOf(others, 10)}.`;
+  });
+}

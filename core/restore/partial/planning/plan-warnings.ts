@@ -1,0 +1,174 @@
+import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
+import { shortDescription, tokenLabel } from "#core/engine/archive/names.ts";
+import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
+import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
+import { type PlanWarning, warnedNamesMax } from "../contract.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import { linkIds } from "../records/acl.ts";
+import { getOne } from "../records/ask.ts";
+import { textIn } from "../records/kind.ts";
+import type { Choice } from "../selection/selection.ts";
+import {
+  changedAcls,
+  deletedEntryItems,
+  droppedFields,
+  liftedDenies,
+  type Words,
+} from "./overwrite-warnings.ts";
+import type { Wanted } from "./plan-archive.ts";
+import { listed } from "./plan-notes.ts";
+import type { PlannedRecords } from "./plan-records.ts";
+
+type NamedScope = { clusterId: string | null; clusterName: string; datacenter: string | null };
+/** Where the snapshot is from. */
+export type Origin = NamedScope & { consulVersion: string | null; target: NamedScope };
+type PlanFacts = {
+  reading: Reading;
+  origin: Origin;
+  choice: Choice;
+  wanted: Wanted;
+  keys: { written: readonly string[]; writtenLocks: readonly string[] };
+  records: PlannedRecords;
+};
+
+/** The checks of a full restore that concern what the plan writes, and those of ACL records. */
+const checks: readonly (readonly [PlanWarning["name"], (found: PlanFacts) => Words | Promise<Words>])[] = [
+  ["vault", vault],
+  ["sessions", locks],
+  ["same_cluster", otherCluster],
+  ["datacenter_name", otherName],
+  ["auth_methods", authMethods],
+  ["token", ownToken],
+  ["deleted_tokens", deletedTokens],
+  ["links", links],
+  ["changed_acls", changedAcls],
+  ["dropped_fields", droppedFields],
+  ["deleted_items", deletedEntryItems],
+  ["lifted_denies", liftedDenies],
+];
+
+export async function findWarnings(found: PlanFacts): Promise<PlanWarning[]> {
+  const warnings: PlanWarning[] = [];
+  for (const [name, check] of checks) {
+    const words = await check(found);
+    if (words !== null) warnings.push({ name, ...words });
+  }
+  return warnings;
+}
+
+async function vault({ reading: { client, datacenter, token }, wanted, keys }: PlanFacts): Promise<Words> {
+  const all: ReturnType<typeof vaultWarning>[] = [];
+  for (const path of wanted.vaults.filter((one) => keys.written.some((key) => key.startsWith(one))))
+    all.push(vaultWarning(path, await isVaultActive(client, datacenter, path, token)));
+  return all[0] === undefined ? null : { ...all[0], detail: all.map(({ detail }) => detail).join(" ") };
+}
+
+function locks({ keys: { writtenLocks } }: PlanFacts): Words {
+  if (writtenLocks.length === 0) return null;
+  return {
+    title: `${countOf(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
+    detail: `${listed(writtenLocks)}. Only the value is restored, not the session. A current holder may give up its role, and a key without a session never expires.`,
+    todo: "Stop the applications that use the lock first, or leave it out: they create it again.",
+    accept: "I want to write the old value into the lock",
+  };
+}
+
+function otherCluster({ origin: { target, ...from }, keys, records }: PlanFacts): Words {
+  const isSame =
+    from.datacenter === target.datacenter && (from.clusterId ?? target.clusterId) === target.clusterId;
+  if (isSame || keys.written.length + records.restored.length === 0) return null;
+  const source = `${from.datacenter ?? "an unknown datacenter"}${from.clusterId === null ? "" : ` in ${from.clusterName}`}`;
+  return {
+    title: "The snapshot is from another datacenter or cluster",
+    detail: `The snapshot is from ${source}, the target is ${target.datacenter} in ${target.clusterName}.`,
+    todo: "Continue only if you want to copy the data to this datacenter.",
+    accept: `I want to copy data from ${source}`,
+  };
+}
+
+function otherName({ origin: { datacenter: from }, reading: { datacenter: to }, records }: PlanFacts): Words {
+  const archived = createArchived();
+  for (const { kind, identity, wanted } of records.restored)
+    archived.take(kind, { identity, fields: wanted.body });
+  const words = otherNameWarning(archived.result().bound, { from, to });
+  if (words === null) return null;
+  return {
+    ...words,
+    todo: `Add ${to} to these records afterwards.`,
+    accept: `These permissions may be denied in ${to}`,
+  };
+}
+
+function authMethods({ origin, choice, records: { acls } }: PlanFacts): Words {
+  const { snapshot } = acls;
+  const isWanted = (method: string) =>
+    choice.wantsRecord({ kind: "acl-auth-method", identity: method, fields: {} });
+  const lacking = snapshot
+    .of("acl-binding-rule")
+    .map((rule) => ({ rule, method: textIn(rule.fields, "AuthMethod") }))
+    .filter(({ rule, method }) => isWanted(method) || choice.wantsRecord(rule))
+    .filter(({ method }) => snapshot.named("acl-auth-method", method) === undefined);
+  if (lacking.length === 0 || !keepsOneAuthMethod(parseConsulVersion(origin.consulVersion))) return null;
+  return {
+    title: "The snapshot lacks auth methods",
+    detail: `${someOf([...new Set(lacking.map(({ method }) => method))], 10)}. ${oneAuthMethodText}.`,
+    todo: "If they were deleted, create them manually first. Consul rejects their binding rules until then.",
+    accept: "These auth methods aren't restored",
+  };
+}
+
+async function ownToken({ reading, records: { restored, acls } }: PlanFacts): Promise<Words> {
+  const changed = restored.filter(
+    ({ kind, live }) => live !== null && acls.live?.get(kind, live.ref) !== undefined,
+  );
+  const self = changed.length === 0 ? null : await getOne(reading, "/v1/acl/token/self").catch(() => null);
+  if (self === null) return null;
+  const ofRoles = linkIds(self).flatMap((id) => linkIds(acls.live?.get("acl-role", id)?.fields ?? {}));
+  const own = new Set([textIn(self, "AccessorID"), ...linkIds(self), ...ofRoles]);
+  const labels = changed.filter(({ live }) => own.has(live?.ref ?? "")).map(({ label }) => label);
+  if (labels.length === 0) return null;
+  return {
+    title: "The plan changes the permissions of the token in use",
+    detail: `${someOf(labels)}. With the old permissions, the rest of the plan and later snapshots may be rejected.`,
+    todo: "Have a management token ready.",
+    accept: "The token in use may lose permissions",
+  };
+}
+
+function deletedTokens({ records }: PlanFacts): Words {
+  const tokens = records.restored
+    .filter(({ kind, live }) => kind === "acl-token" && live === null)
+    .map(({ identity, wanted }) => ({
+      accessorId: identity,
+      description: shortDescription(textIn(wanted.body, "Description")),
+    }))
+    .sort((a, b) => a.description.localeCompare(b.description, "en", { numeric: true }));
+  if (tokens.length === 0) return null;
+  const labels = tokens.map(({ accessorId, description }) => tokenLabel(accessorId, description));
+  return {
+    title: `${countOf(tokens.length, "deleted token becomes", "deleted tokens become")} valid again`,
+    detail: `${someOf(labels, 10)}. Everyone who has the old secret gets access. A token may have been deleted because it leaked.`,
+    todo: "Leave out each token that was revoked on purpose.",
+    accept: "None of these tokens was revoked on purpose",
+    tokens: tokens.slice(0, warnedNamesMax),
+  };
+}
+
+function links({ records: { acls, items, losingLinks } }: PlanFacts): Words {
+  if (acls.problem !== null && items.some(({ kind }) => kind === "acl-policy" || kind === "acl-role"))
+    return {
+      title: "Links aren't restored",
+      detail: `Could not find the tokens and roles that used these policies and roles: ${acls.problem}`,
+      todo: "Fix this and create a new plan. That also works after applying this one.",
+      accept: "Applications may stay without access",
+    };
+  if (losingLinks.length === 0) return null;
+  return {
+    title: `${countOf(losingLinks.length, "token or role also links", "tokens and roles also link")} to other deleted records`,
+    detail: `${someOf(losingLinks, 10)}. Consul erases these links when the token or role is written.`,
+    todo: "If those policies or roles are needed, too, select them in the same plan.",
+    accept: "The links to other deleted policies and roles may be erased",
+  };
+}

@@ -1,0 +1,182 @@
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
+import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
+import { isPathKey, isTransactionKey, transactionValueBytesMax } from "../keys/keys.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import { type Cause, toMissing } from "../outcome/missing.ts";
+import type { PartialRestoreFiles } from "../plan-files/files.ts";
+import type { NewItem } from "../plan-files/plan-item.ts";
+import type { Facts } from "../rows.ts";
+import { type Choice, keyOfName } from "../selection/selection.ts";
+import { createListCheck, type ListCheck } from "./as-listed.ts";
+import { readWanted, type Wanted } from "./plan-archive.ts";
+import { planDeletions } from "./plan-deletions.ts";
+import { type LiveKeys, readLive } from "./plan-live.ts";
+import { type PlanNotes, toNotes } from "./plan-notes.ts";
+import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
+import { findWarnings, type Origin } from "./plan-warnings.ts";
+
+type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created"> & {
+  counts: Record<NewItem["action"], number>;
+  warnings: PlanWarning[];
+};
+type KeyNotes = Omit<PlanNotes, "withoutCas" | "records">;
+type KeySources = { choice: Choice; wanted: Wanted; live: LiveKeys; listCheck: ListCheck };
+type PlanDeps = RecordSources & {
+  files: PartialRestoreFiles;
+  id: string;
+  archive: StoredArchive;
+  origin: Origin;
+  reading: Reading;
+};
+
+/**
+ * Compares the selection with the datacenter and saves the plan: items in the order of applying, and values in a
+ * separate file. Writes nothing to Consul.
+ * @throws AppError with the reason. There is no plan then.
+ */
+export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned> {
+  const { files, id, archive, reading } = deps;
+  const plan = await files.append(id, "plan");
+  const items = await files.append(id, "items").catch(async (error: unknown) => {
+    await plan.abandon();
+    throw error;
+  });
+  const counts = { create: 0, update: 0, delete: 0, unchanged: 0 };
+  const add = async (item: NewItem): Promise<void> => {
+    items.addLine({ n: countWrites(counts) + counts.unchanged, ...item });
+    counts[item.action] += 1;
+    if (items.isFull()) await items.flush();
+  };
+  try {
+    const wanted = await readWanted(archive, choice, plan, reading.signal);
+    const listCheck = createListCheck(choice);
+    const live = await readLive(reading, choice, wanted, plan);
+    const keys = await planKeys({ choice, wanted, live, listCheck }, add);
+    const kept = await planDeletions({ reading, listCheck }, choice.deletions, plan, add);
+    const records = await planRecords({ ...deps, listCheck }, choice, wanted, plan);
+    for (const item of records.items) await add(item);
+    const warnings = await findWarnings({ ...deps, choice, wanted, keys, records });
+    await plan.close();
+    await items.close();
+    const written = records.items.filter(({ want }) => want !== null);
+    const created = written
+      .filter(({ action, isEntryItem }) => action === "create" && !isEntryItem)
+      .map(({ kind }) => kind);
+    const withoutCas = written.filter(
+      ({ kind, isEntryItem }) => kind !== "config-entry" && !isEntryItem,
+    ).length;
+    return {
+      counts,
+      notes: [
+        ...choice.notes,
+        ...listCheck.notes(),
+        ...toNotes({ ...keys.notes, withoutCas, records: [...records.notes, ...kept.notes] }),
+      ],
+      missing: toMissing([
+        ["changedSinceList", listCheck.skippedLabels],
+        ...missingByCause(keys.notes, records, wanted),
+        ["leftOut", kept.labels],
+      ]),
+      warnings,
+      keys: { written: keys.written.length, all: wanted.allKeys },
+      created: {
+        acl: created.filter(isAclKind).length,
+        config: created.filter((kind) => kind === "config-entry" || kind === "intention").length,
+      },
+    };
+  } catch (error) {
+    await plan.abandon();
+    await items.abandon();
+    throw isAppError(reading.signal.reason) ? reading.signal.reason : error;
+  }
+}
+
+/** What was selected but isn't in the plan, except locks, and what exists and was only wanted in case it is missing. */
+function missingByCause(keys: KeyNotes, records: PlannedRecords, { elsewhere }: Wanted): [Cause, string[]][] {
+  const prefixes = keys.emptyPrefixes.map((prefix) => (prefix === "" ? "All keys" : prefix));
+  const lostKeys = keys.absentLostKeys > 0 ? [`${countOf(keys.absentLostKeys, "key")} of the loss`] : [];
+  return [
+    ["leftOut", [...records.leftOut, ...keys.refused]],
+    ["withheld", records.withheld],
+    ["hidden", [...keys.hidden]],
+    ["unsupported", [...keys.unreachable, ...[...elsewhere].map(labelOf)]],
+    ["notInSnapshot", [...records.notInSnapshot, ...keys.missing, ...prefixes, ...lostKeys]],
+  ];
+}
+
+/**
+ * Locks are only included if they were selected by their full name. Applying checks that again: taking a lock changes
+ * the key's index, so its check-and-set fails.
+ */
+async function planKeys(
+  { choice, wanted, live, listCheck }: KeySources,
+  add: (item: NewItem) => Promise<void>,
+) {
+  const written: string[] = [];
+  const writtenLocks: string[] = [];
+  const locks: string[] = [];
+  const refused: string[] = [];
+  const unreachable: string[] = [];
+  for (const name of [...wanted.keys.keys()].sort(byBytes)) {
+    if (live.hidden.has(name) || live.left.has(name)) continue;
+    const isLock = isLockIn(name, wanted, live);
+    const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
+    if (isLock && !choice.isNamed(name)) locks.push(labelOf(name));
+    else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOf(name));
+    else if (item.want === null || !listCheck.skips(item)) {
+      await add(item);
+      if (item.want !== null) written.push(item.label);
+      if (item.want !== null && isLock) writtenLocks.push(item.label);
+    }
+  }
+  const notes = {
+    locks,
+    liveOnly: live.liveOnly,
+    left: live.left.size,
+    elsewhere: wanted.elsewhere.size - wanted.ambiguous.size,
+    ambiguous: [...wanted.ambiguous].map(labelOf),
+    hidden: [...live.hidden].map(labelOf),
+    refused,
+    unreachable,
+    missing: [...wanted.absent.keys].map(labelOf),
+    absentLostKeys: wanted.absent.lostKeys,
+    emptyPrefixes: [...wanted.absent.prefixes].map(labelOf),
+  };
+  return { written, writtenLocks, notes };
+}
+
+export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean =>
+  wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
+
+const labelOf = (name: string): string => toKeyName(shortKey(keyOfName(name))).text;
+
+/** Null for a key that neither of Consul's ways can carry. */
+function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
+  const want = wanted.keys.get(name);
+  const key = keyOfName(name);
+  if (want === undefined) return null;
+  const fits = isTransactionKey(key) && want.bytes <= transactionValueBytesMax;
+  if (!fits && !isPathKey(key)) return null;
+  const match = live.matches.get(name);
+  const text = labelOf(name);
+  const common = {
+    kind: "kv" as const,
+    id: key.toString("base64url"),
+    label: text,
+    closed: credentialRule(text),
+  };
+  const snapshotBytes = want.bytes;
+  if (match === undefined) {
+    const none = { index: 0, liveBytes: null, parts: [], before: null };
+    return { ...common, action: "create", snapshotBytes, want: want.value, ...none };
+  }
+  const { index, bytes: liveBytes, parts, before } = match;
+  const action = before === null ? "unchanged" : "update";
+  return { ...common, action, index, liveBytes, snapshotBytes, parts, want: before && want.value, before };
+}
+
+const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

@@ -1,0 +1,82 @@
+// What an intention, or a service of a gateway, does also depends on what surrounds it: the other fields of its config
+// entry, and the wildcard intentions. If those have changed, it comes back with another effect than it had.
+import { entryItemNames } from "#core/engine/archive/index.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import type { StoredRecord, Surroundings } from "../plan-files/plan-item.ts";
+import { configEntry } from "../records/config-entry.ts";
+import { differingFields } from "../records/differences.ts";
+import { listIn, type PlainFields, without } from "../records/kind.ts";
+import {
+  type Intention,
+  intentionsIn,
+  isDeny,
+  newerDenies,
+  overrideOf,
+  readIntentionsTo,
+} from "../records/wildcards.ts";
+import type { WantedRecord } from "./plan-archive.ts";
+
+export type Change = Surroundings["changes"][number];
+
+/** The items, and the fields that have no effect on them. */
+const notSettings = new Set(["Sources", "Services", "Listeners", "Meta", "Namespace", "Partition"]);
+
+const differingSettings = (older: PlainFields, live: PlainFields): string[] =>
+  differingFields(without(older, notSettings), without(live, notSettings));
+
+/** @param entry of the snapshot, with only this item. A listener that is gone comes back with its settings. */
+async function changedSettings(reading: Reading, entry: PlainFields): Promise<Change[]> {
+  const live = (await configEntry.find(reading, entry, ""))?.body ?? entry;
+  const ofListeners = listIn(entry, "Listeners").flatMap((listener) => {
+    const now = listIn(live, "Listeners").find(({ Port }) => Port === listener.Port) ?? listener;
+    return differingSettings(listener, now).map((field) => `${field} of port ${listener.Port}`);
+  });
+  const [item = ""] = entryItemNames(entry);
+  return [...differingSettings(entry, live), ...ofListeners].map((name) => ({ item, type: "setting", name }));
+}
+
+async function findChanges(
+  reading: Reading,
+  body: PlainFields,
+  { entry, wildcards }: Omit<Surroundings, "changes">,
+): Promise<Change[]> {
+  const allowing = intentionsIn(body).filter((intention) => !isDeny(intention));
+  const live = allowing[0] === undefined ? [] : await readIntentionsTo(reading, allowing[0].destination);
+  const denies = allowing.flatMap((intention) =>
+    newerDenies(intention, live, wildcards).map(
+      ({ name }): Change => ({ item: intention.name, type: "deny", name }),
+    ),
+  );
+  return entry === null ? denies : [...denies, ...(await changedSettings(reading, entry))];
+}
+
+/**
+ * Compares the surroundings of a record that a plan writes with those in its snapshot.
+ * @param olderWildcards all wildcard intentions of the snapshot.
+ * @returns null for a record that has none.
+ */
+export async function compareSurroundings(
+  reading: Reading,
+  { fields, isEntryItem }: WantedRecord,
+  body: PlainFields,
+  olderWildcards: readonly Intention[],
+): Promise<Surroundings | null> {
+  const intentions = intentionsIn(body);
+  if (intentions.length === 0 && !isEntryItem) return null;
+  const older = {
+    entry: isEntryItem ? configEntry.toBody(fields, new Map()) : null,
+    wildcards: olderWildcards.filter((other) => intentions.some((own) => overrideOf(own, other) !== null)),
+  };
+  return { ...older, changes: await findChanges(reading, body, older) };
+}
+
+/** A plan can wait for a day. Whether its record now has a change around it that the plan hasn't warned about. */
+export async function hasNewSurroundings(
+  reading: Reading,
+  { body, surroundings }: StoredRecord,
+): Promise<boolean> {
+  if (surroundings === undefined) return false;
+  const keyOf = ({ item, type, name }: Change): string => `${item}\n${type}\n${name}`;
+  const warned = new Set(surroundings.changes.map(keyOf));
+  return (await findChanges(reading, body, surroundings)).some((change) => !warned.has(keyOf(change)));
+}

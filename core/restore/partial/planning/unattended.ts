@@ -1,0 +1,41 @@
+// Programs apply the selections of `GET /losses` without reading warnings. So their plan leaves out an intention or service
+// whose surroundings have changed, instead of warning about it.
+import { entryItemNames } from "#core/engine/archive/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { allOf } from "#core/kernel/words.ts";
+import { filterItems } from "../records/entry-items.ts";
+import { because, type Compared } from "./plan-record.ts";
+import type { Change } from "./surroundings.ts";
+
+const words: Record<Change["type"], (names: string) => string> = {
+  deny: (names) => `it would allow what ${names} has denied since the snapshot`,
+  setting: (names) => `its config entry has changed since the snapshot (${names})`,
+};
+
+function whyLeftOut(changes: readonly Change[]): string {
+  const reasons = [...groupBy(changes, ({ type }) => type)].map(([type, its]) =>
+    words[type](allOf(its.map(({ name }) => name))),
+  );
+  return because(
+    `${reasons.join(", and ")}. To restore it anyway, use the datacenter's page, or set onlyMissing to false`,
+  ).why;
+}
+
+/** @returns `rest`: what is written. For a whole config entry, that is the entry with its other intentions. */
+export function withoutWarnedItems(compared: Compared) {
+  const { kind, label, isEntryItem, wanted } = compared;
+  const { surroundings } = wanted;
+  if (surroundings === undefined || surroundings.changes.length === 0) return { rest: compared, warned: [] };
+  if (isEntryItem || kind === "intention")
+    return { rest: null, warned: [{ label, why: whyLeftOut(surroundings.changes) }] };
+  const byItem = groupBy(surroundings.changes, ({ item }) => item);
+  const body = filterItems(wanted.body, (name) => !byItem.has(name));
+  const rest: Compared = {
+    ...compared,
+    wanted: { ...wanted, body, surroundings: { ...surroundings, changes: [] } },
+  };
+  return {
+    rest: entryItemNames(body).length === 0 ? null : rest,
+    warned: [...byItem].map(([item, changes]) => ({ label: `Intention ${item}`, why: whyLeftOut(changes) })),
+  };
+}

@@ -1,0 +1,154 @@
+import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
+import { isCutInIndex } from "#core/engine/archive/contents-index/index.ts";
+import { entryItemNames, type OtherRecord } from "#core/engine/archive/index.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import type { PartialRestore, PlannedSelection, Selection } from "../contract.ts";
+
+type ExactRecords = {
+  /** The hashes of the keys' names. */
+  keys: Buffer;
+  /** An item has the identity of its config entry, and its own name last. */
+  records: readonly { kind: string; identity: string; names: readonly string[]; isItem?: true }[];
+  /** The types of which only the number is known. */
+  shortfalls: readonly { kind: string }[];
+};
+/** `missing` is null if the exact records aren't known. */
+export type StoredLossRecords = Datacenter & {
+  snapshotId: string | null;
+  /** The policies and roles that users have marked as intended in other losses of its cluster. */
+  intendedAcls: readonly { id: string; markedAt: Date | null }[];
+  hasEnded: boolean;
+  markedBy: string | null;
+  /** How many of its keys and records exist again. */
+  backCount: number;
+  missing: ExactRecords | null;
+};
+export type Entry = Pick<OtherRecord, "identity" | "fields">;
+export type FindLoss = (id: string) => Promise<StoredLossRecords | null>;
+
+/** Which of the selected records a plan may add for a loss. */
+export type LossRecords = {
+  hasKey: (key: Uint8Array) => boolean;
+  hasRecord: (kind: string, identity: string) => boolean;
+  /** Its sources and services among those of a snapshot's config entry. */
+  itemsOf: (entry: Entry) => string[];
+  /** Its records other than keys, if they are known. */
+  records: ExactRecords["records"];
+  /** How many keys the plan's snapshot should have of it. 0 for its own snapshot, which has all. */
+  keysToFind: number;
+  /** It counts issued tokens, but can't tell them from those that their issuer has revoked. */
+  hasIssuedTokens: boolean;
+  /** The IDs of the policies and roles that stay deleted, even if one of its records needs them. */
+  intendedAclIds: readonly string[];
+  /** What the plan says about it. */
+  notes: string[];
+};
+
+const withOneAnswer = (answer: boolean, ...notes: string[]): LossRecords => ({
+  hasKey: () => answer,
+  hasRecord: () => answer,
+  itemsOf: ({ fields }) => (answer ? entryItemNames(fields) : []),
+  records: [],
+  keysToFind: 0,
+  hasIssuedTokens: answer,
+  intendedAclIds: [],
+  notes,
+});
+export const allRecords = withOneAnswer(true);
+
+const endedNote = "This loss has ended, because its records are back or a user has marked it as intended.";
+const inexactNote =
+  "Snapkeep doesn't know the exact records of this loss, so the plan has everything that is missing in the selection. Check that nothing in it was deleted on purpose.";
+
+/** A loss only follows names, and an application may have written its defaults under them. */
+const backNote = (count: number): string =>
+  `The plan leaves out ${countOf(count, "key or record of this loss that exists", "keys and records of this loss that exist")} again. Snapkeep hasn't compared the values, which may be an application's defaults. To check that, pick the snapshot and compare it with now.`;
+
+function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
+  const { hasEnded, missing, intendedAcls } = loss;
+  if (hasEnded) return withOneAnswer(false, endedNote);
+  const intendedAclIds = intendedAcls.map(({ id }) => id);
+  if (missing === null) {
+    const hasRecord = (_: string, identity: string) => !intendedAclIds.includes(identity);
+    return { ...withOneAnswer(true, inexactNote), hasRecord, intendedAclIds };
+  }
+  const keys = createNameSet();
+  keys.addHashes(missing.keys);
+  const records = groupBy(
+    missing.records,
+    ({ kind, identity, isItem }) => `${isItem ? "config-entry" : kind}:${identity}`,
+  );
+  return {
+    hasKey: (key) => hasKey(keys, key),
+    hasRecord: (kind, identity) => records.has(`${kind}:${identity}`),
+    itemsOf({ identity, fields }) {
+      const lost = records.get(`config-entry:${identity}`) ?? [];
+      const lostNames = new Set(lost.flatMap(({ isItem, names }) => (isItem ? names.slice(-1) : [])));
+      // A loss can't list the items of a very large entry.
+      const hasAll = lost.length > 0 && lostNames.size === 0 && isCutInIndex(fields);
+      return entryItemNames(fields).filter((name) => hasAll || lostNames.has(name));
+    },
+    records: missing.records,
+    keysToFind: loss.snapshotId === snapshotId ? 0 : keys.size(),
+    hasIssuedTokens: missing.shortfalls.some(({ kind }) => kind === "acl-token"),
+    intendedAclIds,
+    notes: loss.backCount > 0 ? [backNote(loss.backCount)] : [],
+  };
+}
+
+const lossIdsOf = (selections: readonly PlannedSelection[]): Set<string> =>
+  new Set(selections.flatMap((one) => ("lossId" in one && one.lossId) || []));
+
+/**
+ * A plan can wait for a day.
+ * @param readCreatedAcls the labels of the ACL records that the plan creates, by their ID in the snapshot.
+ * @throws AppError `conflict` if a user has since marked one of its losses as intended, or a policy or role that it creates.
+ */
+export async function assertNotIntended(
+  { selections, plannedAt }: Pick<PartialRestore, "selections" | "plannedAt">,
+  findLoss: FindLoss,
+  readCreatedAcls: () => Promise<ReadonlyMap<string, string>>,
+): Promise<void> {
+  for (const lossId of lossIdsOf(selections)) {
+    const { markedBy = null, intendedAcls = [] } = (await findLoss(lossId)) ?? {};
+    if (markedBy !== null)
+      throw conflict(
+        `${markedBy} has marked this loss as intended. To restore its records anyway, select them in the snapshot.`,
+      );
+    const newMarks = intendedAcls.filter(
+      ({ markedAt }) => (markedAt?.getTime() ?? 0) >= Date.parse(plannedAt),
+    );
+    if (newMarks.length === 0) continue;
+    const createdAcls = await readCreatedAcls();
+    const labels = newMarks.flatMap(({ id }) => createdAcls.get(id) ?? []);
+    if (labels.length > 0)
+      throw conflict(
+        `The deletion of ${someOf(labels)} was marked as intended after this plan was created. Create a new plan.`,
+      );
+  }
+}
+
+/**
+ * Reads the losses that selections name.
+ * @param datacenters those of the snapshot and the target. The caller may have no access to others.
+ * @throws AppError `not_found`
+ */
+export async function readLosses(
+  { selections, snapshotId }: { selections: readonly Selection[]; snapshotId: string },
+  datacenters: readonly Parameters<typeof keyOf>[0][],
+  findLoss: FindLoss,
+): Promise<Map<string, LossRecords>> {
+  const losses = new Map<string, LossRecords>();
+  for (const id of lossIdsOf(selections)) {
+    const loss = await findLoss(id);
+    if (loss === null || !datacenters.map(keyOf).includes(keyOf(loss))) {
+      const userMessage = "The selected loss doesn't exist in this datacenter. Load its losses again.";
+      throw new AppError({ code: "not_found", userMessage });
+    }
+    losses.set(id, toLossRecords(loss, snapshotId));
+  }
+  return losses;
+}

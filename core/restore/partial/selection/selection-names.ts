@@ -1,0 +1,34 @@
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { someOf } from "#core/kernel/words.ts";
+import type { PlannedSelection } from "../contract.ts";
+
+/** What was selected, for the audit log and reports. */
+export function selectionNames(selections: readonly PlannedSelection[]): string[] {
+  return selections.map((one) => {
+    if ("differences" in one) return cleanText(one.differences);
+    if ("keyId" in one) return cleanText(Buffer.from(one.keyId, "base64url").toString("utf8"));
+    if ("prefix" in one) return one.prefix === "" ? "all keys" : `${cleanText(one.prefix)}*`;
+    if ("identity" in one) return `${one.kind} ${cleanText(one.identity)}`;
+    const except = one.except?.length ? ` except ${cleanText(one.except.join(", "))}` : "";
+    return `every ${one.lossId === undefined ? "missing" : "lost"} ${one.kind}${except}`;
+  });
+}
+
+type Aim = {
+  snapshotId: string;
+  datacenter: string;
+  clusterName: string;
+  selections: readonly PlannedSelection[];
+};
+
+const labelNamesMax = 3;
+
+/** The target of the audit entries of a partial restore. */
+export function labelOf({ snapshotId, datacenter, clusterName, selections }: Aim): string {
+  const names = selectionNames(selections).map((name) => cleanText(name, 120));
+  return `part of ${snapshotId} (${someOf(names, labelNamesMax)}) into ${datacenter} in ${clusterName}`;
+}
+
+/** The selections that a label leaves out or cuts. A later one counts even if it is a part of another name there. */
+export const namesBeyond = (label: string, selections: readonly PlannedSelection[]): string[] =>
+  selectionNames(selections).filter((name, at) => at >= labelNamesMax || !label.includes(name));

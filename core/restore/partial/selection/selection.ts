@@ -1,0 +1,189 @@
+import { isLongKey, keyBytesOfId, shortKey } from "#core/engine/archive/contents-index/index.ts";
+import { type OtherRecord, ownerOf } from "#core/engine/archive/index.ts";
+import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { isAclKind, type PlannedSelection, type Selection } from "../contract.ts";
+import { allRecords, type Entry, type LossRecords } from "./loss-records.ts";
+
+/** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
+export const nameOfKey = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
+export const keyOfName = (name: string): Buffer => Buffer.from(name, "latin1");
+/** Lists shorten a long name, so a selection from a list has only that. */
+export const listedName = (name: string): string =>
+  isLongKey(name.length) ? nameOfKey(shortKey(keyOfName(name))) : name;
+
+type SelectedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
+
+export type Choice = {
+  /** Without overlaps. */
+  prefixes: readonly string[];
+  /** Keys outside of the prefixes, by `listedName`. */
+  keys: ReadonlySet<string>;
+  /** Whether a key was selected by its name. */
+  isNamed: (name: string) => boolean;
+  hasKeys: boolean;
+  hasAcls: boolean;
+  wantsKey: (name: string) => boolean;
+  /** False: the key is only restored if it is missing in the datacenter. */
+  mayChange: (name: string) => boolean;
+  wantsRecord: (record: SelectedRecord) => boolean;
+  mayChangeRecord: (kind: string, identity: string) => boolean;
+  /** Whether only a loss selects the record. */
+  isOnlyLost: (kind: string, identity: string) => boolean;
+  /** Whether only a loss selects the record, and only with `onlyMissing`, as programs do. */
+  isUnattended: (kind: string, identity: string) => boolean;
+  /** The sources and services that a config entry is written with. */
+  wantedItemsOf: (entry: Entry) => ReadonlySet<string>;
+  /** Those that are added to the entry if it exists. It otherwise stays as it is. */
+  lostItemsOf: (entry: Entry) => ReadonlySet<string>;
+  /** The selected records of losses, by `recordKey`. That of a source or service has its name. */
+  lostRecords: ReadonlySet<string>;
+  /** The keys of losses that another snapshot than their own may lack. */
+  keysToFind: readonly { count: number; has: (key: Uint8Array) => boolean }[];
+  /** The records that were selected one by one, by `recordKey`. */
+  records: ReadonlySet<string>;
+  /** The IDs of the policies and roles that are only restored if they are selected, and not because a record needs them. */
+  intendedAclIds: readonly string[];
+  notes: readonly string[];
+  deletions: Deletions;
+  /** The ModifyIndex that each key and record had in the user's list of differences, by `recordKey`. 0: it was missing. */
+  listedIndexes: ReadonlyMap<string, number>;
+};
+
+/** What the snapshot doesn't have, and the user has chosen to delete. */
+export type Deletions = { keys: readonly Buffer[]; configEntries: readonly string[] };
+
+export const recordKey = (kind: string, identity: string): string => `${kind}:${identity}`;
+
+export const selectsAcls = (selections: readonly PlannedSelection[]): boolean =>
+  selections.some((one) => "kind" in one && isAclKind(one.kind));
+
+/**
+ * Combines the selections, with each key once.
+ * @param losses the records of each loss that they name.
+ * @throws AppError `invalid_input` for an invalid key ID.
+ */
+export function toChoice(
+  selections: readonly Selection[],
+  losses: ReadonlyMap<string, LossRecords> = new Map(),
+): Choice {
+  const ofLoss = (id: string | undefined) => selections.filter(({ lossId }) => lossId === id);
+  const plain = toPart(ofLoss(undefined), allRecords);
+  const lost = [...losses].map(([id, loss]) => toPart(ofLoss(id), loss));
+  const parts = [plain, ...lost];
+  const keys = toKeys(selections);
+  return {
+    ...keys,
+    hasKeys: keys.prefixes.length + keys.keys.size > 0,
+    hasAcls: selectsAcls(selections),
+    wantsKey: (name) => parts.some(({ all, loss }) => all.wantsKey(name) && loss.hasKey(keyOfName(name))),
+    mayChange: plain.changing.wantsKey,
+    wantsRecord: (record) =>
+      parts.some(({ all, loss }) => all.wantsRecord(record.kind, record.identity) && isIn(loss, record)),
+    mayChangeRecord: plain.changing.wantsRecord,
+    isOnlyLost: (kind, identity) => !plain.all.wantsRecord(kind, identity),
+    isUnattended: (kind, identity) =>
+      !plain.all.wantsRecord(kind, identity) &&
+      !lost.some(
+        ({ changing, loss }) => changing.wantsRecord(kind, identity) && loss.hasRecord(kind, identity),
+      ),
+    wantedItemsOf: (entry) => itemsOf(parts, entry),
+    lostItemsOf: (entry) => itemsOf(lost, entry),
+    lostRecords: new Set(lost.flatMap(selectedRecordsOf)),
+    keysToFind: lost.flatMap(({ all, loss }) =>
+      all.hasKeys && loss.keysToFind > 0 ? { count: loss.keysToFind, has: loss.hasKey } : [],
+    ),
+    records: plain.all.records,
+    intendedAclIds: lost.flatMap(({ loss }) => loss.intendedAclIds),
+    notes: [...new Set(lost.flatMap(({ loss }) => loss.notes))],
+    deletions: { keys: [], configEntries: [] },
+    listedIndexes: new Map(),
+  };
+}
+
+const isIn = (loss: LossRecords, record: SelectedRecord): boolean =>
+  ownerOf(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);
+
+const itemsOf = (parts: readonly Part[], entry: Entry): Set<string> =>
+  new Set(
+    parts.flatMap(({ all, loss }) =>
+      all.wantsRecord("config-entry", entry.identity) ? loss.itemsOf(entry) : [],
+    ),
+  );
+
+const selectedRecordsOf = ({ all, loss }: Part): string[] =>
+  loss.records.flatMap(({ kind, identity, names, isItem }) => {
+    if (!all.wantsRecord(isItem ? "config-entry" : kind, identity)) return [];
+    return recordKey(kind, isItem ? (names.at(-1) ?? "") : identity);
+  });
+
+type Part = ReturnType<typeof toPart>;
+
+/** The selections of one loss, or those without a loss. */
+function toPart(selections: readonly Selection[], loss: LossRecords) {
+  const changing = selections.filter(({ onlyMissing }) => onlyMissing !== true);
+  return { loss, all: toMatcher(selections), changing: toMatcher(changing) };
+}
+
+function toMatcher(selections: readonly Selection[]) {
+  const records = new Set(
+    selections.flatMap((one) => ("identity" in one ? recordKey(one.kind, one.identity) : [])),
+  );
+  const wholeKinds = selections.flatMap((one) =>
+    "kind" in one && !("identity" in one) ? { ...one, except: new Set(one.except) } : [],
+  );
+  // A loss calls them intentions, also since Consul 1.9 keeps them in config entries.
+  const hasLostIntentions = wholeKinds.some(
+    ({ kind, lossId }) => kind === "intention" && lossId !== undefined,
+  );
+  const { prefixes, keys, wantsKey } = toKeys(selections);
+  return {
+    records,
+    hasKeys: prefixes.length + keys.size > 0,
+    wantsKey,
+    wantsRecord: (kind: string, identity: string) =>
+      records.has(recordKey(kind, identity)) ||
+      (hasLostIntentions && kind === "config-entry" && identity.startsWith("service-intentions/")) ||
+      wholeKinds.some((whole) => whole.kind === kind && !whole.except.has(identity)),
+  };
+}
+
+/** Nobody has named these keys and records one by one, so the plan leaves out locks and management tokens. */
+export function toBulkChoice(
+  selections: readonly Selection[],
+  fromList: Pick<Choice, "deletions" | "listedIndexes">,
+): Choice {
+  return { ...toChoice(selections), isNamed: () => false, records: new Set(), ...fromList };
+}
+
+function toKeys(
+  selections: readonly Selection[],
+): Pick<Choice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
+  const wanted = selections.flatMap((one) => ("prefix" in one ? [nameOfKey(Buffer.from(one.prefix))] : []));
+  const prefixes = [...new Set(wanted)].filter(
+    (prefix) => !wanted.some((other) => other !== prefix && prefix.startsWith(other)),
+  );
+  const isBelow = (name: string) => prefixes.some((prefix) => name.startsWith(prefix));
+  const named = new Set(
+    selections.flatMap((one) => ("keyId" in one ? [listedName(nameOfKey(toKey(one.keyId)))] : [])),
+  );
+  const keys = new Set([...named].filter((name) => !isBelow(name)));
+  const isNamed = (name: string) => named.has(listedName(name));
+  return { prefixes, keys, isNamed, wantsKey: (name) => isNamed(name) || isBelow(name) };
+}
+
+function toKey(keyId: string): Buffer {
+  if (isOneOfSeveral(keyId))
+    throw new AppError({
+      code: "invalid_input",
+      field: "selections",
+      userMessage:
+        "This key exists in several namespaces or partitions. Partial restores don't support such keys.",
+    });
+  try {
+    return keyBytesOfId(keyId);
+  } catch (cause) {
+    const userMessage = "Invalid key ID.";
+    throw new AppError({ code: "invalid_input", field: "selections", userMessage, cause });
+  }
+}

@@ -1,0 +1,58 @@
+import type { PartialRestoreCounts } from "../contract.ts";
+import type { Reading } from "../keys/read-keys.ts";
+import type { PartialRestoreFiles } from "../plan-files/files.ts";
+import type { ResultName } from "../plan-files/results.ts";
+
+/** For applying and undoing. */
+export type RunDeps = {
+  files: PartialRestoreFiles;
+  id: string;
+  reading: Reading;
+  isStopping: () => boolean;
+  onProgress: (done: number) => void;
+};
+/** Why it ended early, in the words of Consul or the network, or null. */
+export type Ended = { stoppedBy: string | null };
+
+export const movedText = "Skipped. Changed since the plan was created.";
+export const matchedText = "Someone else has made this change since the plan was created.";
+export const movedSinceText = "Skipped. Changed since it was restored.";
+/** For a key with the wanted value that someone else may have written. */
+export const unknownIndexText =
+  "It is unknown whether Snapkeep wrote the current value, so it can't be undone safely.";
+
+type Counted = Exclude<keyof PartialRestoreCounts, "create" | "update" | "delete" | "unchanged">;
+const countOf: Record<ResultName, Counted> = {
+  applied: "applied",
+  matched: "matched",
+  conflict: "conflict",
+  refused: "refused",
+  unknown: "unknown",
+  undone: "undone",
+  undo_conflict: "undoConflict",
+};
+
+export const noCounts: PartialRestoreCounts = {
+  create: 0,
+  update: 0,
+  delete: 0,
+  unchanged: 0,
+  applied: 0,
+  matched: 0,
+  conflict: 0,
+  refused: 0,
+  unknown: 0,
+  undone: 0,
+  undoConflict: 0,
+};
+
+/** The number of items per result. */
+export function countResults(
+  planned: PartialRestoreCounts,
+  results: Iterable<{ result: ResultName }>,
+): PartialRestoreCounts {
+  const { create, update, unchanged } = planned;
+  const counts = { ...noCounts, create, update, delete: planned.delete, unchanged };
+  for (const { result } of results) counts[countOf[result]] += 1;
+  return counts;
+}

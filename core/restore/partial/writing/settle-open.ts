@@ -1,0 +1,165 @@
+import { toAppError } from "#core/kernel/errors.ts";
+import {
+  type KeyChange,
+  type Settled,
+  settleTogether,
+  toApplyChange,
+  toUndoChange,
+} from "../keys/key-changes.ts";
+import { type Reading, readKeys } from "../keys/read-keys.ts";
+import type { ValueReader } from "../plan-files/files.ts";
+import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
+import { type ItemResult, type Journal, openJournal } from "../plan-files/results.ts";
+import { settleRecord } from "./put-record.ts";
+import { movedSinceText, movedText, type RunDeps, unknownIndexText } from "./run.ts";
+
+/** null: it was not written. */
+type KnownResult = ItemResult | null;
+type SettleDeps = Pick<RunDeps, "files" | "id" | "reading">;
+
+/**
+ * Runs at the start after a crash. At most one transaction was sent without a response, and its keys show the result.
+ * Unchanged keys count as not written, although a request could still arrive later.
+ */
+export async function settleOpen(deps: SettleDeps): Promise<Journal["results"]> {
+  const { files, id } = deps;
+  const journal = await openJournal(files, id, false);
+  try {
+    const { open, openIsUndo } = journal.results;
+    if (open.length > 0) {
+      const values = await files.openValues(id);
+      const undone = new Set(openIsUndo ? open : []);
+      await settleItems(deps, { journal, values }, { all: new Set(open), undone }).finally(() =>
+        values.close(),
+      );
+      await journal.sent([]);
+    }
+  } finally {
+    await journal.close();
+  }
+  return journal.results;
+}
+
+/** Before undoing: results that were unknown after applying may be known now. */
+export async function settleUnknown(deps: SettleDeps, journal: Journal, values: ValueReader): Promise<void> {
+  const { of, open } = journal.results;
+  const answers = [...of].flatMap(([n, { result }]) => (result === "unknown" ? [n] : []));
+  const unknown = [...new Set([...answers, ...open])];
+  if (unknown.length === 0) return;
+  const before = new Map(unknown.map((n) => [n, of.get(n)]));
+  // An unknown result of an undo keeps the index of the original write.
+  const undone = unknown.filter((n) => (before.get(n)?.index ?? 0) !== 0);
+  await settleItems(deps, { journal, values }, { all: new Set(unknown), undone: new Set(undone) });
+  const still = unknown.filter((n) => of.get(n) === before.get(n));
+  const text = "Consul didn't respond, and nothing was written.";
+  await journal.result(still.map((n) => ({ n, result: "refused", index: 0, text })));
+}
+
+async function settleItems(
+  { files, id, reading }: SettleDeps,
+  { journal, values }: { journal: Journal; values: ValueReader },
+  { all, undone }: { all: ReadonlySet<number>; undone: ReadonlySet<number> },
+): Promise<void> {
+  const keys: { apply: PlanItem[]; undo: PlanItem[] } = { apply: [], undo: [] };
+  for await (const { text } of files.lines(id, "items")) {
+    const item = parsePlanItem(text);
+    if (!all.has(item.n)) continue;
+    const before = undone.has(item.n) ? journal.results.of.get(item.n) : undefined;
+    if (item.kind === "kv") (before === undefined ? keys.apply : keys.undo).push(item);
+    else await tell([item], async () => [await settleRecord(reading, item, values, before)]);
+  }
+  await tell(keys.apply, () => tellApplied(reading, keys.apply, values));
+  await tell(keys.undo, () => tellUndone(reading, keys.undo, values, journal));
+
+  async function tell(items: readonly PlanItem[], ask: () => Promise<KnownResult[]>): Promise<void> {
+    const answers = await ask().catch((error: unknown): KnownResult[] => {
+      const text = `Snapkeep stopped before Consul responded, and could not check afterwards: ${toAppError(error).userMessage}`;
+      return items.map(({ n }) => ({
+        result: "unknown",
+        index: journal.results.of.get(n)?.index ?? 0,
+        text,
+      }));
+    });
+    const known = items.flatMap(({ n }, at) => {
+      const one = answers[at] ?? null;
+      return one === null ? [] : [{ n, ...one }];
+    });
+    if (known.length > 0) await journal.result(known);
+  }
+}
+
+const hiddenText = "The saved ACL token can't read this key.";
+
+/** Keys that were sent in one transaction, or whose transaction is unknown. */
+async function tellApplied(
+  reading: Reading,
+  items: readonly PlanItem[],
+  values: ValueReader,
+): Promise<KnownResult[]> {
+  const changes: KeyChange[] = [];
+  for (const item of items) {
+    const change = await toApplyChange(item, values);
+    if (change !== null) changes.push(change);
+  }
+  const settled = await askTogether(reading, changes);
+  return items.map(({ n, want }): KnownResult => {
+    const found = settled.get(n);
+    switch (found?.kind) {
+      case undefined:
+      case "untouched":
+        return null;
+      case "done":
+        return {
+          result: "applied",
+          index: found.index,
+          text: found.index === 0 && want !== null ? unknownIndexText : "",
+        };
+      case "moved":
+        return { result: "conflict", index: 0, text: movedText };
+      case "hidden":
+        return { result: "unknown", index: 0, text: hiddenText };
+      default:
+        return found satisfies never;
+    }
+  });
+}
+
+async function tellUndone(
+  reading: Reading,
+  items: readonly PlanItem[],
+  values: ValueReader,
+  { results }: Journal,
+): Promise<KnownResult[]> {
+  const changes: KeyChange[] = [];
+  for (const item of items) {
+    const applied = results.of.get(item.n);
+    if (applied !== undefined) changes.push(await toUndoChange(item, applied, values));
+  }
+  const settled = await askTogether(reading, changes);
+  return items.map(({ n }): KnownResult => {
+    const [found, applied] = [settled.get(n), results.of.get(n)];
+    if (found === undefined || applied === undefined) return null;
+    switch (found.kind) {
+      case "done":
+        return { result: "undone", index: 0, text: "" };
+      case "untouched":
+        return { ...applied, result: "applied" };
+      case "moved":
+        return { result: "undo_conflict", index: 0, text: movedSinceText };
+      case "hidden":
+        // With the index of the original write, so that it can be checked again.
+        return { result: "unknown", index: applied.index, text: hiddenText };
+      default:
+        return found satisfies never;
+    }
+  });
+}
+
+async function askTogether(reading: Reading, changes: readonly KeyChange[]): Promise<Map<number, Settled>> {
+  const now = await readKeys(
+    reading,
+    changes.map(({ key }) => key),
+  );
+  const settled = settleTogether(changes, now);
+  return new Map(changes.flatMap(({ n }, at) => (settled[at] ? [[n, settled[at]] as const] : [])));
+}

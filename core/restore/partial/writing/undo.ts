@@ -1,0 +1,73 @@
+import type { ChangeOutcome } from "../keys/answers.ts";
+import { createChunks } from "../keys/chunks.ts";
+import { toUndoChange } from "../keys/key-changes.ts";
+import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
+import { type ItemResult, type Journal, openJournal } from "../plan-files/results.ts";
+import { undoRecord } from "./put-record.ts";
+import { type Ended, movedSinceText, type RunDeps, unknownIndexText } from "./run.ts";
+import { settleUnknown } from "./settle-open.ts";
+import { createWriting } from "./writing.ts";
+
+type AppliedItem = PlanItem & { applied: ItemResult };
+
+/**
+ * Undoes all applied items that haven't changed since: deletes new ones and restores the previous values of the others.
+ * Items with later changes are skipped.
+ */
+export async function undoPlan(
+  deps: RunDeps,
+  onResults: (journal: Journal) => Promise<void>,
+): Promise<Ended> {
+  const { files, id, reading, isStopping } = deps;
+  const values = await files.openValues(id);
+  const journal = await openJournal(files, id, true).catch(async (error: unknown) => {
+    await values.close();
+    throw error;
+  });
+  const records: AppliedItem[] = [];
+  const writing = createWriting(deps, journal, onResults, toResult);
+  const chunks = createChunks();
+  try {
+    await settleUnknown(deps, journal, values);
+    for await (const { text } of files.lines(id, "items")) {
+      if (isStopping()) return { stoppedBy: null };
+      const item = parsePlanItem(text);
+      const applied = journal.results.of.get(item.n);
+      if (applied?.result !== "applied") continue;
+      // After a deletion, the index 0 means that the item must still be absent.
+      if (applied.index === 0 && item.action !== "delete") {
+        await journal.result([{ n: item.n, result: "undo_conflict", index: 0, text: unknownIndexText }]);
+      } else if (item.kind === "kv") {
+        const stoppedBy = await writing.keys(chunks.add(await toUndoChange(item, applied, values)));
+        if (stoppedBy !== null) return { stoppedBy };
+      } else records.push({ ...item, applied });
+    }
+    const left = isStopping() ? null : await writing.keys(chunks.rest());
+    if (left !== null) return { stoppedBy: left };
+    const undo = (item: AppliedItem) => undoRecord(reading, item, item.applied, values);
+    // Roles are deleted before their policies.
+    return { stoppedBy: await writing.records(records.reverse(), undo) };
+  } finally {
+    await journal.close().finally(values.close);
+  }
+}
+
+function toResult({ change, kind, text }: ChangeOutcome, journal: Journal): ItemResult & { n: number } {
+  const { n } = change;
+  switch (kind) {
+    case "done":
+      return { n, result: "undone", index: 0, text };
+    case "matched":
+    case "stale":
+      return { n, result: "undo_conflict", index: 0, text: movedSinceText };
+    case "refused": {
+      // The item is still there, and another token may succeed.
+      const applied = journal.results.of.get(n) ?? { result: "applied", index: 0, text };
+      return { n, ...applied, text };
+    }
+    case "unknown":
+      return { n, result: "unknown", index: change.index, text };
+    default:
+      return kind satisfies never;
+  }
+}

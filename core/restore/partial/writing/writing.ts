@@ -1,0 +1,72 @@
+import type { ChangeOutcome } from "../keys/answers.ts";
+import type { KeyChange } from "../keys/key-changes.ts";
+import { type Sender, sendChunk } from "../keys/send-keys.ts";
+import type { PlanItem } from "../plan-files/plan-item.ts";
+import type { ItemResult, Journal } from "../plan-files/results.ts";
+import { withRules } from "../planning/missing-rules.ts";
+import type { RecordResult } from "./put-record.ts";
+import type { RunDeps } from "./run.ts";
+
+/** Applies or undoes items. Each is saved in the journal before it is sent and again with its result. */
+export function createWriting(
+  { reading, isStopping, onProgress }: RunDeps,
+  journal: Journal,
+  onResults: (journal: Journal) => Promise<void>,
+  toResult: (outcome: ChangeOutcome, journal: Journal) => ItemResult & { n: number },
+) {
+  const sender: Sender = {
+    reading,
+    isStopping,
+    sent: journal.sent,
+    onOutcomes: (all) => journal.result(all.map((one) => toResult(explained(one), journal))),
+  };
+  let done = 0;
+  const count = async (items: number): Promise<void> => {
+    done += items;
+    onProgress(done);
+    await onResults(journal);
+  };
+  return {
+    /** @returns null, or why there is no point in continuing. */
+    async keys(chunk: readonly KeyChange[]): Promise<string | null> {
+      if (chunk.length === 0) return null;
+      const stoppedBy = await sendChunk(sender, chunk);
+      await count(chunk.length);
+      return stoppedBy;
+    },
+    /**
+     * Writes records one by one. Consul refuses a config entry that needs a later one, such as a resolver that redirects
+     * to another one's subset. So refused entries are repeated as long as others succeed.
+     * @returns null, or why there is no point in continuing.
+     */
+    async records<Item extends PlanItem>(
+      items: readonly Item[],
+      write: (item: Item) => Promise<RecordResult>,
+    ): Promise<string | null> {
+      for (let round = items; round.length > 0; ) {
+        const refused: Item[] = [];
+        let hasProgress = false;
+        for (const item of round) {
+          if (isStopping()) return null;
+          await journal.sent([item.n]);
+          const { stops = false, isRefused = false, ...result } = await write(item);
+          await journal.result([{ n: item.n, ...result }]);
+          await count(round === items ? 1 : 0);
+          if (stops) return result.text;
+          if (item.kind !== "config-entry") continue;
+          if (isRefused) refused.push(item);
+          else hasProgress ||= refused.length > 0;
+        }
+        // In reverse, a chain in which each entry needs the next one takes a single round.
+        round = hasProgress ? refused.reverse() : [];
+      }
+      return null;
+    },
+  };
+}
+
+function explained(outcome: ChangeOutcome): ChangeOutcome {
+  if (outcome.kind !== "refused") return outcome;
+  const Segment = outcome.change.key.toString("utf8");
+  return { ...outcome, text: withRules(outcome.text, [{ Resource: "key", Segment, Access: "write" }]) };
+}
