@@ -23,7 +23,7 @@ const onBoth = [
   "core/runtime/{execution/limited-roles,database/moved-database,never-lose}",
   "core/runtime/keyring/rotate",
   "core/backup/schedules/schedules",
-  "core/backup/snapshots/{delete,large-history}",
+  "core/backup/snapshots/{delete,history/large-history}",
 ].map((name) => `${name}.integration.test.ts`);
 
 /** The integration tests of `npm test`: the guards and the main job. They need no program but Consul. */
@@ -31,7 +31,7 @@ const quick = [
   "core/**/*guards",
   // These use Consul and no database, so they run only once.
   "core/**/*guards.consul",
-  "core/backup/snapshots/{take,take-under-way}",
+  "core/backup/snapshots/taking/{take,take-under-way}",
   "server/{download,upload}",
   "core/restore/full/restore",
   "core/restore/partial/keys/keys",

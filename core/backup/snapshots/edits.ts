@@ -3,9 +3,9 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import type { MountCheck } from "./checking/mount-check.ts";
 import { keptStates } from "./contract.ts";
-import type { MountCheck } from "./mount-check.ts";
-import type { RecordChanges } from "./rows.ts";
+import type { RecordChanges } from "./history/rows.ts";
 import { pinnedUntil, type SnapshotRecord, type SnapshotStore } from "./store.ts";
 
 type DrillColumns = Required<

@@ -16,16 +16,20 @@ import {
   type Prepared,
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
+import type { MountCheck } from "./checking/mount-check.ts";
 import { keptStates, type SnapshotSource, type SnapshotState, type takeInput } from "./contract.ts";
-import { createDelivery, type Delivery } from "./delivery.ts";
-import type { MountCheck } from "./mount-check.ts";
-import type { Outcomes } from "./outcomes.ts";
+import { createDelivery, type Delivery } from "./downloading/delivery.ts";
 import { pinnedUntil, type SnapshotStore } from "./store.ts";
-import type { OnOutline } from "./store-archive.ts";
-import { runTake, type TakeDeps } from "./take.ts";
-import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./temporary.ts";
-import { createTransferProgress, type TransferJob, type TransferProgress } from "./transfer-progress.ts";
-import { runUpload, type UploadContext } from "./upload.ts";
+import type { Outcomes } from "./storing/outcomes.ts";
+import type { OnOutline } from "./storing/store-archive.ts";
+import {
+  createTransferProgress,
+  type TransferJob,
+  type TransferProgress,
+} from "./storing/transfer-progress.ts";
+import { runTake, type TakeDeps } from "./taking/take.ts";
+import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./taking/temporary.ts";
+import { runUpload, type UploadContext } from "./uploading/upload.ts";
 
 type TakeRequest = z.output<typeof takeInput>;
 

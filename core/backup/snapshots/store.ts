@@ -6,11 +6,11 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
 import { keptStates, type SnapshotState } from "./contract.ts";
-import { createIntegrityStore } from "./integrity-store.ts";
-import { createPageStore } from "./page-store.ts";
-import { createRetentionStore } from "./retention-store.ts";
-import { kept, newestFirst, notReplacedSql } from "./row-filters.ts";
-import { createSummaryStore } from "./summary-store.ts";
+import { createIntegrityStore } from "./queries/integrity-store.ts";
+import { createPageStore } from "./queries/page-store.ts";
+import { createRetentionStore } from "./queries/retention-store.ts";
+import { kept, newestFirst, notReplacedSql } from "./queries/row-filters.ts";
+import { createSummaryStore } from "./queries/summary-store.ts";
 
 export type SnapshotRecord = Snapshot;
 export type SnapshotStore = ReturnType<typeof createSnapshotStore>;

@@ -6,7 +6,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { archiveFacts, beginUploadInput, snapshotRef, ticket, uploadTicket } from "./contract.ts";
 import type { SnapshotService } from "./service.ts";
 import { snapshotTarget } from "./targets.ts";
-import type { UploadContext } from "./upload.ts";
+import type { UploadContext } from "./uploading/upload.ts";
 
 /** The operations that move an archive to or from the Snapkeep host. */
 export function createTransferOperations(deps: {

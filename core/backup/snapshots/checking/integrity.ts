@@ -1,0 +1,247 @@
+import { AsyncResource } from "node:async_hooks";
+import { isDeepStrictEqual } from "node:util";
+import type { VerifyReport } from "#core/engine/archive/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import { systemSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
+import { isMissing, isRemoteOnly, keptStates, missingCode } from "../names.ts";
+import type { SnapshotRecord, SnapshotStore } from "../store.ts";
+import { goodStateOf } from "../storing/outcomes.ts";
+import { toSnapshotTarget } from "../targets.ts";
+import type { MountCheck } from "./mount-check.ts";
+import { readWhole } from "./verify-stored.ts";
+
+const failure = "archives could not be checked";
+const everyMsDefault = 60_000;
+/** Recently verified archives are skipped, even if the daily limit allows more. */
+const freshMs = 7 * 24 * 3_600_000;
+/** How many sizes are checked in parallel at the start. */
+const sizesAtOnce = 64;
+
+export type IntegrityDeps = {
+  store: SnapshotStore;
+  archives: ArchiveStore;
+  mountCheck: MountCheck;
+  settle: (end: JobEnd) => Promise<void>;
+  isInTransaction: () => boolean;
+  clock: Clock;
+  log: Logger;
+  fingerprintKey: string;
+  /** How much can be read per day for verification. 0: nothing. */
+  bytesPerDay: number;
+  /** Whether a restore is running, which needs the processor and the disk. */
+  isRestoring: () => Promise<boolean>;
+  /** Only for tests. */
+  checksEveryMs?: number | undefined;
+};
+
+type ArchiveFacts = Awaited<ReturnType<ArchiveStore["stat"]>>;
+/** Why an archive can't be used: it is damaged, or missing. */
+type Fault = { code: "archive_invalid" | typeof missingCode; text: string };
+
+/**
+ * Monitors the stored archives. A good archive can be damaged, truncated or deleted later. Other code reports such
+ * problems here. A repaired archive counts as good again.
+ */
+export function createIntegrity(deps: IntegrityDeps) {
+  const { store, archives, mountCheck, settle, clock, log, fingerprintKey } = deps;
+  const everyMs = deps.checksEveryMs ?? everyMsDefault;
+  const checking = new Map<string, Promise<void>>();
+  /** The damaged files as last seen. If the disk's clock is ahead, they would otherwise be read in every round. */
+  const judged = new Map<string, ArchiveFacts>();
+  const stopping = new AbortController();
+  const outside = new AsyncResource("integrity");
+  /** The work of the next round. The first one compares the sizes, and later ones only if that has failed. */
+  let steps = new Set([compareSizes]);
+  let settling = Promise.resolve();
+
+  function settleLater(end: JobEnd): void {
+    settling = settling.then(() => settle(end)).catch((error: unknown) => log.warn({ err: error }, failure));
+  }
+
+  /** Saves the result of a check, with an audit entry if the state changes. */
+  async function note(row: SnapshotRecord, fault: Fault | null, readAt?: Date): Promise<SnapshotRecord> {
+    const checkedAt = readAt === undefined ? {} : { checkedAt: readAt };
+    const known = row.state === "corrupt" ? row.failureCode : null;
+    const isNews = known !== (fault?.code ?? null);
+    if (!isNews) {
+      if (readAt !== undefined) await store.updateIf(row.id, [...keptStates], checkedAt);
+      return row;
+    }
+    const found =
+      fault === null
+        ? { state: goodStateOf(row), failureCode: null, failureText: null }
+        : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
+    const { id } = row;
+    const target = toSnapshotTarget(row);
+    const text = fault?.text ?? "The archive is intact again.";
+    if (fault === null) log.warn({ snapshotId: id }, "archive is intact again");
+    else log.error({ snapshotId: id, text }, "archive is missing or damaged");
+    const end: JobEnd = {
+      subject: systemSubject({ action: "snapshot.check", by: "snapkeep", target }),
+      outcome: fault === null ? "ok" : "failed",
+      text,
+      row: (tx) => store.updateIf(id, [...keptStates], { ...found, ...checkedAt }, tx),
+    };
+    if (!deps.isInTransaction()) await settle(end);
+    // Written separately after the caller's transaction, which may be rolled back because of this result.
+    else outside.runInAsyncScope(() => settleLater(end));
+    return { ...row, ...found };
+  }
+
+  /** Compares the size with the saved one. @returns the updated row. */
+  async function noteSize(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
+    if (facts === null) {
+      // A missing archive folder says nothing about a single archive.
+      return (await mountCheck.isThere()) ? note(row, missing(missingText)) : row;
+    }
+    const { bytes, changedAtMs } = facts;
+    const wanted = Number(row.archiveBytes ?? bytes);
+    if (bytes !== wanted) return note(row, damaged(sizeText(bytes, wanted)));
+    if (row.state !== "corrupt") return row;
+    if (!isMissing(row) && changedAtMs <= (row.checkedAt?.getTime() ?? 0)) return row;
+    // The file is back, or was replaced by one with the right size. Reading it takes too long for a transaction.
+    if (deps.isInTransaction()) return row;
+    await check(row.id);
+    return (await store.find(row.id)) ?? row;
+  }
+
+  async function read(id: string): Promise<void> {
+    const row = await store.find(id);
+    if (row === null || !keptStates.includes(row.state)) return;
+    if ((await archives.stat(id)) === null) return void (await noteSize(row, null));
+    // The start counts, so that a damaged file is read again if it was written meanwhile.
+    const readAt = new Date(clock.nowMs());
+    const archive = { id, store: archives, stateSha256: row.stateSha256 ?? "" };
+    const found = await readWhole(archive, { signal: stopping.signal, fingerprintKey }).catch(
+      (error: unknown) => {
+        stopping.signal.throwIfAborted();
+        // An unreadable sector is the most common kind of damage.
+        if (isAppError(error) && error.code === "storage_failed") return error.userMessage;
+        if (toErrno(error) === "EIO")
+          return `Can't read the archive from disk: ${toAppError(error).message}.`;
+        throw error;
+      },
+    );
+    if (typeof found !== "string" && found.isIndexed === false) {
+      log.warn({ snapshotId: id }, "contents index was damaged and will be rebuilt when needed");
+      await archives.removeContents(id);
+    }
+    // A failed download isn't damage. The checks of copies find out what is wrong.
+    if (typeof found === "string") {
+      const now = await store.find(id);
+      if (now === null || isRemoteOnly(now)) return;
+    }
+    await note(row, typeof found === "string" ? damaged(found) : damageIn(found.report, row), readAt);
+  }
+
+  /** Verifies a whole archive and saves the result. Parallel calls share one check. */
+  function check(id: string): Promise<void> {
+    const work = checking.get(id) ?? read(id).finally(() => checking.delete(id));
+    checking.set(id, work);
+    return work;
+  }
+
+  async function compareSizes(): Promise<void> {
+    const doubtful: string[] = [];
+    for await (const rows of store.keptIds(sizesAtOnce)) {
+      if (stopping.signal.aborted) return;
+      await Promise.all(
+        rows.map(async ({ id, archiveBytes, state }) => {
+          const facts = await archives.stat(id);
+          const isRight = facts !== null && (archiveBytes === null || facts.bytes === Number(archiveBytes));
+          // The archive was missing or damaged earlier and has the right size again, so it is verified.
+          if (isRight && state === "corrupt") doubtful.push(id);
+          if (isRight) return;
+          const row = await store.find(id);
+          if (row !== null && keptStates.includes(row.state)) await noteSize(row, facts);
+        }),
+      );
+    }
+    // One at a time: after the archive folder returns, there can be thousands, and each check needs a thread.
+    for (const id of doubtful) if (!stopping.signal.aborted) await check(id);
+  }
+
+  /**
+   * An archive can come back at any time: an administrator copies the file, or the host that has it takes over. A file
+   * that is still being copied has the wrong size, so damaged archives are included.
+   */
+  async function findReturned(): Promise<void> {
+    for await (const rows of store.unusable())
+      for (const row of rows) {
+        if (stopping.signal.aborted) return;
+        const facts = await archives.stat(row.id);
+        if (facts === null || (!isMissing(row) && isDeepStrictEqual(judged.get(row.id), facts))) continue;
+        const { state } = await noteSize(row, facts);
+        if (state === "corrupt") judged.set(row.id, facts);
+        else judged.delete(row.id);
+      }
+  }
+
+  /** Verifies the archives that were checked the longest ago, within the daily limit. */
+  async function readSome(): Promise<void> {
+    if (deps.bytesPerDay <= 0 || !(await mountCheck.isThere())) return;
+    let left = (deps.bytesPerDay * everyMs) / (24 * 3_600_000);
+    while (left > 0 && !stopping.signal.aborted && !(await deps.isRestoring())) {
+      const nowMs = clock.nowMs();
+      const next = await store.longestUnread(new Date(nowMs - freshMs), new Date(nowMs));
+      if (next === null) return;
+      if ((await store.bytesReadSince(new Date(nowMs - 24 * 3_600_000), new Date(nowMs))) >= deps.bytesPerDay)
+        return;
+      await check(next.id);
+      left -= Math.max(1, Number(next.archiveBytes ?? 1n));
+    }
+  }
+
+  async function runRound(): Promise<void> {
+    const due = steps;
+    steps = new Set([findReturned, readSome]);
+    for (const step of due)
+      await step().catch((error: unknown) => {
+        steps.add(step);
+        noteFailure();
+        log.warn({ err: error }, failure);
+      });
+  }
+  const rounds = createRounds(runRound, { name: "archive checks", firstAfterMs: 0, everyMs, log, failure });
+
+  return {
+    check,
+    /** For an archive that only exists as copies. `isDamaged`: there are copies, but none is intact. */
+    async markUnavailable(id: string, text: string, { isDamaged = false } = {}): Promise<void> {
+      const row = await store.find(id);
+      if (row === null || !isRemoteOnly(row) || row.state === "corrupt") return;
+      await note(row, isDamaged ? damaged(text) : missing(text));
+    },
+    noteSize,
+    start: rounds.start,
+    async stop(): Promise<void> {
+      stopping.abort();
+      await rounds.stop();
+      await settling;
+      await Promise.allSettled(checking.values());
+    },
+  };
+}
+
+const missingText = "The archive file is missing.";
+const missing = (text: string): Fault => ({ code: missingCode, text });
+const damaged = (text: string): Fault => ({ code: "archive_invalid", text });
+
+const sizeText = (bytes: number, wanted: number): string =>
+  `The archive file has ${bytes.toLocaleString("en-US")} instead of ${wanted.toLocaleString("en-US")} bytes.`;
+
+/** null: the archive is identical to the stored one. */
+function damageIn(report: VerifyReport, { archiveSha256 }: SnapshotRecord): Fault | null {
+  if (!report.ok)
+    return damaged(`The archive no longer verifies: ${report.findings[0]?.text ?? "it is incomplete."}`);
+  if (archiveSha256 === null || report.digests.archiveSha256 === archiveSha256) return null;
+  return damaged("The archive file was replaced by a different one.");
+}
+
+const toErrno = (error: unknown): unknown => (error as { code?: unknown } | null)?.code;

@@ -1,0 +1,84 @@
+import { randomUUID } from "node:crypto";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { archivesLostKey } from "../names.ts";
+import type { SnapshotStore } from "../store.ts";
+
+const settingKey = "archives.mark";
+/** A late mount is noticed within this time. */
+const checkEveryMs = 5_000;
+
+export type MountCheck = ReturnType<typeof createMountCheck>;
+
+/**
+ * Distinguishes a missing archive folder from deleted archives. If a volume is mounted late, its folder is empty or
+ * missing. The history is still correct then, and nothing may be written there, because the volume would hide it. The
+ * archive folder therefore has a mark that the database knows.
+ */
+export function createMountCheck(deps: {
+  store: SnapshotStore;
+  archives: ArchiveStore;
+  clock: Clock;
+  log: Logger;
+  /** Allows a folder without the archives: the old one is lost, or each host has its own. */
+  mayBeNew: boolean;
+}) {
+  const { store, archives, clock, log } = deps;
+  let isThere: boolean | null = null;
+  let lastCheckMs = Number.NEGATIVE_INFINITY;
+
+  /** Whether one of the stored archives is present, or none is stored. */
+  async function hasOurs(present: ReadonlySet<string>): Promise<boolean> {
+    let isEmpty = true;
+    for await (const kept of store.keptIds()) {
+      if (kept.some(({ id }) => present.has(id))) return true;
+      isEmpty = false;
+    }
+    return isEmpty;
+  }
+
+  async function look(): Promise<boolean> {
+    const [mark, known] = [await archives.mark(), await store.setting(settingKey)];
+    if (mark !== null && mark === known) return true;
+    const present = new Set(await archives.list());
+    const isOurs = await hasOurs(present);
+    if (!isOurs && !deps.mayBeNew) return false;
+    // Archives that are missing here are downloaded from their copies when needed. The folder can also be that of another host.
+    const now = new Date(clock.nowMs());
+    if (deps.mayBeNew && (await store.leaveToCopies(now, [...present])) > 0)
+      await store.putSetting(archivesLostKey, now.toISOString());
+    // Another folder gets another mark, so that a return to the old one is noticed.
+    const next = mark ?? (isOurs ? known : null) ?? randomUUID();
+    if (mark !== next) await archives.setMark(next);
+    if (known !== next) await store.putSetting(settingKey, next);
+    return true;
+  }
+
+  async function ask(maxAgeMs: number): Promise<boolean> {
+    const nowMs = clock.monotonicMs();
+    if (isThere !== null && nowMs - lastCheckMs < maxAgeMs) return isThere;
+    // No shared check: a transaction that waited for a check from outside could deadlock with it.
+    const found = await look();
+    if (found !== isThere && !found) log.error({ store: archives.label }, missingStoreText);
+    if (found && isThere === false) log.warn({ store: archives.label }, "archive folder is back");
+    isThere = found;
+    lastCheckMs = nowMs;
+    return found;
+  }
+
+  return {
+    isThere: () => ask(checkEveryMs),
+    /**
+     * Looks again, because the volume may have gone or returned since the last check.
+     * @throws AppError `storage_failed`: an archive would be written beside the store.
+     */
+    async assertThere(): Promise<void> {
+      if (!(await ask(0))) throw new AppError({ code: "storage_failed", userMessage: missingStoreText });
+    },
+  };
+}
+
+export const missingStoreText =
+  "The archive folder contains none of the stored archives. Mount the volume, or set SNAPKEEP_ARCHIVES to the right folder. Snapkeep then resumes automatically. If the archives are lost, start Snapkeep once with SNAPKEEP_NEW_ARCHIVES=true.";

@@ -1,0 +1,33 @@
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { SnapshotStore } from "../store.ts";
+
+const checkEveryMs = 600_000;
+
+/**
+ * Counts archives that aren't in the history, because the database is older. They stay, and `snapkeep import` lists
+ * them. A new archive has no row yet, so only those that were also there at the last check count.
+ */
+export function createUnlistedCounter({
+  store,
+  archives,
+  clock,
+}: {
+  store: Pick<SnapshotStore, "withoutRow">;
+  archives: Pick<ArchiveStore, "list">;
+  clock: Clock;
+}) {
+  let lookedMs = Number.NEGATIVE_INFINITY;
+  let before: ReadonlySet<string> | null = null;
+  let count: number | null = null;
+  /** @returns null before the second check. */
+  return async function unlisted(): Promise<number | null> {
+    if (clock.monotonicMs() - lookedMs < checkEveryMs) return count;
+    lookedMs = clock.monotonicMs();
+    const left = await store.withoutRow(await archives.list());
+    const known = before;
+    count = known && left.filter((id) => known.has(id)).length;
+    before = new Set(left);
+    return count;
+  };
+}

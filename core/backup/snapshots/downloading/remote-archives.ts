@@ -1,0 +1,145 @@
+import { AsyncResource } from "node:async_hooks";
+import { createHash } from "node:crypto";
+import type { Readable } from "node:stream";
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
+import { asLocal, isRemoteOnly, keptStates } from "../names.ts";
+import type { SnapshotStore } from "../store.ts";
+
+/** Passes each copy of an archive to `put` until one succeeds. @throws AppError if none does. */
+export type FromCopies = (
+  id: string,
+  put: (source: Readable, from: string) => Promise<void>,
+) => Promise<void>;
+
+export type Fetching = { from: string; bytesDone: number; bytes: number };
+
+/**
+ * Handles archives that only exist as copies. Their size and contents are known here. Opening one waits for its
+ * download, so that other code doesn't need to know where an archive is.
+ */
+export function createRemoteArchives(deps: {
+  store: SnapshotStore;
+  archives: ArchiveStore;
+  deletion: Pick<Deletion, "removeStray">;
+  clock: Clock;
+  isInTransaction: () => boolean;
+}) {
+  const { store, archives, clock } = deps;
+  const outside = new AsyncResource("fetch");
+  const fetches = new Map<string, { done: Promise<void>; progress: Fetching | null }>();
+  const faults = new Map<string, string>();
+  let fromCopies: FromCopies = async () => {
+    throw new AppError({ code: "storage_failed", userMessage: "This archive has no copies." });
+  };
+
+  /** Writes an archive again. @throws AppError if the data differs. The existing file then stays. */
+  async function write(id: string, source: Readable, onBytes: (bytes: number) => void): Promise<void> {
+    const wanted = (await store.find(id))?.archiveSha256;
+    const writer = await archives.create(id);
+    const hash = createHash("sha256");
+    try {
+      for await (const chunk of source) {
+        hash.update(chunk as Buffer);
+        await writer.write(chunk as Buffer);
+        onBytes((chunk as Buffer).length);
+      }
+      if (hash.digest("hex") !== wanted) {
+        const userMessage = "The copy doesn't match the original archive.";
+        throw new AppError({ code: "storage_failed", userMessage });
+      }
+      await writer.commit();
+    } catch (error) {
+      await writer.abort();
+      throw error;
+    }
+  }
+
+  async function fetchNow(id: string, bytes: number): Promise<void> {
+    await fromCopies(id, async (source, from) => {
+      const progress = { from, bytesDone: 0, bytes };
+      const running = fetches.get(id);
+      if (running !== undefined) running.progress = progress;
+      await write(id, source, (more) => {
+        progress.bytesDone += more;
+      });
+    });
+    const fetched = { ...asLocal, fetchedAt: new Date(clock.nowMs()) };
+    // The snapshot was deleted meanwhile, and its secrets must not stay.
+    if (!(await store.updateIf(id, [...keptStates], fetched))) await deps.deletion.removeStray(id);
+  }
+
+  /** All callers share one download, which continues without them. @returns false if the archive is already here. */
+  async function bringHere(id: string): Promise<boolean> {
+    const running = fetches.get(id);
+    if (running !== undefined) {
+      await running.done;
+      return true;
+    }
+    const row = await store.find(id);
+    if (row === null || !isRemoteOnly(row)) return false;
+    const begin = (): Promise<void> => {
+      faults.delete(id);
+      const done = fetchNow(id, Number(row.archiveBytes ?? 0n)).finally(() => fetches.delete(id));
+      done.catch((error: unknown) => faults.set(id, toAppError(error).userMessage));
+      fetches.set(id, { done, progress: null });
+      return done;
+    };
+    // The end of the download is saved after the caller's transaction, which therefore can't wait for it.
+    const done = outside.runInAsyncScope(begin);
+    if (deps.isInTransaction())
+      throw new AppError({
+        code: "conflict",
+        userMessage: "The archive is being downloaded from a copy. Try again in a moment.",
+        retryable: true,
+      });
+    await done;
+    return true;
+  }
+
+  const reaching: ArchiveStore = {
+    ...archives,
+    async stat(id, part = "archive") {
+      const facts = await archives.stat(id, part);
+      if (facts !== null || part !== "archive") return facts;
+      const row = await store.find(id);
+      if (row === null || row.awayAt === null) return null;
+      return { bytes: Number(row.archiveBytes ?? 0n), changedAtMs: row.awayAt.getTime() };
+    },
+    async open(id, range, part = "archive") {
+      try {
+        return await archives.open(id, range, part);
+      } catch (error) {
+        const isMissing = isAppError(error) && error.code === "not_found" && part === "archive";
+        if (!isMissing || !(await bringHere(id))) throw error;
+        return archives.open(id, range, part);
+      }
+    },
+  };
+
+  return {
+    /** The archive store for all other code. */
+    archives: reaching,
+    write,
+    fetchWith(give: FromCopies): void {
+      fromCopies = give;
+    },
+    /** The progress of a download, or its last error. */
+    progressOf: (id: string) => ({
+      fetching: fetches.get(id)?.progress ?? null,
+      fetchFault: faults.get(id) ?? null,
+    }),
+    bringHere,
+    /**
+     * An archive can exist although its row says otherwise: after a stop, or with an older database. It stays, and is
+     * among the first to be verified again. Removing it requires reading a copy first.
+     */
+    async cleanUpAfterCrash(): Promise<void> {
+      const remoteOnly = await store.remoteOnlyIds();
+      for (const id of await archives.list())
+        if (remoteOnly.has(id)) await store.updateIf(id, [...keptStates], { ...asLocal, checkedAt: null });
+    },
+  };
+}

@@ -1,0 +1,108 @@
+import type { z } from "zod";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { noSuch } from "#core/kernel/errors.ts";
+import { type Datacenter, keyOf, type Scope } from "#core/kernel/permission.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type {
+  ChartsInput,
+  listInput,
+  SnapshotDetail,
+  SnapshotPage,
+  SnapshotStatus,
+  SnapshotSummary,
+} from "../contract.ts";
+import type { SnapshotRecord, SnapshotStore } from "../store.ts";
+import type { createDiskSpace } from "../storing/disk-space.ts";
+import { toSnapshotRow } from "./rows.ts";
+import { chartsOf, readLatest, summarize, withSlack } from "./summary.ts";
+
+/** Reads the history of snapshots: lists, summaries, and the latest ones of a datacenter. It changes nothing. */
+export function createHistory(deps: {
+  store: SnapshotStore;
+  diskSpace: ReturnType<typeof createDiskSpace>;
+  clock: SeenClock;
+  recordsFault: () => string | null;
+  row: (id: string) => Promise<SnapshotRecord>;
+  /** The progress of a running snapshot, which is newer than its row. */
+  progressOf: (id: string) => Parameters<typeof toSnapshotRow>[1];
+  detailOf: (found: SnapshotRecord, reach?: Reach) => Promise<SnapshotDetail>;
+}) {
+  const { store, diskSpace, clock, row, progressOf, detailOf } = deps;
+
+  return {
+    /** @param reach where the caller can read; null: everywhere. */
+    async page(input: z.output<typeof listInput>, reach: Reach = null): Promise<SnapshotPage> {
+      const found = await store.page(input, reach);
+      return { ...found, rows: found.rows.map((found) => toSnapshotRow(found, progressOf(found.id))) };
+    },
+    get: async (id: string, reach?: Reach): Promise<SnapshotDetail> => detailOf(await row(id), reach),
+    /** The datacenter of a snapshot. @throws AppError `not_found`. */
+    async scopeOf(id: string): Promise<Scope> {
+      const scope = await store.scopeOf(id);
+      if (scope === null) throw noSuch("snapshot");
+      return scope;
+    },
+    /** Datacenters with at least one snapshot attempt. */
+    datacenters: () => store.datacenters(null),
+    /** Datacenters that a good snapshot was taken of here. */
+    takenDatacenters: () => store.takenDatacenters(),
+    async summary(reach: Reach = null, { history = true } = {}): Promise<SnapshotSummary> {
+      const summary = await summarize(store, clock.nowMs(), reach, history);
+      const sizes = summary.datacenters.map(({ lastGood }) => lastGood?.archiveBytes ?? 0);
+      return { ...summary, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
+    },
+    async status(reach: Reach): Promise<SnapshotStatus> {
+      const recent = await store.recent(reach, new Date(clock.nowMs()));
+      return {
+        ...(await store.storedIn(reach)),
+        freeBytes: (await diskSpace.state([])).freeBytes,
+        recent: recent.map((found) => toSnapshotRow(found, progressOf(found.id))),
+      };
+    },
+    charts: (reach: Reach, filter: ChartsInput) => chartsOf(store, clock.nowMs(), reach, filter),
+    async latest(sizesMost: number) {
+      const latest = await readLatest(store, clock.nowMs(), sizesMost);
+      const sizes = [...latest.good.values()].map(({ archiveBytes }) => archiveBytes ?? 0);
+      return { ...latest, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
+    },
+    lastSuggested: (datacenters: readonly Datacenter[]) =>
+      store.lastSuggested(datacenters, withSlack(clock.nowMs())),
+    lastGood: (datacenters: readonly Datacenter[], until = withSlack(clock.nowMs())) =>
+      store.lastGood(datacenters, until),
+    lastVerified: (datacenters: readonly Datacenter[]) =>
+      store.lastVerified(datacenters, withSlack(clock.nowMs())),
+    lastAttempts: (datacenters: readonly Datacenter[]) =>
+      store.lastAttempts(datacenters, withSlack(clock.nowMs())),
+
+    /** The latest good snapshot of a datacenter, from any source. */
+    newestVerified: async (clusterId: string, datacenter: string): Promise<string | null> =>
+      (await store.newestVerified(clusterId, datacenter, new Date(clock.nowMs())))?.id ?? null,
+
+    keptOf: store.keptOf,
+    keptDatacenters: store.keptDatacenters,
+    /** The latest finished attempt to take a snapshot. */
+    async newestAttempt(dc: Datacenter) {
+      const found = (await store.lastAttempts([dc], new Date(clock.nowMs()))).get(keyOf(dc));
+      return found === undefined ? null : { ...found, takenAt: new Date(found.takenAt) };
+    },
+    newestFileAt: store.newestFileAt,
+    lastProven: store.lastProven,
+    runningAnywhere: store.runningAnywhere,
+    pinsThatEnded: () => store.pinsThatEnded(new Date(clock.nowMs()), new Date(clock.seenMs())),
+
+    /** The snapshot of a request, or null if it was never created. */
+    async takenBy(requestId: string): Promise<SnapshotDetail | null> {
+      const found = await store.findByRequest(requestId);
+      return found === null ? null : detailOf(found);
+    },
+
+    /** The size and duration of a datacenter's last stored snapshot, as an estimate for the next one. */
+    async lastOf(clusterId: string, datacenter: string) {
+      const found = await store.lastKept(clusterId, datacenter);
+      const bytes = found?.archiveBytes ?? null;
+      return { bytes: bytes === null ? null : Number(bytes), ms: found?.durationMs ?? null };
+    },
+
+    runningIn: (clusterId: string, datacenter: string) => store.runningIn(clusterId, datacenter),
+  };
+}

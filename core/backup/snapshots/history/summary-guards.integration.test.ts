@@ -1,0 +1,79 @@
+import { expect, it } from "vitest";
+import { keyOf } from "#core/kernel/permission.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import {
+  daysAgo,
+  dc1,
+  prepareDeletionFixtures,
+  type SnapshotChange,
+} from "#testing/fixtures/deletion-fixture.ts";
+import { withRetention } from "#testing/fixtures/retention-fixture.ts";
+import { listInput } from "../contract.ts";
+import { createSnapshotStore, type SnapshotStore } from "../store.ts";
+import { readLatest } from "./summary.ts";
+
+const newFixture = prepareDeletionFixtures();
+
+it.each(["lastAttempts", "lastVerified"] as const)(
+  "a first snapshot that ends right after the query %s isn't an attempt without a good snapshot",
+  async (query) => {
+    const { db, clock, addSnapshots } = await newFixture();
+    await addSnapshots({ first: { state: "taking" } });
+    const store = createSnapshotStore(db);
+    const thenEnd: SnapshotStore[typeof query] = async (...args) => {
+      const rows = await store[query](...args);
+      await db.prisma.snapshot.updateMany({ data: { state: "verified" } });
+      return rows;
+    };
+    const { attempts, good } = await readLatest({ ...store, [query]: thenEnd }, clock.nowMs(), 1);
+    expect([attempts.has(keyOf(dc1)), good.has(keyOf(dc1))]).not.toEqual([true, false]);
+  },
+);
+
+it.each<[string, number, Reach]>([
+  ["everything", 2, null],
+  ["their datacenter", 2, [dc1]],
+  ["their cluster", 2, [{ ...dc1, datacenter: null }]],
+  ["another datacenter", 0, [{ ...dc1, datacenter: "dc2" }]],
+  ["another cluster", 0, [{ ...dc1, clusterId: "d" }]],
+  ["nothing", 0, []],
+])("a user who can read %s sees %i of two snapshots", async (_, count, reach) => {
+  const { db, clock, snapshots, addSnapshots } = withRetention(await newFixture());
+  await addSnapshots({ "s-good": { takenAt: daysAgo(0.5) }, "s-running": { state: "taking" } });
+  const half = count / 2;
+  for (const filter of [{}, { q: "prod" }, { q: "s-" }])
+    expect(await snapshots.page(listInput.parse(filter), reach)).toMatchObject({
+      total: count,
+      storedCount: half,
+    });
+  const store = createSnapshotStore(db);
+  expect(await store.recent(reach, new Date(clock.nowMs()))).toHaveLength(count);
+  expect(await store.datacenters(reach)).toHaveLength(half);
+  expect(await store.namedDatacenters(reach, [daysAgo(1), daysAgo(0)])).toHaveLength(half);
+});
+
+it("a later page neither shows nor counts the snapshots of other clusters", async () => {
+  const { db, addSnapshots } = await newFixture();
+  await addSnapshots({ a: {}, b: { clusterId: "d" }, c: {} });
+  const store = createSnapshotStore(db);
+  const { nextCursor: cursor } = await store.page({ limit: 1 }, [dc1]);
+  const page = await store.page(listInput.parse({ cursor }), [dc1]);
+  expect(page).toMatchObject({ rows: [{ id: "a" }], total: 2 });
+});
+
+it.each<[string, number, SnapshotChange]>([
+  ["is good", 1, {}],
+  ["is of another cluster", 0, { clusterId: "d" }],
+  ["is of another datacenter", 0, { datacenter: "dc2" }],
+  ["was uploaded", 0, { mode: "file" }],
+  ["has failed", 0, { state: "failed", archiveBytes: null }],
+  ["was taken in the future", 0, { takenAt: daysAgo(-1) }],
+])("a snapshot that %s counts as %i in the summary of a datacenter", async (_, count, change) => {
+  const { db, addSnapshots } = await newFixture();
+  await addSnapshots({ s: change });
+  const store = createSnapshotStore(db);
+  const period = [daysAgo(40), daysAgo(0)] as const;
+  expect((await store.counts(dc1, period, 1)).map(([good]) => good)).toEqual([count]);
+  expect(await store.sizes(dc1, period, 5)).toHaveLength(count);
+  expect((await store.newestOf(dc1, daysAgo(0))).lastGood !== null).toBe(count === 1);
+});

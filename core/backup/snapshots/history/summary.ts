@@ -1,0 +1,126 @@
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { ChartsInput, DatacenterSummary, SnapshotCharts, SnapshotSummary } from "../contract.ts";
+import { chartDays } from "../names.ts";
+import type { Span } from "../queries/summary-sql.ts";
+import type { SnapshotStore } from "../store.ts";
+import { toSnapshotRow } from "./rows.ts";
+
+const days = 30;
+/** Clocks are set by seconds all the time. */
+const slackMs = 60_000;
+/** More points than this don't show on a line of 400 pixels. */
+const sizesMax = 400;
+/** More lanes would be too flat, and there are only three colors. */
+const chartedMax = 3;
+
+type Named = Pick<DatacenterSummary, "clusterName" | "datacenter">;
+const byName = (a: Named, b: Named): number =>
+  a.datacenter.localeCompare(b.datacenter) || a.clusterName.localeCompare(b.clusterName);
+
+/** The last days, including today. */
+function historySpan(nowMs: number): Span {
+  const endMs = (Math.floor(nowMs / dayMs) + 1) * dayMs;
+  return [new Date(endMs - days * dayMs), new Date(endMs)];
+}
+
+/** The history of the first few datacenters that match the filter. */
+export async function chartsOf(
+  store: SnapshotStore,
+  nowMs: number,
+  reach: Reach,
+  { clusterId, datacenter, from, to }: ChartsInput,
+): Promise<SnapshotCharts> {
+  const all = historySpan(nowMs);
+  const fromMs = Math.max(
+    all[0].getTime(),
+    from === undefined ? nowMs - chartDays * dayMs : Date.parse(from),
+  );
+  const datacenters = (await store.namedDatacenters(reach, [new Date(fromMs), new Date(to ?? all[1])])).sort(
+    byName,
+  );
+  const matching = datacenters.filter(
+    (one) =>
+      one.isDrawn &&
+      one.clusterId === (clusterId || one.clusterId) &&
+      one.datacenter === (datacenter || one.datacenter),
+  );
+  const charted = await Promise.all(
+    matching.slice(0, chartedMax).map(async (one) => ({ ...one, ...(await historyOf(store, one, all)) })),
+  );
+  return { datacenters, matching: matching.length, charted };
+}
+
+/** The latest time at which a snapshot isn't dated in the future. */
+export const withSlack = (nowMs: number): Date => new Date(nowMs + slackMs);
+
+/** What alerts and metrics need of every datacenter with a row, by `keyOf`. The number of queries is fixed. */
+export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost: number) {
+  const datacenters = await store.datacenters(null);
+  // Read first: a snapshot that ends between the queries would otherwise be an attempt that left no good snapshot.
+  const attempts = await store.lastAttempts(datacenters, new Date(nowMs));
+  return {
+    good: await store.lastVerified(datacenters, withSlack(nowMs)),
+    attempts,
+    ahead: await store.ahead(datacenters, withSlack(nowMs)),
+    sizes: await store.lastSizes(datacenters, historySpan(nowMs), sizesMost),
+  };
+}
+
+/** The figures of every datacenter with a row: the latest good snapshot, thirty days of results, sizes. */
+export async function summarize(
+  store: SnapshotStore,
+  nowMs: number,
+  reach: Reach,
+  hasHistory: boolean,
+): Promise<Omit<SnapshotSummary, "store" | "recordsFault">> {
+  const all = historySpan(nowMs);
+  const [stored, dcs] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
+  const datacenters = await Promise.all(
+    dcs.map((dc) => summaryOf(store, dc, hasHistory ? all : null, withSlack(nowMs))),
+  );
+  return {
+    ...stored,
+    datacenters: datacenters.filter((one) => one !== null).sort(byName),
+  };
+}
+
+async function summaryOf(
+  store: SnapshotStore,
+  dc: Datacenter,
+  span: Span | null,
+  now: Date,
+): Promise<DatacenterSummary | null> {
+  const { ahead, lastAttempt, lastGood } = await store.newestOf(dc, now);
+  // Uploads alone don't create a datacenter to monitor.
+  const newest = lastAttempt ?? ahead;
+  if (newest === null) return null;
+  return {
+    ...dc,
+    // A renamed cluster has rows with both names, so the latest attempt decides.
+    clusterName: newest.clusterName,
+    lastGood: lastGood === null ? null : toSnapshotRow(lastGood, null),
+    lastAttempt: lastAttempt === null ? null : toSnapshotRow(lastAttempt, null),
+    ahead: ahead === null ? null : { id: ahead.id, takenAt: ahead.takenAt.toISOString() },
+    ...(span === null ? { days: [], sizes: [] } : await historyOf(store, dc, span)),
+  };
+}
+
+async function historyOf(
+  store: SnapshotStore,
+  dc: Datacenter,
+  span: Span,
+): Promise<Pick<DatacenterSummary, "days" | "sizes">> {
+  const counts = await store.counts(dc, span, days);
+  return {
+    days: counts.map(([good, [stale, staleAt], [failed, failedAt]], day) => {
+      const date = new Date(span[0].getTime() + day * dayMs).toISOString().slice(0, 10);
+      return { date, good, stale, failed, staleAt: toIso(staleAt), failedAt: toIso(failedAt) };
+    }),
+    sizes: await store.sizes(dc, span, sizesMax),
+  };
+}
+
+const toIso = (stored: string | null): string | null =>
+  stored === null ? null : new Date(stored).toISOString();

@@ -1,0 +1,81 @@
+import { type Database, inPages } from "#core/engine/db/index.ts";
+import { keptStates, missingCode } from "../contract.ts";
+import { createAsk } from "./ask.ts";
+import { isKeptSql } from "./page-sql.ts";
+import { kept } from "./row-filters.ts";
+
+const idsAtOnce = 5_000;
+const here = { ...kept, awayAt: null };
+const missing = { state: "corrupt", failureCode: missingCode } as const;
+
+/** Which archives should be on the archive disk, and which of them are due to be verified. */
+export function createIntegrityStore(db: Database) {
+  const { prisma, dialect } = db;
+  const { ask, askJson } = createAsk(prisma);
+
+  return {
+    /**
+     * The local archive that was verified longest ago, or never; null: all were verified since `before`. Times in the
+     * future are invalid, because the clock was wrong. Missing archives can't be verified, so they don't hold up others.
+     */
+    longestUnread: (before: Date, now: Date) =>
+      prisma.snapshot.findFirst({
+        where: {
+          ...here,
+          NOT: missing,
+          OR: [{ checkedAt: null }, { checkedAt: { lt: before } }, { checkedAt: { gt: now } }],
+        },
+        orderBy: { checkedAt: { sort: "asc", nulls: "first" } },
+        select: { id: true, archiveBytes: true },
+      }),
+    /** Local archives that are missing or damaged. */
+    unusable: () => inPages((page) => prisma.snapshot.findMany(page({ state: "corrupt", awayAt: null }))),
+    /** The first verification doesn't count, or many new snapshots would leave nothing of the daily limit. */
+    async bytesReadSince(time: Date, now: Date): Promise<number> {
+      const readAgain = [
+        { verifiedAt: null },
+        { NOT: { checkedAt: { equals: prisma.snapshot.fields.verifiedAt } } },
+      ];
+      const where = { ...kept, checkedAt: { gte: time, lte: now }, OR: readAgain };
+      const { _sum } = await prisma.snapshot.aggregate({ where, _sum: { archiveBytes: true } });
+      return Number(_sum.archiveBytes ?? 0n);
+    },
+
+    /** Snapshots that should have a local archive. */
+    async *keptIds(rowsAtOnce?: number) {
+      const select = { id: true, archiveBytes: true, state: true } as const;
+      // With the states in the query, SQLite would use their index, and sort all rows for each page.
+      for await (const rows of inPages(
+        (page) => prisma.snapshot.findMany({ ...page({ awayAt: null }), select }),
+        rowsAtOnce,
+      )) {
+        const found = rows.filter(({ state }) => keptStates.includes(state));
+        if (found.length > 0) yield found;
+      }
+    },
+    /** For an archive folder that lacks archives: except for these, snapshots with a good or unread copy exist only there. */
+    leaveToCopies: (now: Date, present: readonly string[]) =>
+      prisma.$executeRawUnsafe(
+        `UPDATE "Snapshot" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND "id" NOT IN (${dialect.texts("?")})
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id"
+            AND ("state" = 'good' OR ("state" IN ('waiting', 'copying') AND "copiedAt" IS NOT NULL)))`,
+        now,
+        JSON.stringify(present),
+      ),
+    /** Snapshots that exist only as copies. As one text, because there may be a hundred thousand. */
+    async remoteOnlyIds(): Promise<ReadonlySet<string>> {
+      const text = `SELECT ${dialect.jsonText(dialect.jsonList('"id"'))} AS "json" FROM "Snapshot"
+        WHERE "awayAt" IS NOT NULL AND ${isKeptSql}`;
+      return new Set((await askJson<string[]>({ text, params: [] })).flat());
+    },
+    /** Which of these IDs have no row. */
+    async withoutRow(ids: readonly string[]): Promise<string[]> {
+      const text = `SELECT "value" FROM (${dialect.texts("?")}) AS "given"
+        WHERE NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "given"."value")`;
+      const found: { value: string }[][] = [];
+      for (let at = 0; at < ids.length; at += idsAtOnce)
+        found.push(await ask({ text, params: [JSON.stringify(ids.slice(at, at + idsAtOnce))] }));
+      return found.flat().map(({ value }) => value);
+    },
+  };
+}

@@ -1,0 +1,119 @@
+import type { Database } from "#core/engine/db/index.ts";
+import type { ErrorCode } from "#core/kernel/errors.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { isFoundCopySql } from "../found-copy.ts";
+import type { SnapshotSource, SnapshotState } from "../names.ts";
+import { createAsk } from "./ask.ts";
+import { notReplacedSql } from "./row-filters.ts";
+import type { Span } from "./summary-sql.ts";
+
+type Latest = {
+  id: string;
+  state: SnapshotState;
+  source: SnapshotSource;
+  byName: string;
+  takenAt: string;
+  verifiedAt: string | null;
+  archiveBytes: number | null;
+  failureCode: ErrorCode | null;
+  failureText: string | null;
+};
+
+type Proof = { at: string; ms: number | null };
+
+/** Starts from the drills and restores, because there are far fewer of them than snapshots. */
+const provenSql = `
+  SELECT "clusterId", "datacenter", CASE WHEN "drillState" = 'passed' THEN "drilledAt" END AS "drilledAt", "drillMs", "restoredAt"
+  FROM "Snapshot" WHERE "id" IN (SELECT "snapshotId" FROM "Drill" UNION SELECT "snapshotId" FROM "Restore")`;
+const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
+const columns = [
+  "clusterId",
+  "datacenter",
+  "id",
+  "state",
+  "source",
+  "byName",
+  "archiveBytes",
+  "failureCode",
+  "failureText",
+];
+const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
+const isTaken = `"mode" <> 'file'`;
+const isGood = `"state" = 'verified' AND "takenAt" <= ? AND ${notReplacedSql('"id"')}`;
+const newestFirst = 'ORDER BY "takenAt" DESC, "id" DESC';
+const toPairs = (datacenters: readonly Datacenter[]): string =>
+  JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
+const toIso = (stored: string): string => new Date(stored).toISOString();
+
+/** The latest snapshots of many datacenters in one query, by `keyOf`. Uploads don't count. */
+export function createLatestStore({ prisma, dialect }: Database) {
+  const { askJson } = createAsk(prisma);
+  const index = dialect.indexedBy(byDatacenter);
+  const row = dialect.jsonObject({
+    ...Object.fromEntries(columns.map((name) => [name, `"${name}"`])),
+    takenAt: dialect.jsonTime('"takenAt"'),
+    verifiedAt: dialect.jsonTime('"verifiedAt"'),
+  });
+
+  /** One step in an index for each datacenter. */
+  const latest =
+    (condition: string, indexed = "", origin = isTaken) =>
+    async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
+      const rows = await askJson<Datacenter & Latest>({
+        text: `SELECT ${dialect.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
+          SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${origin} AND ${condition} ${newestFirst} LIMIT 1)
+          FROM ${dialect.elements("?", "dc")})`,
+        params: [time, toPairs(datacenters)],
+      });
+      return new Map(
+        rows.map(({ clusterId, datacenter, takenAt, verifiedAt, ...rest }) => [
+          keyOf({ clusterId, datacenter }),
+          { ...rest, takenAt: toIso(takenAt), verifiedAt: verifiedAt === null ? null : toIso(verifiedAt) },
+        ]),
+      );
+    };
+
+  return {
+    /** The latest good snapshots up to a time. */
+    lastGood: latest(isGood),
+    /** Where the choice for a restore starts: the latest good snapshots, or later copies that were found in a destination. */
+    lastSuggested: latest(isGood, "", `(${isTaken} OR ${isFoundCopySql})`),
+    /** The latest good ones with all safety snapshots. For alerts and metrics, they also show that snapshots succeed. */
+    lastVerified: latest(`"state" = 'verified' AND "takenAt" <= ?`),
+    /** The latest finished attempts up to a time. Cancelled ones have no result. */
+    lastAttempts: latest(`"state" NOT IN ('taking', 'deleting', 'cancelled') AND "takenAt" <= ?`, index),
+    /** The latest snapshots that a wrong clock has dated after a time. */
+    ahead: latest('"takenAt" > ?', index),
+    /** When a drill or a restore last proved a snapshot of each datacenter, and how long the drill took. */
+    async lastProven(): Promise<Map<string, Proof>> {
+      type Time = Date | string | null;
+      type Row = Datacenter & { drilledAt: Time; drillMs: number | bigint | null; restoredAt: Time };
+      const proven = new Map<string, Proof>();
+      for (const row of await prisma.$queryRawUnsafe<Row[]>(provenSql)) {
+        const note = (time: Time, ms: Row["drillMs"]): void => {
+          const at = time === null ? "" : new Date(time).toISOString();
+          if (at > (proven.get(keyOf(row))?.at ?? ""))
+            proven.set(keyOf(row), { at, ms: ms === null ? null : Number(ms) });
+        };
+        note(row.drilledAt, row.drillMs);
+        note(row.restoredAt, null);
+      }
+      return proven;
+    },
+    /** The sizes of the latest archives in a period, newest first. */
+    async lastSizes(
+      datacenters: readonly Datacenter[],
+      period: Span,
+      most: number,
+    ): Promise<Map<string, number[]>> {
+      const sizes = `(SELECT ${dialect.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}
+        WHERE ${inDatacenter} AND ${isTaken} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
+      const found = dialect.jsonArray(dialect.json('"dc"."value"'), dialect.json(sizes));
+      const rows = await askJson<[[string, string], number[]]>({
+        text: `SELECT ${dialect.jsonText(found)} AS "json" FROM ${dialect.elements("?", "dc")}`,
+        params: [...period, toPairs(datacenters)],
+      });
+      return new Map(rows.map(([[clusterId, datacenter], its]) => [keyOf({ clusterId, datacenter }), its]));
+    },
+  };
+}

@@ -1,0 +1,109 @@
+import type { Database } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { SnapshotSource } from "../names.ts";
+import { createAsk } from "./ask.ts";
+import { isKeptSql } from "./page-sql.ts";
+import { kept, newestFirst } from "./row-filters.ts";
+
+/** The data of a snapshot that retention needs. Times in ms since 1970. */
+export type KeptSnapshot = {
+  id: string;
+  state: "verified" | "stale" | "corrupt";
+  takenAt: number;
+  /** When it was added, which is later than `takenAt` for uploads. */
+  receivedAt: number;
+  /** The same by the time that Snapkeep saw pass. */
+  seenAt: number;
+  /** Uploaded or found, and not taken here. */
+  isFile: boolean;
+  /** Taken with an API token, as by a backup script. */
+  isScripted: boolean;
+  pinned: boolean;
+  isProven: boolean;
+  archiveBytes: number;
+};
+type KeptColumns = [
+  string,
+  KeptSnapshot["state"],
+  string,
+  string,
+  string | null,
+  0 | 1,
+  0 | 1,
+  0 | 1 | null,
+  number | null,
+  SnapshotSource,
+];
+
+/** What retention reads about snapshots and their pins. */
+export function createRetentionStore(db: Database) {
+  const { prisma, dialect } = db;
+  const { askJson } = createAsk(prisma);
+
+  return {
+    /**
+     * Snapkeep's own snapshots of a datacenter with an archive. Retention neither deletes nor counts those of other
+     * programs. There may be a hundred thousand, so this reads only the needed columns.
+     */
+    async keptOf({ clusterId, datacenter }: Datacenter): Promise<KeptSnapshot[]> {
+      const columns = dialect.jsonArray(
+        '"id"',
+        '"state"',
+        ...['"takenAt"', '"startedAt"', '"seenAt"'].map(dialect.jsonTime),
+        ...[`"mode" = 'file'`, '"pinned"', `"drillState" = 'passed' OR "restoredAt" IS NOT NULL`].map(
+          (flag) => `CAST(${flag} AS INTEGER)`,
+        ),
+        'CASE WHEN "awayAt" IS NULL THEN "archiveBytes" ELSE 0 END',
+        '"source"',
+      );
+      const text = `SELECT ${dialect.jsonText(dialect.jsonList(columns))} AS "json" FROM "Snapshot"
+        WHERE "clusterId" = ? AND "datacenter" = ? AND ${dialect.unindexed('"foundIn"')} IS NULL AND ${isKeptSql}`;
+      const [found = []] = await askJson<KeptColumns[]>({ text, params: [clusterId, datacenter] });
+      return found.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source]) => ({
+        id,
+        state,
+        takenAt: Date.parse(takenAt),
+        receivedAt: Date.parse(startedAt),
+        seenAt: Date.parse(seenAt ?? startedAt),
+        isFile: isFile === 1,
+        isScripted: source === "api",
+        pinned: pinned === 1,
+        isProven: proven === 1,
+        archiveBytes: bytes ?? 0,
+      }));
+    },
+    /** The number and size of snapshots subject to retention, by datacenter. */
+    async keptDatacenters() {
+      const found = await prisma.snapshot.groupBy({
+        by: ["clusterId", "datacenter"],
+        where: { ...kept, foundIn: null },
+        _count: true,
+        _sum: { archiveBytes: true },
+        _min: { takenAt: true },
+      });
+      return found.map(({ clusterId, datacenter, _count, _sum, _min }) => ({
+        clusterId,
+        datacenter,
+        kept: _count,
+        keptBytes: Number(_sum.archiveBytes ?? 0n),
+        oldestAt: _min.takenAt,
+      }));
+    },
+    /** When the latest good one of the uploaded and imported snapshots was taken. */
+    async newestFileAt({ clusterId, datacenter }: Datacenter): Promise<Date | null> {
+      const where = { clusterId, datacenter, mode: "file", state: "verified" } as const;
+      const found = await prisma.snapshot.findFirst({
+        where,
+        orderBy: newestFirst,
+        select: { takenAt: true },
+      });
+      return found?.takenAt ?? null;
+    },
+    /** @param seen the time during which Snapkeep was running, so that a wrong clock ends no pin */
+    async pinsThatEnded(now: Date, seen: Date): Promise<string[]> {
+      const isOver = { OR: [{ pinnedUntilSeen: null }, { pinnedUntilSeen: { lte: seen } }] };
+      const where = { pinned: true, pinnedUntil: { lte: now }, ...isOver };
+      return (await prisma.snapshot.findMany({ where, select: { id: true } })).map(({ id }) => id);
+    },
+  };
+}

@@ -1,0 +1,144 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import { inspectArchive } from "#core/engine/archive/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { noteFailure } from "#core/kernel/round-state.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
+import type { MountCheck } from "../checking/mount-check.ts";
+import type { SnapshotRecord, SnapshotStore } from "../store.ts";
+import { toSnapshotTarget } from "../targets.ts";
+import { loadProblemColumn } from "./load-problem.ts";
+import type { Outcomes } from "./outcomes.ts";
+
+export type CleanupReport = {
+  kept: number;
+  failed: number;
+  removed: number;
+  partials: number;
+  /** Rows that could not be settled this time. */
+  left: number;
+};
+
+type Deps = {
+  store: SnapshotStore;
+  archives: ArchiveStore;
+  deletion: Pick<Deletion, "removeSnapshot" | "removeStray">;
+  outcomes: Outcomes;
+  mountCheck: MountCheck;
+  settle: (end: JobEnd) => Promise<void>;
+  audit: AuditService;
+  clock: Clock;
+  log: Logger;
+};
+
+/**
+ * Finishes the work of a killed process, and deletions that have failed. A complete archive on the disk is verified
+ * again and kept, whatever its row says. What fails here is tried again every minute.
+ */
+export function createCleanup(deps: Deps) {
+  const { store, mountCheck, log } = deps;
+  const failure = "unfinished snapshot could not be cleaned up";
+  /** The rows that nothing works on: those from before the start, and deletions that the last round saw, too. */
+  let abandoned = new Set<string>();
+
+  async function settleAll(rows: readonly SnapshotRecord[]): Promise<CleanupReport> {
+    const report = { kept: 0, failed: 0, removed: 0, partials: 0, left: rows.length };
+    // Without the archive folder, nothing can be marked as failed, missing or deleted.
+    if (rows.length === 0 || !(await mountCheck.isThere())) return report;
+    for (const row of rows) {
+      try {
+        report[await settleOne(deps, row)] += 1;
+        report.left -= 1;
+      } catch (error) {
+        // One unreadable archive must not block all others.
+        noteFailure();
+        log.error({ err: error, snapshotId: row.id, state: row.state }, failure);
+      }
+    }
+    return report;
+  }
+
+  async function runRound(): Promise<void> {
+    const rows = await store.unfinished();
+    const due = rows.filter(({ id }) => abandoned.has(id));
+    abandoned = new Set([...due, ...rows.filter(({ state }) => state === "deleting")].map(({ id }) => id));
+    await settleAll(due);
+  }
+
+  return {
+    ...createRounds(runRound, { name: "snapshot cleanup", everyMs: minuteMs, log, failure }),
+    runRound,
+    /** Runs once at the start, before any other operation. It also removes partials. */
+    async afterCrash(): Promise<CleanupReport> {
+      const rows = await store.unfinished();
+      abandoned = new Set(rows.map(({ id }) => id));
+      const report = await settleAll(rows);
+      if (!(await mountCheck.isThere())) return report;
+      return { ...report, partials: await deps.archives.removePartials(await store.remoteOnlyIds()) };
+    },
+  };
+}
+
+async function settleOne(deps: Deps, row: SnapshotRecord): Promise<"kept" | "failed" | "removed"> {
+  if (row.state === "deleting") {
+    await finishDelete(deps, row);
+    return "removed";
+  }
+  if (await settleWhole(deps, row)) return "kept";
+  await settleCutOff(deps, row);
+  return "failed";
+}
+
+async function settleWhole(deps: Deps, row: SnapshotRecord): Promise<boolean> {
+  if ((await deps.archives.stat(row.id)) === null) return false;
+  const { report, inspection } = await inspectArchive(await deps.archives.open(row.id));
+  if (!report.ok) {
+    await deps.deletion.removeStray(row.id);
+    return false;
+  }
+  const { leader, consulVersion, durationMs } = row;
+  const facts = { leader, consulVersion, durationMs, ...loadProblemColumn(inspection, consulVersion) };
+  await deps.settle(deps.outcomes.kept(row, { report, facts, subject: subjectOf(row) }));
+  return true;
+}
+
+async function settleCutOff(deps: Deps, row: SnapshotRecord): Promise<void> {
+  const failure = new AppError({
+    code: "stopping",
+    userMessage: "Snapkeep stopped before the snapshot was complete. Nothing was stored.",
+    retryable: true,
+  });
+  const subject = subjectOf(row);
+  const { outcomes } = deps;
+  await deps.settle(
+    row.state === "uploading"
+      ? outcomes.refused(row, failure, subject)
+      : outcomes.failed(row, { failure, durationMs: row.durationMs, subject }),
+  );
+}
+
+async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
+  await deps.deletion.removeSnapshot(row.id);
+  // The row has the correlation ID of its creation. That of the deletion is in the audit log.
+  const began = (await deps.audit.openIntents()).filter(
+    (act) => act.action === "snapshot.delete" && act.target.id === row.id,
+  );
+  for (const act of began) await deps.audit.write(act, "ok", "finished after a restart");
+  if (began.length > 0) return;
+  // So far, the audit log only says that the deletion has failed.
+  const target = toSnapshotTarget(row);
+  const subject = systemSubject({ action: "snapshot.delete", by: "snapkeep", target });
+  await deps.audit.write(subject, "ok", "finished after a failed attempt");
+}
+
+function subjectOf(row: SnapshotRecord): AuditSubject {
+  const { state, correlationId } = row;
+  const action = state === "uploading" ? "snapshot.upload" : "snapshot.take";
+  const target = toSnapshotTarget(row);
+  return systemSubject({ action, by: "restart", target, correlationId });
+}

@@ -1,0 +1,77 @@
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { bytesText } from "#core/kernel/words.ts";
+import type { MountCheck } from "../checking/mount-check.ts";
+import type { SnapshotSummary } from "../contract.ts";
+
+/** Early enough that users can free space before a snapshot fails: ten more of each datacenter, or a gigabyte. */
+const roundsAhead = 10;
+const lowBytes = 1e9;
+
+/** Whether the archive disk has space for the next archives. */
+export function createDiskSpace({
+  archives,
+  mountCheck,
+  latestSizes,
+  log,
+}: {
+  archives: ArchiveStore;
+  mountCheck: MountCheck;
+  /** The size of each datacenter's latest archive. */
+  latestSizes: () => Promise<number[]>;
+  log: Logger;
+}) {
+  const largestOfLatest = async () => Math.max(0, ...(await latestSizes()));
+
+  return {
+    /**
+     * How many bytes must be freed for the next archive, or 0.
+     * @param hasFailed whether an archive didn't fit, because quotas don't show in the free space.
+     */
+    async missingBytes(hasFailed: boolean): Promise<number> {
+      if (!(await mountCheck.isThere())) return 0;
+      const [freeBytes, largest] = [await archives.freeBytes(), await largestOfLatest()];
+      const isFull = freeBytes !== null && freeBytes <= largest;
+      // The archive also has an index and can be larger than the last one.
+      if (isFull) return 2 * largest - freeBytes;
+      return hasFailed ? 2 * largest : 0;
+    },
+    /** How many bytes must be freed for ten more archives of each datacenter, or 0. */
+    async missingReserve(): Promise<number> {
+      const freeBytes = (await mountCheck.isThere()) ? await archives.freeBytes() : null;
+      const nextRound = (await latestSizes()).reduce((sum, size) => sum + size, 0);
+      return freeBytes === null ? 0 : Math.max(0, nextRound * roundsAhead - freeBytes);
+    },
+    /** Refuses an upload before its first byte: it would fill the disk, and make snapshots fail in the meantime. */
+    async assertFits(bytes: number): Promise<void> {
+      const freeBytes = (await mountCheck.isThere()) ? await archives.freeBytes() : null;
+      if (freeBytes === null || bytes <= freeBytes) return;
+      throw new AppError({
+        code: "storage_full",
+        userMessage: `The upload has ${bytesText(bytes)}, but the archive disk has only ${bytesText(freeBytes)} left. Nothing was stored. Free up space, then try again.`,
+      });
+    },
+    /** @param sizes the latest archives, as an estimate for the next ones. */
+    async state(sizes: readonly number[]): Promise<SnapshotSummary["store"]> {
+      if (!(await mountCheck.isThere())) return { state: "missing", freeBytes: null };
+      const freeBytes = await archives.freeBytes();
+      if (freeBytes === null) return { state: "ok", freeBytes };
+      const nextRound = sizes.reduce((sum, size) => sum + size, 0);
+      if (freeBytes <= Math.max(0, ...sizes)) return { state: "full", freeBytes };
+      return { state: freeBytes < Math.max(lowBytes, nextRound * roundsAhead) ? "low" : "ok", freeBytes };
+    },
+    /** Why no archive can be stored now, in words for all users, or null. */
+    async fault(): Promise<string | null> {
+      try {
+        if (!(await mountCheck.isThere())) return "The archive folder is missing.";
+        const freeBytes = await archives.freeBytes();
+        const isFull = freeBytes !== null && freeBytes <= (await largestOfLatest());
+        return isFull ? "The archive disk is full. The next snapshot won't fit." : null;
+      } catch (error) {
+        log.warn({ err: error }, "archive folder could not be checked");
+        return "Can't read the archive folder.";
+      }
+    },
+  };
+}

@@ -1,0 +1,32 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { SnapshotStore } from "../store.ts";
+import type { TransferJob } from "./transfer-progress.ts";
+
+/**
+ * Saves new progress once a second, for other pages and for a restart.
+ * @returns a function that ends it.
+ */
+export function startHeartbeat(
+  deps: { store: SnapshotStore; clock: Clock; log: Logger },
+  { id, progress }: TransferJob,
+): () => Promise<void> {
+  let beating: Promise<unknown> = Promise.resolve();
+  let saved = { phase: "asking", bytesDone: 0 };
+  const beat = () => {
+    const { phase, bytesDone } = progress.now();
+    // Each write blocks this process until the disk has it, and many snapshots can be waiting for Consul.
+    if (phase === saved.phase && bytesDone === saved.bytesDone) return;
+    saved = { phase, bytesDone };
+    const data = { phase, bytesDone: BigInt(bytesDone), heartbeatAt: new Date(deps.clock.nowMs()) };
+    beating = deps.store
+      .updateIf(id, ["taking", "uploading"], data)
+      .catch((error: unknown) => deps.log.warn({ err: error, snapshotId: id }, "heartbeat failed"));
+  };
+  const timer = setInterval(beat, 1_000);
+  timer.unref();
+  return async () => {
+    clearInterval(timer);
+    await beating;
+  };
+}

@@ -1,0 +1,171 @@
+import type { RecordTypeCount, VerifyReport } from "#core/engine/archive/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import type { AppError } from "#core/kernel/errors.ts";
+import { bytesText } from "#core/kernel/words.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
+import type { SnapshotState } from "../contract.ts";
+import { createdAtOf, fileNameOf } from "../history/rows.ts";
+import type { SnapshotRecord, SnapshotStore } from "../store.ts";
+
+/** The final states of snapshots, uploads and imports. */
+export type Outcomes = ReturnType<typeof createOutcomes>;
+
+/** Facts that aren't in the archive. */
+export type AnswerFacts = {
+  leader: string | null;
+  leaderName?: string | null;
+  consulVersion: string | null;
+  /** The result of `loadProblemColumn`. */
+  loadProblemJson: string | null;
+  /** Only if the cluster's own token took it. */
+  tokenAccessorId?: string | null;
+  /** For an upload: the datacenter in the archive, if the user didn't choose one. */
+  datacenter?: string | null;
+  /** For one of Snapkeep's own copies: the time in its name. */
+  takenAt?: Date;
+  /** null after a restart, because the measuring process is gone. */
+  durationMs: number | null;
+  /** Only for taken snapshots: how long the agent needed for its response, and its limit. */
+  transferMs?: number;
+  transferLimitMs?: number | null;
+};
+
+type NewSnapshot = Parameters<SnapshotStore["create"]>[0];
+
+export const oldestPlausible = Date.UTC(2014, 0, 1);
+
+/** A complete archive in the store. */
+type Kept = { report: VerifyReport; facts: AnswerFacts; subject: AuditSubject };
+
+export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: Clock }) {
+  async function changeBytes(
+    row: Pick<SnapshotRecord, "clusterId" | "datacenter">,
+    takenAt: Date,
+    bytes: bigint,
+    tx: Tx,
+  ): Promise<bigint | null> {
+    // Uploads without a cluster can't be compared with each other.
+    if (row.datacenter === null || row.clusterId === null) return null;
+    const before = await store.previous(row.clusterId, row.datacenter, takenAt, tx);
+    return before?.archiveBytes === null || before === null ? null : bytes - before.archiveBytes;
+  }
+
+  async function makeAvailable(row: SnapshotRecord, { report, facts }: Kept, tx: Tx): Promise<void> {
+    const { meta } = report;
+    if (meta === null) throw new Error("a verified archive has metadata");
+    const inArchive = row.mode === "file" ? plausible(createdAtOf(meta.id), clock.nowMs()) : null;
+    const takenAt = facts.takenAt ?? inArchive ?? row.takenAt;
+    const archiveBytes = BigInt(report.archiveBytes);
+    const datacenter = facts.datacenter ?? row.datacenter;
+    const scope = { clusterId: row.clusterId, datacenter };
+    // If the clock was set back in the meantime, the verification must not come before the start.
+    const verifiedAt = new Date(Math.max(clock.nowMs(), row.startedAt.getTime()));
+    await store.update(
+      row.id,
+      {
+        state: goodStateOf(row),
+        phase: "done",
+        takenAt,
+        metaJson: report.metaJson,
+        metaId: meta.id,
+        raftIndex: BigInt(meta.index),
+        raftTerm: BigInt(meta.term),
+        stateBytes: BigInt(report.stateBytes),
+        recordsJson: JSON.stringify(report.records.byType satisfies readonly RecordTypeCount[]),
+        archiveBytes,
+        archiveSha256: report.digests.archiveSha256,
+        metaSha256: report.digests.metaSha256,
+        stateSha256: report.digests.stateSha256,
+        bytesDone: archiveBytes,
+        changeBytes: await changeBytes(scope, takenAt, archiveBytes, tx),
+        fileName: fileNameOf(datacenter, meta.index, takenAt),
+        verifiedAt,
+        checkedAt: verifiedAt,
+        ...facts,
+        runner: null,
+      },
+      tx,
+    );
+  }
+
+  return {
+    kept(row: SnapshotRecord, kept: Kept): JobEnd {
+      const { report } = kept;
+      const size = bytesText(report.archiveBytes);
+      return {
+        subject: subjectOfKept(row, kept),
+        outcome: "ok",
+        text: goodStateOf(row) === "stale" ? `stale, ${size}` : size,
+        row: (tx) => makeAvailable(row, kept, tx),
+      };
+    },
+
+    /** Creates the row for an archive that is already stored. */
+    imported: (row: NewSnapshot, kept: Kept): JobEnd => ({
+      subject: subjectOfKept(row, kept),
+      outcome: "ok",
+      text: bytesText(kept.report.archiveBytes),
+      row: async (tx) => makeAvailable(await store.create(row, tx), kept, tx),
+    }),
+
+    /** A failed or cancelled snapshot stays in the history with its reason. */
+    failed(
+      row: SnapshotRecord,
+      {
+        failure,
+        durationMs,
+        subject,
+      }: { failure: AppError; durationMs: number | null; subject: AuditSubject },
+    ): JobEnd {
+      const state: SnapshotState = failure.code === "cancelled" ? "cancelled" : "failed";
+      const change = {
+        state,
+        phase: "done",
+        failureCode: failure.code,
+        failureText: failure.userMessage,
+        durationMs,
+        runner: null,
+      } as const;
+      const { userMessage: text } = failure;
+      return { subject, outcome: "failed", text, row: (tx) => store.update(row.id, change, tx) };
+    },
+
+    /** A rejected upload only leaves its audit entry. */
+    refused: (row: SnapshotRecord, failure: AppError, subject: AuditSubject): JobEnd => ({
+      subject,
+      outcome: "failed",
+      text: failure.userMessage,
+      row: (tx) => store.remove(row.id, tx),
+    }),
+  };
+}
+
+/**
+ * Uses both headers, because a server that lost its leader still sends `KnownLeader: true`, and only the last contact
+ * is reliable. A stale response without that time counts as too old.
+ */
+export function goodStateOf(row: SnapshotRecord): "verified" | "stale" {
+  if (row.mode === "file") return "verified";
+  if (row.knownLeader === false) return "stale";
+  if (row.mode !== "stale") return "verified";
+  if (row.knownLeader === null || row.lastContactMs === null || row.maxStaleMs === null) return "stale";
+  return Number(row.lastContactMs) > row.maxStaleMs ? "stale" : "verified";
+}
+
+function plausible(time: Date | null, nowMs: number): Date | null {
+  if (time === null) return null;
+  return time.getTime() > oldestPlausible && time.getTime() < nowMs + dayMs ? time : null;
+}
+
+/** The datacenter of an upload or import may only be known once its archive has been read. */
+function subjectOfKept(
+  row: Pick<NewSnapshot, "id" | "clusterId" | "datacenter">,
+  { subject, facts }: Kept,
+): AuditSubject {
+  const { id, clusterId = null } = row;
+  const datacenter = facts.datacenter ?? row.datacenter ?? null;
+  return { ...subject, target: { id, label: subject.target.label, scopes: [{ clusterId, datacenter }] } };
+}

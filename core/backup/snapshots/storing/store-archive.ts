@@ -1,0 +1,176 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { Outline } from "#core/engine/archive/changes/index.ts";
+import type { Inspection, VerifyReport } from "#core/engine/archive/index.ts";
+import { type ArchiveThread, openArchiveThread } from "#core/engine/archive/thread/index.ts";
+import type { ArchiveStore, ArchiveWriter, GrowingFile } from "#core/engine/storage/index.ts";
+import { freeBuffer } from "#core/kernel/free-buffer.ts";
+import { deliverUnstored, isStoreFault } from "../downloading/deliver-unstored.ts";
+import type { Delivery } from "../downloading/delivery.ts";
+import { createContentsPart } from "./contents-part.ts";
+
+/** Gets the outline of a good archive, which is then stored without an index, because a user is waiting. */
+export type OnOutline = (outline: Outline) => void;
+
+export type StoreResult = {
+  report: VerifyReport;
+  /** Null when the archive is not good. */
+  inspection: Inspection | null;
+  /** Holds every byte, not yet visible: the caller commits or aborts. */
+  writer: ArchiveWriter;
+};
+
+/**
+ * Reads an archive once, and stores and verifies it in the same pass with constant memory. Also writes the index of its
+ * contents. The archive only becomes visible with `writer.commit()`, which the caller must only call after a good
+ * report. After any failure, nothing is stored. If only the store failed, a waiting client still gets the archive.
+ * @throws errors of the source, AppError `storage_full`/`storage_failed`, or the abort reason.
+ */
+export async function storeArchive(options: {
+  id: string;
+  source: AsyncIterable<Buffer>;
+  store: ArchiveStore;
+  /** Makes the fingerprints of secrets in the index. */
+  fingerprintKey: string;
+  signal: AbortSignal;
+  onBytes: (bytes: number) => void;
+  /** All bytes have arrived, but the verifier can still be working on the last ones. */
+  onAllRead?: () => void;
+  onOutline?: OnOutline | undefined;
+  /** For the client that requested it. */
+  delivery?: Delivery | undefined;
+}): Promise<StoreResult> {
+  const { id, store, signal, onBytes, fingerprintKey, delivery } = options;
+  const source = options.source[Symbol.asyncIterator]();
+  /** @returns why the archive could not be stored. */
+  const withoutStore = async (failure: unknown, unwritten: Buffer[]): Promise<unknown> => {
+    try {
+      if (delivery === undefined || !isStoreFault(failure)) return failure;
+      return await deliverUnstored({
+        failure,
+        unwritten,
+        source: leftOpen(source),
+        delivery,
+        signal,
+        onBytes,
+      });
+    } finally {
+      await source.return?.();
+    }
+  };
+  const archive = await store.create(id).catch(async (error: unknown) => {
+    throw await withoutStore(error, []);
+  });
+  const contents = createContentsPart(store, id);
+  const thread = openArchiveThread(
+    options.onOutline === undefined
+      ? { kind: "verify", index: { fingerprintKey } }
+      : { kind: "verify", outline: { fingerprintKey } },
+    { onOutput: (bytes) => contents.write(bytes) },
+  );
+  const verifying = feed(thread, archive.growing, delivery);
+  try {
+    if (archive.growing !== undefined) await delivery?.follow(archive.growing.path);
+    for await (const chunk of leftOpen(source)) {
+      signal.throwIfAborted();
+      onBytes(chunk.length);
+      await Promise.all([archive.write(chunk), verifying.write(chunk)]);
+    }
+    signal.throwIfAborted();
+    options.onAllRead?.();
+    const [{ report, inspection, isIndexed, outline }] = await Promise.all([thread.result, verifying.end()]);
+    if (report.ok) delivery?.release();
+    if (outline !== undefined) options.onOutline?.(outline);
+    if (!isIndexed) await contents.abort();
+    return { report, inspection, writer: together(archive, contents) };
+  } catch (error) {
+    thread.abort();
+    await contents.abort();
+    await archive.abort();
+    const failure: unknown = signal.aborted && signal.reason instanceof Error ? signal.reason : error;
+    throw await withoutStore(failure, verifying.unwritten());
+  }
+}
+
+/** Continues a source without closing it at the end, so that the next reader can continue, too. */
+const leftOpen = (source: AsyncIterator<Buffer>): AsyncIterable<Buffer> => ({
+  [Symbol.asyncIterator]: () => ({ next: () => source.next() }),
+});
+
+/**
+ * Passes the written data to a thread. If the data goes into a file, the thread reads it from there. Consul then only
+ * waits for the disk, and the data is on the disk when the verification ends. Written buffers are freed, so no other
+ * code may keep them.
+ */
+function feed(
+  { sources: [bytes], follow, result }: ArchiveThread<unknown>,
+  growing: GrowingFile | undefined,
+  delivery: Delivery | undefined,
+) {
+  if (growing === undefined)
+    return {
+      write: (chunk: Buffer) => bytes.write(chunk),
+      end: async () => bytes.end(),
+      unwritten: (): Buffer[] => [],
+    };
+  let failure: { reason: unknown } | null = null;
+  result.catch((reason: unknown) => {
+    failure = { reason };
+  });
+  let given = 0;
+  let written = 0;
+  let isLast = false;
+  const unwritten: { chunk: Buffer; end: number }[] = [];
+  const tell = () => follow(growing.path, written, isLast && written === given);
+  growing.onGrown((now) => {
+    written = now;
+    // Otherwise, they would stay until the next garbage collection, and a fast sender would fill the memory.
+    const done = unwritten.findIndex(({ end }) => end > now);
+    for (const { chunk } of unwritten.splice(0, done === -1 ? unwritten.length : done)) freeBuffer(chunk);
+    tell();
+    delivery?.grown(now);
+  });
+  return {
+    async write(chunk: Buffer): Promise<void> {
+      if (failure !== null) throw failure.reason;
+      given += chunk.length;
+      unwritten.push({ chunk, end: given });
+    },
+    async end(): Promise<void> {
+      isLast = true;
+      if (written === given) tell();
+      await growing.finish();
+    },
+    /** Data that isn't in the file yet. */
+    unwritten: () => unwritten.map(({ chunk }) => chunk),
+  };
+}
+
+/** Commits the index first, so that a visible archive has one, unless the index could not be written. */
+function together(archive: ArchiveWriter, contents: ReturnType<typeof createContentsPart>): ArchiveWriter {
+  return {
+    write: (chunk) => archive.write(chunk),
+    async commit() {
+      await contents.commit();
+      await archive.commit();
+    },
+    async abort() {
+      await contents.abort();
+      await archive.abort();
+    },
+  };
+}
+
+/** Makes an archive visible. If that fails, removes it, because its row will say that nothing was stored. */
+export async function commitOrRemove(
+  { removeStray }: Pick<Deletion, "removeStray">,
+  id: string,
+  writer: ArchiveWriter,
+): Promise<void> {
+  try {
+    await writer.commit();
+  } catch (error) {
+    await writer.abort();
+    await removeStray(id);
+    throw error;
+  }
+}

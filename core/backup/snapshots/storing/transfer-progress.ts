@@ -1,0 +1,51 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Job } from "#core/platform/jobs/index.ts";
+import type { TakePhase } from "../contract.ts";
+
+/** The current progress of a new snapshot or an upload. Its row is only updated once a second. */
+export type Progress = {
+  phase: TakePhase;
+  bytesDone: number;
+  bytesExpected: number | null;
+  bytesPerSecond: number | null;
+  firstByteMs: number | null;
+};
+
+/** The rate is over this much of the past: steady enough to read, quick enough to show a stall. */
+const rateWindowMs = 4_000;
+
+export type TransferProgress = ReturnType<typeof createTransferProgress>;
+export type TransferJob = Job<TransferProgress>;
+
+export function createTransferProgress(clock: Clock, bytesExpected: number | null) {
+  const samples: { atMs: number; bytes: number }[] = [];
+  let phase: TakePhase = "asking";
+  let bytesDone = 0;
+  let firstByteMs: number | null = null;
+
+  function rate(): number | null {
+    const nowMs = clock.monotonicMs();
+    const oldest = samples.find((sample) => nowMs - sample.atMs <= rateWindowMs);
+    if (oldest === undefined || nowMs - oldest.atMs < 200) return null;
+    return Math.round(((bytesDone - oldest.bytes) * 1_000) / (nowMs - oldest.atMs));
+  }
+
+  return {
+    enter(next: TakePhase): void {
+      phase = next;
+    },
+    answered(afterMs: number): void {
+      firstByteMs = afterMs;
+      phase = "streaming";
+    },
+    addBytes(bytes: number): void {
+      bytesDone += bytes;
+      const nowMs = clock.monotonicMs();
+      const last = samples.at(-1);
+      if (last !== undefined && nowMs - last.atMs < 100) return;
+      samples.push({ atMs: nowMs, bytes: bytesDone });
+      while ((samples[0]?.atMs ?? nowMs) < nowMs - rateWindowMs) samples.shift();
+    },
+    now: (): Progress => ({ phase, bytesDone, bytesExpected, bytesPerSecond: rate(), firstByteMs }),
+  };
+}

@@ -1,0 +1,74 @@
+import {
+  type ConsulClient,
+  readAutopilot,
+  readLeader,
+  readTokenSelf,
+  type SnapshotAnswer,
+} from "#core/engine/consul/index.ts";
+import type { TakeInput } from "../contract.ts";
+import { loadProblemColumn } from "../storing/load-problem.ts";
+import type { AnswerFacts } from "../storing/outcomes.ts";
+import type { FetchDeps, Fetched } from "./fetch.ts";
+
+/** Additional requests are limited to this time, so that a datacenter in trouble doesn't delay its own snapshot. */
+const sideQuestionMs = 3_000;
+
+export function answerColumns(answer: SnapshotAnswer) {
+  return {
+    requestLine: answer.requestLine,
+    answeredBy: answer.address,
+    responseStatus: answer.status,
+    responseHeadersJson: JSON.stringify(answer.headers),
+    knownLeader: answer.knownLeader,
+    lastContactMs: answer.lastContactMs === null ? null : BigInt(answer.lastContactMs),
+    firstByteMs: answer.firstByteMs,
+  };
+}
+
+/** Reads the leader, its version and the token's AccessorID. All can stay unknown. */
+export async function askAround(
+  { clusters }: FetchDeps,
+  client: ConsulClient,
+  input: TakeInput,
+  address: string,
+) {
+  // A restore onto new servers needs the AccessorID, also of a snapshot that was taken without a leader.
+  const staleAt = input.mode === "stale" ? address : undefined;
+  // A token that was entered for one snapshot must never become the cluster's.
+  const readSavedToken = async () =>
+    !input.token && (await clusters.get(input.clusterId)).hasToken
+      ? readTokenSelf(client, undefined, input.datacenter, staleAt)
+      : null;
+  const limit = <T>(work: Promise<T>): Promise<T | null> =>
+    Promise.race([
+      work.catch(() => null),
+      new Promise<null>((resolve) => setTimeout(resolve, sideQuestionMs, null).unref()),
+    ]);
+  const [leader, health, self] = await Promise.all([
+    limit(readLeader(client, input.datacenter)),
+    limit(readAutopilot(client, input.datacenter, input.token)),
+    limit(readSavedToken()),
+  ]);
+  return {
+    leader,
+    consulVersion: health?.Servers[0]?.Version ?? null,
+    tokenAccessorId: self?.accessorId ?? null,
+  };
+}
+
+export function toAnswerFacts(
+  around: Awaited<ReturnType<typeof askAround>> | null,
+  { inspection, transfer }: Pick<Fetched, "inspection" | "transfer">,
+  durationMs: number,
+): AnswerFacts {
+  const consulVersion = around?.consulVersion ?? inspection?.serverVersions.names[0] ?? null;
+  return {
+    leader: around?.leader ?? null,
+    leaderName: inspection?.servers.find(({ address }) => address === around?.leader)?.node ?? null,
+    consulVersion,
+    tokenAccessorId: around?.tokenAccessorId ?? null,
+    ...loadProblemColumn(inspection, consulVersion),
+    durationMs,
+    ...transfer,
+  };
+}

@@ -1,0 +1,90 @@
+import {
+  type ConsulClient,
+  createTransfer,
+  explainSilence,
+  type SnapshotAnswer,
+} from "#core/engine/consul/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { outOfTurn, type Turn } from "#core/platform/jobs/index.ts";
+import type { Delivery } from "../downloading/delivery.ts";
+import { badArchive } from "../storing/bad-archive.ts";
+import { type OnOutline, type StoreResult, storeArchive } from "../storing/store-archive.ts";
+
+export type FetchDeps = {
+  clusters: ClusterService;
+  clock: Clock;
+  timeouts: { firstByteMs: number; idleMs: number };
+  fingerprintKey: string;
+};
+
+export type FetchOptions = {
+  id: string;
+  store: ArchiveStore;
+  clusterId: string;
+  datacenter: string;
+  stale: boolean;
+  /** Replaces the cluster's token for this request. */
+  token: string | undefined;
+  /** Use only this address of the cluster. */
+  address: string | undefined;
+  signal: AbortSignal;
+  turn?: Turn;
+  onBytes: (bytes: number) => void;
+  onAllRead?: () => void;
+  onOutline?: OnOutline | undefined;
+  /** Called with the headers, before the first byte is read. */
+  onAnswer?: (client: ConsulClient, answer: SnapshotAnswer) => Promise<void>;
+  /** For the client that requested the archive. */
+  delivery?: Delivery | undefined;
+};
+
+/** A whole and verified archive in a store, not yet visible there. */
+export type Fetched = StoreResult & {
+  answer: SnapshotAnswer;
+  /** How long Consul needed to send it, and its own limit. */
+  transfer: { transferMs: number; transferLimitMs: number | null };
+};
+
+/**
+ * Requests a snapshot from Consul and reads the whole response.
+ * @throws AppError in Consul's words, or why the archive is invalid. Nothing is stored then.
+ */
+export async function fetchSnapshot(deps: FetchDeps, options: FetchOptions): Promise<Fetched> {
+  const { clusterId, datacenter, stale, token, address, signal, turn = outOfTurn } = options;
+  const startedMs = deps.clock.monotonicMs();
+  const client = await deps.clusters.client(clusterId);
+  const asked = client
+    .getSnapshot({
+      datacenter,
+      stale,
+      token,
+      address,
+      firstByteTimeoutMs: deps.timeouts.firstByteMs,
+      idleTimeoutMs: deps.timeouts.idleMs,
+      signal,
+    })
+    .catch(async (error: unknown) => {
+      const elapsedMs = deps.clock.monotonicMs() - startedMs;
+      throw await explainSilence(client, error, { address, token, elapsedMs });
+    });
+  const answer = await turn.waitFor(asked);
+  try {
+    await options.onAnswer?.(client, answer);
+    options.delivery?.answered(answer.headers);
+    const transfer = createTransfer(client, answer, token);
+    const { fingerprintKey } = deps;
+    const source = turn.receive(transfer.bytes());
+    const intake = await storeArchive({ ...options, source, fingerprintKey });
+    if (!intake.report.ok) {
+      await intake.writer.abort();
+      // Behind a gateway, a truncated stream can look complete.
+      throw (await transfer.cutByLimit()) ?? badArchive(intake.report, "consul");
+    }
+    return { ...intake, answer, transfer: await transfer.facts() };
+  } finally {
+    // Always closes the response, so that Consul doesn't wait for a reader.
+    answer.body.on("error", () => undefined).destroy();
+  }
+}

@@ -1,0 +1,133 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd, Turn } from "#core/platform/jobs/index.ts";
+import type { TakeInput } from "../contract.ts";
+import type { Delivery } from "../downloading/delivery.ts";
+import type { SnapshotRecord } from "../store.ts";
+import { startHeartbeat } from "../storing/heartbeat.ts";
+import type { Outcomes } from "../storing/outcomes.ts";
+import { commitOrRemove, type OnOutline } from "../storing/store-archive.ts";
+import type { TransferJob } from "../storing/transfer-progress.ts";
+import { answerColumns, askAround, toAnswerFacts } from "./answer-facts.ts";
+import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
+import { nameEarlierLeaders } from "./leader-names.ts";
+import { type TurnDeps, takeInTurn } from "./take-turn.ts";
+import { copyTemporary, type TemporaryToKeep } from "./temporary.ts";
+
+export type TakeDeps = FetchDeps &
+  TurnDeps & {
+    deletion: Pick<Deletion, "removeStray">;
+    archives: ArchiveStore;
+    outcomes: Outcomes;
+    log: Logger;
+  };
+
+export type Take = {
+  row: SnapshotRecord;
+  input: TakeInput;
+  subject: AuditSubject;
+  /** For the client that requested the archive. undefined: it is only stored. */
+  delivery: Delivery | undefined;
+  onOutline: OnOutline | undefined;
+  /** Set if Consul has already sent the archive. */
+  temporary: TemporaryToKeep | undefined;
+  /** The previous snapshot of the datacenter. */
+  before: Pick<SnapshotRecord, "leaderName"> | null;
+};
+
+/**
+ * Takes a snapshot: requests it from Consul, verifies and stores it. Always saves the result in the row and the audit
+ * log.
+ */
+export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Promise<void> {
+  const { row, subject } = take;
+  let startedMs = deps.clock.monotonicMs();
+  const elapsedMs = () => Math.round(deps.clock.monotonicMs() - startedMs);
+  const keep = async () => {
+    if (take.temporary !== undefined) return keepTemporary(deps, take, take.temporary, job);
+    return takeInTurn(deps, take, job, (begun, turn) => {
+      // The duration without the waiting time, because it is the estimate for the next snapshot.
+      startedMs = deps.clock.monotonicMs();
+      const stopBeat = startHeartbeat(deps, job);
+      return keepSnapshot(deps, { ...take, row: begun, turn }, job, elapsedMs).finally(stopBeat);
+    });
+  };
+  const about = { snapshotId: row.id, cluster: row.clusterName, datacenter: row.datacenter };
+  const end = await keep().catch((error: unknown) => {
+    const failure = toTakeFailure(error, row.clusterName);
+    deps.log.warn({ ...about, code: failure.code, reason: failure.message }, "snapshot failed");
+    take.delivery?.fail(failure);
+    return deps.outcomes.failed(row, { failure, durationMs: elapsedMs(), subject });
+  });
+  await job.end(end);
+  if (end.outcome === "ok")
+    deps.log.info({ ...about, result: end.text, durationMs: elapsedMs() }, "snapshot finished");
+}
+
+/** @returns the end of the row. The archive is already stored, so a restart would keep it. */
+async function keepSnapshot(
+  deps: TakeDeps,
+  { row, input, subject, delivery, onOutline, before, turn }: Take & { turn: Turn },
+  { signal, progress }: TransferJob,
+  elapsedMs: () => number,
+): Promise<JobEnd> {
+  let answered = row;
+  let around: ReturnType<typeof askAround> | null = null;
+  const { report, inspection, writer, transfer } = await fetchSnapshot(deps, {
+    ...input,
+    id: row.id,
+    store: deps.archives,
+    stale: row.mode === "stale",
+    token: input.token,
+    address: input.address,
+    signal,
+    turn,
+    delivery,
+    onOutline,
+    onBytes: progress.addBytes,
+    onAllRead: () => progress.enter("verifying"),
+    onAnswer: async (client, answer) => {
+      progress.answered(answer.firstByteMs);
+      // Saved immediately, because a restart after a crash needs the headers to finish a complete archive.
+      answered = await deps.store.update(row.id, { ...answerColumns(answer), phase: "streaming" });
+      around = askAround(deps, client, input, answer.address);
+    },
+  });
+  progress.enter("storing");
+  const facts = toAnswerFacts(await around, { inspection, transfer }, elapsedMs());
+  await commitOrRemove(deps.deletion, row.id, writer);
+  if (before?.leaderName === null)
+    await nameEarlierLeaders(deps.store, row, inspection?.servers ?? []).catch((error: unknown) =>
+      deps.log.warn({ err: error }, "leaders of earlier snapshots could not be named"),
+    );
+  return deps.outcomes.kept(answered, { report, facts, subject });
+}
+
+async function keepTemporary(
+  deps: TakeDeps,
+  { row, input, subject }: Take,
+  temporary: TemporaryToKeep,
+  { signal, progress }: TransferJob,
+): Promise<JobEnd> {
+  const { answer, report, durationMs } = temporary;
+  progress.enter("storing");
+  const answered = await deps.store.update(row.id, { ...answerColumns(answer), phase: "storing" });
+  const around = await askAround(deps, await deps.clusters.client(input.clusterId), input, answer.address);
+  const tokenAccessorId = around.tokenAccessorId ?? temporary.previousAccessorId;
+  const facts = toAnswerFacts({ ...around, tokenAccessorId }, temporary, durationMs);
+  await commitOrRemove(deps.deletion, row.id, await copyTemporary(temporary, deps.archives, row.id, signal));
+  return deps.outcomes.kept(answered, { report, facts, subject });
+}
+
+function toTakeFailure(error: unknown, clusterName: string): AppError {
+  const failure = toAppError(error);
+  if (failure.code !== "internal") return failure;
+  return new AppError({
+    code: "internal",
+    userMessage: `The snapshot of ${clusterName} failed because of an internal error: ${failure.message}. Nothing was stored.`,
+    cause: error,
+  });
+}

@@ -1,0 +1,90 @@
+import { createHash } from "node:crypto";
+import type { ArchiveStore, ArchiveWriter, RemovableStore } from "#core/engine/storage/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { OnOutline } from "../storing/store-archive.ts";
+import { type FetchDeps, type Fetched, fetchSnapshot } from "./fetch.ts";
+
+export type TemporaryOptions = {
+  id: string;
+  clusterId: string;
+  datacenter: string;
+  /** Replaces the cluster's token for this request. */
+  token?: string | undefined;
+  /** Not the store of the history, where every archive counts as a snapshot. */
+  store: ArchiveStore;
+  signal: AbortSignal;
+  onBytes: (bytes: number) => void;
+  onOutline?: OnOutline | undefined;
+};
+
+export type TemporarySnapshot = Omit<Fetched, "writer"> & { takenAtMs: number; durationMs: number };
+
+/**
+ * Takes a temporary snapshot from the leader, without an entry in the history. It has no index until one is needed.
+ * @throws AppError in Consul's words, or why it is invalid. Nothing is stored then.
+ */
+export async function takeTemporary(deps: FetchDeps, options: TemporaryOptions): Promise<TemporarySnapshot> {
+  const takenAtMs = deps.clock.nowMs();
+  const startedMs = deps.clock.monotonicMs();
+  const { writer, ...fetched } = await fetchSnapshot(deps, {
+    ...options,
+    token: options.token,
+    onOutline: (outline) => options.onOutline?.(outline),
+    stale: false,
+    address: undefined,
+  });
+  await writer.commit().catch(async (error: unknown) => {
+    // The partial would make every further attempt with this ID fail.
+    await writer.abort();
+    throw error;
+  });
+  return { ...fetched, takenAtMs, durationMs: Math.round(deps.clock.monotonicMs() - startedMs) };
+}
+
+/** A temporary snapshot that gets an entry in the history after all. */
+export type TemporaryToKeep = TemporarySnapshot & {
+  id: string;
+  store: RemovableStore;
+  /** Set if a token took it that was saved for the cluster at an earlier time. */
+  previousAccessorId: string | null;
+};
+
+/**
+ * Puts a temporary snapshot into another store, without decoding it again. On the same disk, the archive
+ * only gets a second name. It becomes visible with `commit`.
+ * @throws AppError if it can't be stored. Nothing is left then.
+ */
+export async function copyTemporary(
+  from: TemporaryToKeep,
+  into: ArchiveStore,
+  id: string,
+  signal: AbortSignal,
+): Promise<ArchiveWriter> {
+  const linked = await into.link(id, from.store.pathOf(from.id));
+  const writer = linked ?? (await into.create(id));
+  try {
+    if (linked === null) await copyArchive(from, writer, signal);
+    return writer;
+  } catch (error) {
+    await writer.abort();
+    throw error;
+  }
+}
+
+async function copyArchive(
+  { store, id, report }: TemporaryToKeep,
+  writer: ArchiveWriter,
+  signal: AbortSignal,
+) {
+  const hash = createHash("sha256");
+  for await (const chunk of await store.open(id)) {
+    signal.throwIfAborted();
+    hash.update(chunk);
+    await writer.write(chunk);
+  }
+  if (hash.digest("hex") !== report.digests.archiveSha256)
+    throw new AppError({
+      code: "archive_invalid",
+      userMessage: "The archive has changed since it was verified.",
+    });
+}

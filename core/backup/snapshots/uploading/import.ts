@@ -1,0 +1,192 @@
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import path from "node:path";
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { ArchiveFinding } from "#core/engine/archive/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { newSnapshotId, snapshotIdOf } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import { createSettle } from "#core/platform/jobs/index.ts";
+import { createMountCheck } from "../checking/mount-check.ts";
+import { isRemoteOnly } from "../names.ts";
+import { createSnapshotStore } from "../store.ts";
+import { loadProblemColumn } from "../storing/load-problem.ts";
+import { createOutcomes } from "../storing/outcomes.ts";
+import { storeArchive } from "../storing/store-archive.ts";
+import { onlyOne } from "./upload.ts";
+import { noArchive, withArchiveWriter } from "./without-archive.ts";
+
+export type ImportOptions = {
+  /** An absolute path. */
+  readonly file: string;
+  /** How the history names it. */
+  readonly name: string;
+  /** Whether nothing else writes to the file, so that it can be linked instead of copied. */
+  readonly isScratch: boolean;
+  /** Whether the file is already in the archive folder and can stay there. */
+  readonly isInStore: boolean;
+  readonly clusterId: string | null;
+  readonly clusterName: string;
+  readonly byName: string;
+  readonly requestId: string;
+  readonly correlationId: string;
+  readonly onBytes: (bytes: number) => void;
+};
+
+export type Imported =
+  | { readonly kind: "imported"; readonly id: string; readonly how: "left" | "linked" | "copied" }
+  | { readonly kind: "known"; readonly id: string }
+  | { readonly kind: "bad"; readonly findings: readonly ArchiveFinding[] };
+
+type Deps = {
+  db: Database;
+  archives: ArchiveStore;
+  deletion: Pick<Deletion, "removeStray">;
+  audit: AuditService;
+  clock: SeenClock;
+  fingerprintKey: string;
+  log: Logger;
+  /** Whether the archive folder can be without the archives of the history. */
+  mayBeNew: boolean;
+};
+
+const readBytes = 1024 * 1024;
+const idPattern = /^s-[0-9a-hjkmnp-tv-z]{12}$/;
+
+function idIn(name: string): string | null {
+  const id = path.basename(name, ".snap");
+  return idPattern.test(id) ? id : null;
+}
+
+/**
+ * Adds existing archive files to the history. The row is written last, in one transaction with its audit entry, and the
+ * ID comes from the archive's digest. An interrupted import can therefore simply run again.
+ */
+export function createImporter(deps: Deps) {
+  const { db, archives, audit, clock, fingerprintKey } = deps;
+  const store = createSnapshotStore(db);
+  const outcomes = createOutcomes({ store, clock });
+  const mountCheck = createMountCheck({ ...deps, store, mayBeNew: false });
+  const settle = createSettle({ db, audit });
+
+  /** Uses the ID in the file name if it is free. */
+  async function chooseId({ name, isInStore }: ImportOptions, sha256: string) {
+    const named = idIn(name);
+    for (const id of [named, snapshotIdOf(sha256)]) {
+      if (id === null || (await store.find(id)) !== null) continue;
+      if (isInStore && id === named) return { id, isThere: true };
+      if ((await archives.stat(id)) === null) return { id, isThere: false };
+      // An interrupted import left this file before its row was written.
+      if ((await digestOf(await archives.open(id))) === sha256) return { id, isThere: true };
+    }
+    return { id: newSnapshotId() as string, isThere: false };
+  }
+
+  async function openWriter(id: string, isThere: boolean, { file, name, isScratch }: ImportOptions) {
+    if (isThere) return { how: "left" as const, writer: noArchive };
+    // No row has this ID, so an existing file comes from an interrupted import.
+    await deps.deletion.removeStray(id);
+    // A script can write its next snapshot into the same file, which would replace a linked archive. Snapkeep never does.
+    const linked = isScratch || idIn(name) !== null ? await archives.link(id, file) : null;
+    if (linked !== null)
+      return { how: isScratch ? ("copied" as const) : ("linked" as const), writer: linked };
+    return { how: "copied" as const, writer: await archives.create(id) };
+  }
+
+  return {
+    /**
+     * Verifies a file while it is stored, and creates a row like that of an upload.
+     * @param subject the audit entry; this function fills in its target.
+     * @throws AppError `storage_full`, … , or an error of the file. Nothing is stored then.
+     */
+    async importFile(options: ImportOptions, subject: Omit<AuditSubject, "target">): Promise<Imported> {
+      const { file, onBytes } = options;
+      const open = () => createReadStream(file, { highWaterMark: readBytes });
+      const sha256 = await digestOf(open());
+      const known = await store.ownBySha256(sha256);
+      if (known !== null && !isRemoteOnly(known) && (await archives.stat(known.id)) === null)
+        throw new AppError({
+          code: "conflict",
+          userMessage: `It is in the history as ${known.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${known.id}.snap.`,
+        });
+      if (known !== null) return { kind: "known", id: known.id };
+      // A server that uses another folder would never find the archive.
+      if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertThere();
+      const { id, isThere } = await chooseId(options, sha256);
+      const { how, writer: own } = await openWriter(id, isThere, options);
+      const startedMs = clock.monotonicMs();
+      const { report, inspection, writer } = await storeArchive({
+        id,
+        source: open(),
+        store: withArchiveWriter(archives, own),
+        fingerprintKey,
+        signal: new AbortController().signal,
+        onBytes,
+      });
+      if (!report.ok) {
+        await writer.abort();
+        return { kind: "bad", findings: report.findings };
+      }
+      if (report.digests.archiveSha256 !== sha256) {
+        await writer.abort();
+        throw new AppError({
+          code: "conflict",
+          userMessage: "The file changed during the import.",
+        });
+      }
+      await writer.commit();
+      const datacenter = onlyOne(inspection?.datacenters);
+      const consulVersion = inspection?.serverVersions.names[0] ?? null;
+      const facts = {
+        leader: null,
+        consulVersion,
+        ...loadProblemColumn(inspection, consulVersion),
+        datacenter,
+        durationMs: Math.round(clock.monotonicMs() - startedMs),
+      };
+      const about = { ...subject, target: { id, label: options.name } };
+      const row = rowOf(options, id, clock, datacenter);
+      await settle(outcomes.imported(row, { report, facts, subject: about }));
+      return { kind: "imported", id, how };
+    },
+
+    /**
+     * Removes incomplete files of interrupted imports. Only call it while no server runs, because its new snapshots
+     * look the same.
+     */
+    sweep: async () => archives.removePartials(await store.remoteOnlyIds()),
+  };
+}
+
+function rowOf(options: ImportOptions, id: string, clock: SeenClock, datacenter: string | null) {
+  const { clusterId, clusterName, byName, requestId, correlationId, name } = options;
+  const now = new Date(clock.nowMs());
+  return {
+    id,
+    // Replaced in the same transaction by the final state.
+    state: "uploading",
+    source: "upload",
+    mode: "file",
+    takenAt: now,
+    startedAt: now,
+    seenAt: new Date(clock.seenMs()),
+    clusterId,
+    clusterName,
+    datacenter,
+    note: `imported from ${name}`,
+    byName,
+    requestId,
+    correlationId,
+    requestLine: `file ${name}`,
+  } as const;
+}
+
+async function digestOf(source: AsyncIterable<Buffer>): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of source) hash.update(chunk);
+  return hash.digest("hex");
+}

@@ -1,0 +1,155 @@
+import { addAbortSignal, type Readable } from "node:stream";
+import { z } from "zod";
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { NameList } from "#core/engine/archive/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
+import { beginUploadInput } from "../contract.ts";
+import type { SnapshotRecord, SnapshotStore } from "../store.ts";
+import { badArchive } from "../storing/bad-archive.ts";
+import { startHeartbeat } from "../storing/heartbeat.ts";
+import { loadProblemColumn } from "../storing/load-problem.ts";
+import type { Outcomes } from "../storing/outcomes.ts";
+import { commitOrRemove, storeArchive } from "../storing/store-archive.ts";
+import type { TransferJob } from "../storing/transfer-progress.ts";
+
+/** The ticket's data, which the action passes to the stream. */
+export const uploadContext = beginUploadInput.extend({
+  clusterName: z.string(),
+  byName: z.string(),
+  requestId: z.string(),
+});
+export type UploadContext = z.output<typeof uploadContext>;
+
+type Deps = {
+  deletion: Pick<Deletion, "removeStray">;
+  archives: ArchiveStore;
+  store: SnapshotStore;
+  outcomes: Outcomes;
+  clock: Clock;
+  log: Logger;
+  fingerprintKey: string;
+  /** Timeout for a sender that sends no data. */
+  idleMs: number;
+};
+
+type Upload = { row: SnapshotRecord; source: Readable; subject: AuditSubject };
+
+/**
+ * Receives an upload. If it doesn't verify, neither a file nor a row is left, and the reason is in the audit log and
+ * the response.
+ * @returns AppError `archive_invalid`, `cancelled` (the sender left), `storage_full`, …; null: it was stored.
+ */
+export async function runUpload(deps: Deps, upload: Upload, job: TransferJob): Promise<AppError | null> {
+  const { row, source, subject } = upload;
+  const stopBeat = startHeartbeat(deps, job);
+  // Otherwise, a sender without data would block the shutdown.
+  addAbortSignal(job.signal, source);
+  let failure: AppError | null = null;
+  const end = await keepUpload(deps, upload, job).catch((error: unknown) => {
+    failure = toAppError(error);
+    return deps.outcomes.refused(row, failure, subject);
+  });
+  await stopBeat();
+  await job.end(end);
+  return failure;
+}
+
+async function keepUpload(
+  deps: Deps,
+  { row, source, subject }: Upload,
+  { signal, progress }: TransferJob,
+): Promise<JobEnd> {
+  const startedMs = deps.clock.monotonicMs();
+  progress.enter("streaming");
+  const { report, inspection, writer } = await storeArchive({
+    id: row.id,
+    source: wholeBody(source, Number(row.bytesExpected ?? 0n), deps.idleMs),
+    store: deps.archives,
+    fingerprintKey: deps.fingerprintKey,
+    signal,
+    onBytes: progress.addBytes,
+    onAllRead: () => progress.enter("verifying"),
+  });
+  if (!report.ok) {
+    await writer.abort();
+    throw badArchive(report, "upload");
+  }
+  progress.enter("storing");
+  const consulVersion = inspection?.serverVersions.names[0] ?? null;
+  const facts = {
+    leader: null,
+    consulVersion,
+    ...loadProblemColumn(inspection, consulVersion),
+    datacenter: row.datacenter ?? onlyOne(inspection?.datacenters),
+    durationMs: Math.round(deps.clock.monotonicMs() - startedMs),
+  };
+  await commitOrRemove(deps.deletion, row.id, writer);
+  return deps.outcomes.kept(row, { report, facts, subject });
+}
+
+/**
+ * If a sender leaves, the request ends with an error or too early. Both mean a truncated upload. Returning early
+ * doesn't destroy the request, so that the reason can still be sent on its connection.
+ */
+async function* wholeBody(source: Readable, bytesExpected: number, idleMs: number): AsyncGenerator<Buffer> {
+  let bytes = 0;
+  let waiting = true;
+  const patience = setTimeout(() => {
+    // A slow disk is not the sender's fault.
+    if (waiting) source.destroy(stoodStill(bytes, bytesExpected));
+    else patience.refresh();
+  }, idleMs);
+  try {
+    const chunks: AsyncIterable<Buffer> = source.iterator({ destroyOnReturn: false });
+    for await (const chunk of chunks) {
+      waiting = false;
+      bytes += chunk.length;
+      if (bytes > bytesExpected) throw lengthDiffers(bytesExpected, "more");
+      yield chunk;
+      waiting = true;
+      patience.refresh();
+    }
+  } catch (error) {
+    if (isAppError(error)) throw error;
+    throw cutOff(bytes, bytesExpected, error);
+  } finally {
+    clearTimeout(patience);
+  }
+  if (bytes !== bytesExpected) throw cutOff(bytes, bytesExpected, undefined);
+}
+
+/** The datacenter in an archive, if all its nodes are in the same one. */
+export function onlyOne(list: NameList | undefined): string | null {
+  return list?.names.length === 1 && !list.hasMore ? (list.names[0] ?? null) : null;
+}
+
+/** @param sent the number of bytes, or "more" if reading stopped earlier. */
+export function lengthDiffers(bytesExpected: number, sent: number | "more"): AppError {
+  const words = sent === "more" ? sent : sent.toLocaleString("en");
+  return new AppError({
+    code: "invalid_input",
+    userMessage: `The upload should have ${bytesExpected.toLocaleString("en")} bytes but has ${words}. Nothing was stored.`,
+  });
+}
+
+function stoodStill(bytes: number, bytesExpected: number): AppError {
+  return new AppError({
+    code: "cancelled",
+    userMessage: `The upload timed out after ${bytes.toLocaleString("en")} of ${bytesExpected.toLocaleString("en")} bytes. Nothing was stored.`,
+    retryable: true,
+  });
+}
+
+function cutOff(bytes: number, bytesExpected: number, cause: unknown): AppError {
+  return new AppError({
+    code: "cancelled",
+    userMessage: `The upload was interrupted after ${bytes.toLocaleString("en")} of ${bytesExpected.toLocaleString("en")} bytes. Nothing was stored.`,
+    retryable: true,
+    cause,
+  });
+}
