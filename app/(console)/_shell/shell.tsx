@@ -20,7 +20,7 @@ import { useReturnToLink } from "./use-return-to-link.ts";
 /** Must be rendered before all components that show a datacenter. */
 function DatacenterLabels(): null {
   const { data } = useQuery(datacentersQuery);
-  if (data !== undefined) noteDatacenters(data.datacenters);
+  if (data !== undefined) noteDatacenters(data);
   return null;
 }
 

@@ -1,3 +1,4 @@
+import { DatacenterLabel } from "../clusters/datacenter-label.tsx";
 import { Link } from "../controls/link.tsx";
 import { StateText } from "../status/state-text.tsx";
 import type { Shown } from "../status/states.ts";
@@ -39,14 +40,17 @@ function Start({ at, href, name }: { at: string; href: string; name: string }) {
   );
 }
 
-/** `dc1 · prod` */
-export const datacenterColumn: Column<{ datacenter: string | null; clusterName: string }> = {
+export const datacenterColumn: Column<{
+  clusterId?: string | null;
+  clusterName: string;
+  datacenter: string | null;
+}> = {
   head: "Datacenter",
   phone: "title",
-  cell: ({ datacenter, clusterName }) => (
-    <>
-      {datacenter ?? <span className="t3">unknown</span>}
-      {clusterName !== "" && <span className="t3"> · {clusterName}</span>}
-    </>
-  ),
+  cell: ({ clusterId = null, clusterName, datacenter }) =>
+    datacenter === null ? (
+      <span className="t3">unknown</span>
+    ) : (
+      <DatacenterLabel dc={{ clusterId, clusterName, datacenter }} />
+    ),
 };

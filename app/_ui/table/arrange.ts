@@ -1,3 +1,4 @@
+import { compareNames } from "#core/kernel/compare-names.ts";
 import { type Column, columnId, type Direction } from "./column.ts";
 
 export type Sort<Row> = { column: Column<Row>; direction: Direction };
@@ -14,9 +15,6 @@ export function nextSort<Row>(column: Column<Row>, now: Sort<Row> | null): strin
   return `${descends ? "-" : ""}${columnId(column)}`;
 }
 
-/** The language is fixed, so that the server and the browser agree. `dc2` comes before `dc10`. */
-const collator = new Intl.Collator("en", { numeric: true });
-
 /** Equal rows keep their order. */
 export function sortRows<Row>(rows: readonly Row[], sort: Sort<Row> | null): readonly Row[] {
   const sortBy = sort?.column.sortBy;
@@ -27,9 +25,7 @@ export function sortRows<Row>(rows: readonly Row[], sort: Sort<Row> | null): rea
     .sort(({ by: a }, { by: b }) => {
       if (a === b) return 0;
       if (a === null || b === null) return a === null ? 1 : -1;
-      return (
-        sign * (typeof a === "number" && typeof b === "number" ? a - b : collator.compare(`${a}`, `${b}`))
-      );
+      return sign * (typeof a === "number" && typeof b === "number" ? a - b : compareNames(`${a}`, `${b}`));
     })
     .map(({ row }) => row);
 }

@@ -3,11 +3,12 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { SnapshotSource } from "#core/backup/snapshots/names.ts";
 import type { Times } from "./times.ts";
 
-type Named = Pick<SnapshotRow, "clusterName" | "datacenter" | "takenAt">;
+type Origin = Pick<SnapshotRow, "clusterName" | "datacenter"> & { clusterId?: string | null };
+type Named = Origin & Pick<SnapshotRow, "takenAt">;
 
 /** The datacenter, or a text for an upload of unknown origin. */
-export function datacenterOf({ clusterName, datacenter }: Pick<Named, "clusterName" | "datacenter">): string {
-  return datacenter === null ? "unknown datacenter" : datacenterLabel({ clusterName, datacenter });
+export function datacenterOf({ clusterId = null, clusterName, datacenter }: Origin): string {
+  return datacenter === null ? "unknown datacenter" : datacenterLabel({ clusterId, clusterName, datacenter });
 }
 
 /** `dc1 00:02 CEST`, or `dc1 22 Jul 00:02 CEST` on another day, for lists. */

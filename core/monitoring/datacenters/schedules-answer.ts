@@ -1,9 +1,9 @@
 import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
+import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { allOf, someOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import { type NameOf, namesAmong } from "#core/platform/clusters/names.ts";
 import type { SchedulesAnswer } from "./contract.ts";
 import { sentences, withoutStop } from "./phrase.ts";
 
@@ -15,7 +15,7 @@ export function answerOf(
   alerts: readonly AlertView[],
   now: number,
 ): SchedulesAnswer {
-  const nameOf = namesAmong(datacenters);
+  const nameOf = labelsAmong(datacenters);
   const { names, onTime, next } = wordsOf(datacenters, nameOf, now);
   const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
   const about = (dc: ScheduledDatacenter): AlertView | null =>
@@ -84,7 +84,7 @@ export function answerOf(
 
 const joined = (all: readonly string[]): string => sentences(...all);
 
-function wordsOf(datacenters: readonly ScheduledDatacenter[], nameOf: NameOf, now: number) {
+function wordsOf(datacenters: readonly ScheduledDatacenter[], nameOf: LabelOf, now: number) {
   const names = (some: readonly ScheduledDatacenter[]): string =>
     (some.length > namesMax ? someOf : allOf)(some.map(nameOf));
   const fine = datacenters.filter(({ lastRun }) => lastRun?.state === "verified");

@@ -1,6 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { noSuch } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
@@ -12,7 +13,6 @@ import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { reachOf, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { namesAmong } from "#core/platform/clusters/names.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterRow } from "./contract.ts";
@@ -64,6 +64,7 @@ export function createSituations(deps: SituationDeps) {
     const reach = viewer === null ? null : reachOf(viewer, "snapshot.read");
     const list = await deps.health.datacenters();
     const seen = list.datacenters.filter((one) => touches(reach, one));
+    const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
     const nowMs = clock.nowMs();
@@ -89,7 +90,7 @@ export function createSituations(deps: SituationDeps) {
     const facts = await deps.protection.factsOf(statuses);
     const liveOf = new Map(lives.map((one) => [keyOf(one), one]));
     const alertsOf = groupBy(alerts, (alert) => keyOf(alert));
-    const nameOf = namesAmong(seen);
+    const nameOf = labelsAmong([...seen, ...unreached]);
     const situations = wanted.map((health, at): FullSituation => {
       const asked = quorums.get(keyOf(health));
       const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
@@ -123,7 +124,6 @@ export function createSituations(deps: SituationDeps) {
       const { id, takenAt, archiveBytes } = await findLastGood(deps, dc, latest);
       situation.lastGoodForPrograms = { id, takenAt, archiveBytes };
     }
-    const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
     const sizes = new Map(
       [...groupBy(list.datacenters, (one) => one.clusterId)].map(([id, its]) => [id, its.length]),
     );

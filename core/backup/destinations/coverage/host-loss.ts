@@ -1,6 +1,6 @@
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
-import { namesAmong } from "#core/platform/clusters/names.ts";
 import type { Coverage, HostLoss } from "../contract.ts";
 
 type Datacenter = Coverage["datacenters"][number];
@@ -10,7 +10,7 @@ const namedMost = 3;
 const hasCopyOffHost = ({ latestAwayAt }: Datacenter): boolean => latestAwayAt !== null;
 
 function namesIn(all: readonly Datacenter[]) {
-  const nameOf = namesAmong(all);
+  const nameOf = labelsAmong(all);
   const datacenterName = ({ datacenter, ...cluster }: Datacenter): string =>
     datacenter === null ? "Uploaded archives" : nameOf({ ...cluster, datacenter });
   const namesOf = (some: readonly Datacenter[]): string =>

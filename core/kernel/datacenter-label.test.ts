@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { labelsAmong, withLabel } from "./datacenter-label.ts";
+
+const prod = { clusterId: "c-1", clusterName: "prod" };
+const stage = { clusterId: "c-2", clusterName: "stage" };
+
+it.each([
+  ["the only cluster", [prod, prod], prod, "dc1"],
+  ["one of two clusters", [prod, stage], prod, "prod/dc1"],
+  ["a cluster given by its ID", [prod, stage], { clusterId: "c-2" }, "stage/dc1"],
+  ["a cluster given by its name", [prod, stage], { clusterName: "stage" }, "stage/dc1"],
+  ["a renamed cluster", [prod, stage], { ...prod, clusterName: "default" }, "prod/dc1"],
+  ["a removed cluster", [prod], stage, "stage/dc1"],
+  ["no cluster", [prod, stage], { clusterId: null, clusterName: "" }, "dc1"],
+  ["the only cluster beside uploads", [prod, { clusterId: null }], prod, "dc1"],
+])("labels a datacenter of %s", (_, clusters, cluster, label) => {
+  expect(labelsAmong(clusters)({ ...cluster, datacenter: "dc1" })).toBe(label);
+});
+
+it("puts the label into a stored text", () => {
+  expect(withLabel("dc1 in prod from s-1", { ...prod, datacenter: "dc1" }, "prod/dc1")).toBe(
+    "prod/dc1 from s-1",
+  );
+});

@@ -1,0 +1,35 @@
+// The browser imports this file.
+
+type Cluster = { clusterId: string | null; clusterName?: string };
+export type Labelled = { datacenter: string } & (Cluster | { clusterId?: undefined; clusterName: string });
+export type LabelOf = (dc: Labelled) => string;
+
+/**
+ * Labels a datacenter `production/dc1` if there is more than one cluster, and otherwise `dc1`.
+ *
+ * A stored row has its cluster's name at that time, so the current name wins. A removed cluster is always named: its
+ * `dc1` must not pass for the `dc1` of the only cluster that is left.
+ *
+ * @param clusters rows of all clusters that the reader can see, such as their datacenters. A cluster can repeat.
+ */
+export function labelsAmong(clusters: readonly Cluster[]): LabelOf {
+  const names = new Map<string, string | undefined>();
+  for (const { clusterId, clusterName } of clusters)
+    if (clusterId !== null) names.set(clusterId, clusterName);
+  return ({ clusterId, clusterName, datacenter }) => {
+    const name = names.get(clusterId ?? "") || clusterName;
+    const clusterCount = names.size + (clusterId && !names.has(clusterId) ? 1 : 0);
+    return name && clusterCount > 1 ? `${name}/${datacenter}` : datacenter;
+  };
+}
+
+/** Stored texts, such as the targets of audit entries, say `dc1 in production`. This puts the label there. */
+export function withLabel(
+  storedText: string,
+  { clusterName, datacenter }: { clusterName: string; datacenter: string | null },
+  label: string,
+): string {
+  return datacenter === null
+    ? storedText
+    : storedText.replaceAll(`${datacenter} in ${clusterName}`, () => label);
+}
