@@ -14,13 +14,8 @@ export async function openTake(page: Page): Promise<Locator> {
 }
 
 export async function chooseDatacenter(page: Page, dialog: Locator, name: string): Promise<void> {
-  await dialog
-    .getByRole("textbox", { name: "Datacenter" })
-    .or(dialog.getByRole("combobox", { name: "Datacenter" }))
-    .or(dialog.getByLabel("Datacenter", { exact: true }))
-    .first()
-    .click();
-  await page.getByRole("option", { name: new RegExp(`^${name}\\b`) }).click();
+  await dialog.getByLabel("Datacenter", { exact: true }).first().click();
+  await page.getByRole("option", { name: new RegExp(`(^|/)${name}\\b`) }).click();
 }
 
 /** Takes a snapshot through the API, for tests that only need one. @returns its ID, once it is verified. */

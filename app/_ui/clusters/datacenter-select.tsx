@@ -1,16 +1,16 @@
 "use client";
 
 import { InputBase } from "@mantine/core";
-import { IconChevronDown, IconServer } from "@tabler/icons-react";
+import { IconChevronDown } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { keyOf } from "#core/kernel/permission.ts";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { Optional } from "../controls/optional.tsx";
-import popup from "../popups/popup.module.css";
+import { hasSearch, type ListOption, OptionList } from "../popups/option-list.tsx";
 import { Popup } from "../popups/popup.tsx";
-import classes from "./datacenter-select.module.css";
+import { DatacenterLabel } from "./datacenter-label.tsx";
 import { LeaderText } from "./leader-text.tsx";
 
 export type DatacenterChoice = { clusterId: string; datacenter: string };
@@ -27,19 +27,32 @@ type Props = {
   label: string;
   value: DatacenterChoice | null;
   onChange: (value: DatacenterChoice | null) => void;
-  /** Choosing none is an answer too. */
-  optional?: boolean;
+  /** Makes the field optional, and says what no choice means: "All datacenters". */
+  none?: string;
   description?: ReactNode;
   disabled?: boolean;
 };
 
-/** Selects a datacenter of a known cluster. Each is shown with its leader or problem. */
-export function DatacenterSelect({ label, value, onChange, optional = false, description, disabled }: Props) {
-  const { data } = useQuery(datacentersQuery);
+/** The list with which every form chooses a datacenter. Each is shown with its leader or problem. */
+export function DatacenterSelect({ label, value, onChange, none, description, disabled = false }: Props) {
+  const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
-  const all = data?.datacenters ?? [];
-  const chosen = value === null ? undefined : all.find((one) => keyOf(one) === keyOf(value));
+  const chosenKey = value === null ? "" : keyOf(value);
+  const chosen = datacenters.find((dc) => keyOf(dc) === chosenKey);
+  const options: ListOption[] = [
+    ...(none === undefined ? [] : [{ value: "", label: none }]),
+    ...datacenters.map((dc) => ({
+      value: keyOf(dc),
+      label: datacenterLabel(dc),
+      hint: <LeaderText one={dc} />,
+    })),
+  ];
+  const popupRole = hasSearch(options) ? "dialog" : "listbox";
+  const pick = (key: string) => {
+    const dc = datacenters.find((other) => keyOf(other) === key);
+    onChange(dc === undefined ? null : { clusterId: dc.clusterId, datacenter: dc.datacenter });
+  };
 
   return (
     <>
@@ -51,84 +64,37 @@ export function DatacenterSelect({ label, value, onChange, optional = false, des
         label={
           <>
             {label}
-            {optional && <Optional />}
+            {none !== undefined && <Optional />}
           </>
         }
         description={description}
-        disabled={disabled ?? false}
+        disabled={disabled}
         rightSection={<IconChevronDown size={14} aria-hidden />}
         rightSectionPointerEvents="none"
-        aria-haspopup="listbox"
+        aria-haspopup={popupRole}
         popoverTarget={id}
       >
-        {chosen ? (
-          <DatacenterLine one={chosen} />
+        {value === null ? (
+          <span className="t3">{none ?? "Select a datacenter"}</span>
         ) : (
-          <span className="t3">
-            {value?.datacenter ?? (optional ? "Not specified" : "Select a datacenter")}
+          <span className="row between">
+            <DatacenterLabel dc={value} className="med" />
+            {chosen !== undefined && <LeaderText one={chosen} />}
           </span>
         )}
       </InputBase>
-      <Popup id={id} anchor={anchor} role="listbox" label={label}>
-        {(close) => {
-          const choose = (next: DatacenterChoice | null) => {
-            close();
-            onChange(next);
-          };
-          return (
-            <>
-              {optional && (
-                <Choice chosen={chosen === undefined} onChoose={() => choose(null)}>
-                  <span className="t2">Not specified</span>
-                </Choice>
-              )}
-              {all.map((one) => (
-                <Choice
-                  key={keyOf(one)}
-                  chosen={one === chosen}
-                  onChoose={() => choose({ clusterId: one.clusterId, datacenter: one.datacenter })}
-                >
-                  <DatacenterLine one={one} />
-                </Choice>
-              ))}
-              {all.length === 0 && <p className={popup.note}>No datacenters found yet</p>}
-            </>
-          );
-        }}
+      <Popup id={id} anchor={anchor} role={popupRole} label={label}>
+        {(close) => (
+          <OptionList
+            label={label}
+            role="listbox"
+            options={options}
+            value={chosenKey}
+            close={close}
+            onPick={pick}
+          />
+        )}
       </Popup>
     </>
-  );
-}
-
-type ChoiceProps = { chosen: boolean; onChoose: () => void; children: ReactNode };
-
-function Choice({ chosen, onChoose, children }: ChoiceProps) {
-  return (
-    <button
-      type="button"
-      role="option"
-      aria-selected={chosen}
-      className={popup.item}
-      data-popup-item
-      // Esc closes the list, not the dialog.
-      data-mantine-stop-propagation="true"
-      data-autofocus={chosen || undefined}
-      onClick={onChoose}
-    >
-      {children}
-    </button>
-  );
-}
-
-function DatacenterLine({ one }: { one: DatacenterHealth }) {
-  return (
-    <span className={classes.line}>
-      <IconServer aria-hidden className="t3" />
-      <span className="trunc">
-        <b className="med">{one.datacenter}</b> <span className="t3">{one.clusterName}</span>
-      </span>
-      <span className="grow" />
-      <LeaderText one={one} />
-    </span>
   );
 }

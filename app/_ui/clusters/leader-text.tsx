@@ -11,7 +11,7 @@ export function LeaderText({ one }: { one: DatacenterHealth }) {
           state="ok"
           word={
             <>
-              <span className="from-768">leader</span> <span className="mono">{one.leader ?? "known"}</span>
+              leader <span className="mono from-768">{one.leader ?? "known"}</span>
             </>
           }
         />

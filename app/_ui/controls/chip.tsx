@@ -1,12 +1,11 @@
 "use client";
-import { IconCheck, IconX } from "@tabler/icons-react";
-import { type ReactNode, useState } from "react";
-import popup from "../popups/popup.module.css";
+import { IconX } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { hasSearch, type ListOption, OptionList } from "../popups/option-list.tsx";
 import { PopupChip } from "../popups/popup-chip.tsx";
-import { inSentence } from "../text/format.ts";
 import css from "./chip.module.css";
 
-export type ChipOption = { value: string; label: string; icon?: ReactNode; hint?: ReactNode };
+export type ChipOption = ListOption;
 
 type Props = {
   label: string;
@@ -18,91 +17,28 @@ type Props = {
   anyText?: string;
 };
 
-const searchFrom = 9;
-
-/** A filter: `State: any ⌄`, or blue with an × if set. Opens a list, with a search from nine options on. */
+/** A filter: `State: any ⌄`, or blue with an × if set. */
 export function FilterChip({ label, value, options, onChange, anyText = "any" }: Props) {
   const chosen = options.find((option) => option.value === value);
-  const withSearch = options.length >= searchFrom;
   return (
     <PopupChip
       label={label}
       on={value !== null}
       words={chosen?.label ?? value ?? anyText}
-      popup={withSearch ? { role: "dialog", label, width: 240 } : { role: "menu", label }}
+      popup={hasSearch(options) ? { role: "dialog", label, width: 280 } : { role: "menu", label }}
       onClear={() => onChange(null)}
     >
       {(close) => (
-        <Options
+        <OptionList
           label={label}
+          role="menu"
           options={options}
           value={value}
-          withSearch={withSearch}
-          onPick={(picked) => {
-            close();
-            onChange(picked === value ? null : picked);
-          }}
+          close={close}
+          onPick={(picked) => onChange(picked === value ? null : picked)}
         />
       )}
     </PopupChip>
-  );
-}
-
-type OptionsProps = {
-  label: string;
-  options: readonly ChipOption[];
-  value: string | null;
-  withSearch: boolean;
-  onPick: (value: string) => void;
-};
-
-/** Mounted again for every opening, so that the search is empty. */
-function Options({ label, options, value, withSearch, onPick }: OptionsProps) {
-  const [query, setQuery] = useState("");
-  const wanted = query.trim().toLowerCase();
-  const shown = options.filter((option) => option.label.toLowerCase().includes(wanted));
-  const find = `Search ${inSentence(label)}`;
-  return (
-    <>
-      {withSearch && (
-        <input
-          className={popup.search}
-          value={query}
-          placeholder={find}
-          aria-label={find}
-          data-autofocus
-          autoComplete="off"
-          onChange={(event) => setQuery(event.currentTarget.value)}
-          onKeyDown={(event) => {
-            const [first] = shown;
-            if (event.key === "Enter" && first !== undefined && wanted !== "") onPick(first.value);
-          }}
-        />
-      )}
-      <div
-        className={popup.list}
-        {...(withSearch ? { role: "menu", "aria-label": label } : { role: "none" })}
-      >
-        {shown.length === 0 && <p className={popup.note}>No matches</p>}
-        {shown.map((option) => (
-          <button
-            key={option.value}
-            type="button"
-            role="menuitemradio"
-            aria-checked={option.value === value}
-            className={popup.item}
-            data-popup-item
-            data-autofocus={(!withSearch && option.value === value) || undefined}
-            onClick={() => onPick(option.value)}
-          >
-            {option.icon}
-            <span className="trunc">{option.label}</span>
-            {option.hint !== undefined && <span className={popup.hint}>{option.hint}</span>}
-            {option.value === value && <IconCheck size={14} className={popup.end} aria-hidden />}
-          </button>
-        ))}
-      </div>
-    </>
   );
 }
 

@@ -107,7 +107,7 @@ function settle(popup: HTMLElement | null, anchor: HTMLElement | null, placement
       ? above >= edgePx
       : below + height > window.innerHeight - edgePx && above >= edgePx;
   popup.style.left = `${Math.max(edgePx, Math.min(left, window.innerWidth - width - edgePx))}px`;
-  popup.style.top = `${up ? above : below}px`;
+  popup.style.top = `${Math.max(edgePx, Math.min(up ? above : below, window.innerHeight - height - edgePx))}px`;
   (popup.querySelector<HTMLElement>("[data-autofocus]") ?? items(popup)[0] ?? popup).focus();
 }
 

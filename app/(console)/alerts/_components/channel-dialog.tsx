@@ -104,8 +104,7 @@ export function ChannelDialog({ saved, ...common }: Props) {
         label={isHeartbeat(kind) ? "Datacenters to monitor" : "Datacenters"}
         value={dc}
         onChange={setDc}
-        optional
-        description="Leave empty for all datacenters."
+        none="All datacenters"
       />
       {!isHeartbeat(kind) && (
         <Select

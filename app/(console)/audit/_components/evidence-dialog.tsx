@@ -1,15 +1,12 @@
 "use client";
 
-import { SegmentedControl, Select, Textarea, TextInput } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
+import { SegmentedControl, Textarea, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { keyOf } from "#core/kernel/permission.ts";
 import { makeEvidence } from "../actions.ts";
 
 const fields = ["from", "to"] as const;
@@ -19,12 +16,10 @@ type Props = { period: { from: string; to: string }; opened: boolean; onClose: (
 /** The period and datacenter of the evidence report. */
 export function EvidenceDialog({ period: atStart, ...common }: Props) {
   const [period, setPeriod] = useState(atStart);
-  const [dcKey, setDcKey] = useState<string | null>(null);
+  const [dc, setDc] = useState<DatacenterChoice | null>(null);
   const [reviewer, setReviewer] = useState("");
   const [note, setNote] = useState("");
   const [format, setFormat] = useState<"html" | "json">("html");
-  const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const dc = datacenters.find((one) => keyOf(one) === dcKey);
   const report = useAction(makeEvidence, ({ content, fileName }) => {
     saveFile(content, fileName);
     common.onClose();
@@ -42,7 +37,7 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
       onAct={() =>
         report.mutate({
           ...period,
-          ...(dc === undefined ? {} : { clusterId: dc.clusterId, datacenter: dc.datacenter }),
+          ...dc,
           reviewer,
           note,
           format,
@@ -63,14 +58,7 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
           onChange={(event) => setPeriod({ ...period, [name]: event.currentTarget.value.trim() })}
         />
       ))}
-      <Select
-        label="Datacenter"
-        placeholder="All datacenters"
-        clearable
-        data={datacenters.map((one) => ({ value: keyOf(one), label: datacenterLabel(one) }))}
-        value={dcKey}
-        onChange={setDcKey}
-      />
+      <DatacenterSelect label="Datacenter" none="All datacenters" value={dc} onChange={setDc} />
       <TextInput
         label="Reviewer (optional)"
         value={reviewer}

@@ -182,8 +182,8 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
           label="Datacenter"
           value={dc}
           onChange={setDc}
-          optional
-          description="Leave empty for all datacenters. The destination then also gets the backups of Snapkeep's database."
+          none="All datacenters"
+          description="A destination for all datacenters also gets Snapkeep's database backups."
         />
         {saved === null && (
           <Switch

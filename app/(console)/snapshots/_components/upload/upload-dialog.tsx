@@ -99,10 +99,10 @@ function FactFields({ from, onFrom, note, onNote }: FactsProps) {
     <>
       <DatacenterSelect
         label="Datacenter"
-        optional
+        none="Not specified"
         value={from}
         onChange={onFrom}
-        description="If you don't select one, the archive belongs to no cluster."
+        description="Without a datacenter, the archive isn't assigned to any cluster."
       />
       <TextInput
         label={

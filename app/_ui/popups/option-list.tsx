@@ -1,0 +1,94 @@
+"use client";
+import { IconCheck } from "@tabler/icons-react";
+import { type KeyboardEvent, type ReactNode, useState } from "react";
+import { filterRows } from "../table/arrange.ts";
+import { inSentence } from "../text/format.ts";
+import popup from "./popup.module.css";
+
+export type ListOption = { value: string; label: string; icon?: ReactNode; hint?: ReactNode };
+
+type Props = {
+  label: string;
+  /** `menu` for a filter, `listbox` for a field of a form. */
+  role: "menu" | "listbox";
+  options: readonly ListOption[];
+  value: string | null;
+  onPick: (value: string) => void;
+  close: () => void;
+};
+
+/** A long list has a search field. Its popup must then have the role `dialog`, and otherwise that of the list. */
+export const hasSearch = (options: readonly ListOption[]): boolean => options.length >= 9;
+
+/** The content of a popup that chooses one option. It is mounted for every opening, so the search starts empty. */
+export function OptionList({ label, role, options, value, onPick, close }: Props) {
+  const [query, setQuery] = useState("");
+  const withSearch = hasSearch(options);
+  const matches = filterRows(options, query, (option) => option.label);
+  const searchLabel = `Search ${inSentence(label)}`;
+  const pick = (option: ListOption) => {
+    close();
+    onPick(option.value);
+  };
+  const closeOnTab = ({ key }: KeyboardEvent) => key === "Tab" && close();
+  const onSearchKey = (event: KeyboardEvent) => {
+    closeOnTab(event);
+    if (event.key !== "Enter") return;
+    // Enter would submit the form around the list.
+    event.preventDefault();
+    // `prod/dc1` also matches `preprod/dc1`, which comes first.
+    const match = matches.find((option) => option.label === query.trim()) ?? matches[0];
+    if (match !== undefined && query.trim() !== "") pick(match);
+  };
+  return (
+    <>
+      {withSearch && (
+        <input
+          className={popup.search}
+          value={query}
+          placeholder="Search"
+          aria-label={searchLabel}
+          data-autofocus
+          // Esc closes the list, not the dialog around it.
+          data-mantine-stop-propagation="true"
+          autoComplete="off"
+          spellCheck={false}
+          onChange={(event) => setQuery(event.currentTarget.value)}
+          onKeyDown={onSearchKey}
+        />
+      )}
+      <div className={popup.list} {...(withSearch ? { role, "aria-label": label } : { role: "none" })}>
+        {matches.length === 0 && (
+          <p className={popup.note}>{query === "" ? "Nothing to select" : "No matches"}</p>
+        )}
+        {matches.map((option) => {
+          const isChosen = option.value === value;
+          return (
+            <button
+              key={option.value}
+              type="button"
+              {...(role === "menu"
+                ? { role: "menuitemradio", "aria-checked": isChosen }
+                : { role: "option", "aria-selected": isChosen })}
+              className={popup.item}
+              data-popup-item
+              data-mantine-stop-propagation="true"
+              data-autofocus={(!withSearch && isChosen) || undefined}
+              onClick={() => pick(option)}
+              onKeyDown={closeOnTab}
+            >
+              {option.icon}
+              <span className="trunc-start" title={option.label}>
+                <bdi>{option.label}</bdi>
+              </span>
+              {option.hint !== undefined && <span className={popup.hint}>{option.hint}</span>}
+              {isChosen && option.hint === undefined && (
+                <IconCheck size={14} className={popup.end} aria-hidden />
+              )}
+            </button>
+          );
+        })}
+      </div>
+    </>
+  );
+}
