@@ -8,6 +8,7 @@ const newYork = createTimes("America/New_York", writtenAt + 120_000);
 
 it.each([
   ["dc1 can be restored to 23:07 UTC", "dc1 can be restored to 19:07 EDT"],
+  ["in the 13:07 UTC snapshot (13:08 UTC).", "in the 09:07 EDT snapshot (09:08 EDT)."],
   ["since 2026-01-05 02:00 UTC.", "since 4 Jan 21:00 EST."],
   ["of 31 Dec 2025 12:00 UTC has", "of 31 Dec 2025 07:00 EST has"],
   ["of Thu 23 Jul 12:32 UTC.", "of 23 Jul 08:32 EDT."],
@@ -35,5 +36,4 @@ it.each(["freeze/14:00 UTC", "14:00 UTC/", "runs/2026-10-27 14:00 UTC", "jobs/at
 
 it("a stored time without its day stays in UTC", () => {
   expect(toLocalTimes("since 13:07 UTC", newYork, null)).toBe("since 13:07 UTC");
-  expect(toLocalTimes("The 13:07 UTC snapshot", newYork, writtenAt)).toBe("The 13:07 UTC snapshot");
 });

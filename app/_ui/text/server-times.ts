@@ -6,8 +6,8 @@ import { type Times, weekdays } from "./times.ts";
 const date = String.raw`(\d\d?) (${months.join("|")}) (?:(\d{4}) )?`;
 const clock = String.raw`(\d\d:\d\d(?::\d\d)?)`;
 // Sentences also have the names of keys, such as `freeze/14:00 UTC`. The server's own times follow one of these words or
-// have a weekday. Any other time stays as it is written, which is never wrong.
-const lead = "(?:^| )(?:since|[Aa]t|of|from|to|until|before|between|and|expire[sd]|future:) ";
+// a bracket, or have a weekday. Any other time stays as it is written, which is never wrong.
+const lead = "(?:(?:^| )(?:since|[Aa]t|[Tt]he|of|from|to|until|before|between|and|expire[sd]|future:) | [(])";
 const markedTime = new RegExp(
   String.raw`(?:(?<=${lead})|(?<=^| )(?=${weekdays.join("|")}))(?:(\d{4}-\d\d-\d\d) |(?:(${weekdays.join("|")}) )?${date})?${clock} UTC(?=[.,:;)]?(?:$| ))`,
   "g",
