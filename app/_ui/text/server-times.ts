@@ -9,7 +9,7 @@ const clock = String.raw`(\d\d:\d\d(?::\d\d)?)`;
 // a bracket, or have a weekday. Any other time stays as it is written, which is never wrong.
 const lead = "(?:(?:^| )(?:since|[Aa]t|[Tt]he|of|from|to|until|before|between|and|expire[sd]|future:) | [(])";
 const markedTime = new RegExp(
-  String.raw`(?:(?<=${lead})|(?<=^| )(?=${weekdays.join("|")}))(?:(\d{4}-\d\d-\d\d) |(?:(${weekdays.join("|")}) )?${date})?${clock} UTC(?=[.,:;)]?(?:$| ))`,
+  String.raw`(?:(?<=${lead})|(?<=^| )(?=${weekdays.join("|")}))(?:(\d{4}-\d\d-\d\d) |(?:(${weekdays.join("|")}) )?${date})?${clock} UTC(?=[)]?[.,:;]?(?:$| ))`,
   "g",
 );
 const bareTime = new RegExp(`${lead}(?:${date})?${clock}(?=[.,]?(?:$| (?!UTC)))`, "g");
