@@ -196,11 +196,11 @@ test("a snapshot of the live cluster is taken for the comparison and not stored"
   expect(storedAfter.total).toBe(storedBefore.total);
 });
 
-test("the full diff of a preflight goes from the live cluster to the snapshot, and can be swapped", async ({
+test("the comparison of a preflight goes from the live cluster to the snapshot, and can be swapped", async ({
   page,
 }) => {
   await page.goto(`/restores/new?snapshot=${a}`);
-  await page.getByRole("link", { name: "Open full diff" }).click();
+  await page.getByRole("link", { name: "Compare with now" }).click();
   await expect(page.getByRole("button", { name: /^A dc1/ })).toContainText("Live cluster");
   await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
   const restore = page.getByRole("button", { name: "Restore what differs…" });

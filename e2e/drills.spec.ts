@@ -64,6 +64,7 @@ test("a manual drill proves the archive, and the snapshot shows the proof", asyn
   await panel.getByRole("link", { name: "Open the drill" }).click();
   await page.waitForURL(`**/drills/${drill.id}`);
   await expect(page.getByRole("heading", { name: "Restore proven" })).toBeVisible();
+  await page.getByText("Details", { exact: true }).click();
   const kinds = page.getByRole("table", { name: "Records by type" });
   const wanted = drill.report?.kinds.find(({ kind }) => kind === "kv")?.wanted ?? 0;
   expect(wanted).toBeGreaterThan(0);
@@ -161,7 +162,7 @@ test("drills are accessible and fit", async ({ page }) => {
   const panel = page.getByRole("region", { name: "Restore drill" });
   const addresses = [
     { path: "/drills", seen: page.getByRole("region", { name: "Drills" }) },
-    { path: `/drills/${drill.id}`, seen: page.getByRole("table", { name: "Records by type" }) },
+    { path: `/drills/${drill.id}`, seen: page.getByRole("heading", { name: "Restore proven" }) },
     { path: `/snapshots/${snapshotId}#drill`, seen: panel.getByText(/records? match/) },
   ];
   for (const { path, seen } of addresses) {

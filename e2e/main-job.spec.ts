@@ -85,6 +85,9 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await expect(page.getByRole("switch", { name: /safety snapshot/ })).toHaveCount(0);
   await expect(page.getByRole("list", { name: "Keys that change" })).toContainText(key);
   const confirm = page.getByRole("button", { name: /^Restore dc1 to / });
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect(confirm).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize(desktop);
   await page.getByLabel("Reason").fill("a key was deleted, CHG-4821");
   await page.getByLabel(/^Type .* to confirm$/).fill("dc1");
   await tickWarnings(page);
@@ -114,7 +117,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   const dialog = page.getByRole("dialog", { name: "Roll back dc1 to the safety snapshot" });
   await expect(dialog.getByRole("button", { name: "Cancel" })).toBeFocused();
   await expect(dialog.getByRole("list", { name: "Keys that change" })).toContainText(`${key}removed`);
-  await expect(dialog.getByRole("status")).toHaveText(/^Records: [1-9]\d* removed/);
+  await expect(dialog.getByRole("status")).toHaveText(/^The rollback removes [1-9]\d* record/);
   await expect(dialog.getByLabel(/^Type .* to confirm$/)).toBeInViewport();
   await dialog.getByLabel("Reason").fill("it was the wrong one");
   await dialog.getByLabel(/^Type .* to confirm$/).fill("dc1");
@@ -130,6 +133,8 @@ test("a deleted key is back after a restore in the browser, and gone again after
   expect(await title.evaluate(isCut)).toBe(false);
   await page.setViewportSize(desktop);
   await page.getByRole("button", { name: "End monitoring" }).click();
+  await expect(page.getByText("dc1 after the rollback")).toBeHidden();
+  await page.getByText("Details", { exact: true }).click();
   await expect(page.getByText("dc1 after the rollback")).toBeVisible();
   await expect(page.getByRole("button", { name: "Take snapshot…" })).toBeVisible();
 

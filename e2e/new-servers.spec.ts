@@ -133,7 +133,7 @@ test("repairs that a restore has left open are two actions on its page", async (
   await expect(dialog).toContainText("locks jobs/leader");
   await dialog.getByLabel("Reason").fill("new servers");
   await expectGoodLooks(page, "the repair of nodes");
-  await dialog.getByRole("button", { name: "Repair 4 nodes" }).click();
+  await dialog.getByRole("button", { name: "Repair 4 nodes in dc1" }).click();
   await expect(result).toHaveText(/^dc1 was restored to [\d:]+ UTC$/);
   expect(await web()).toEqual([newAddress]);
   expect(await snapshot()).toMatchObject({ state: "verified" });

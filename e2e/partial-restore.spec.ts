@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
+import { expectGoodLooks, phone } from "./support/accessible.ts";
 import { send, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -189,6 +189,8 @@ test("a plan names its tokens, and a revoked one can be left out", async ({ page
 test("recoveries are accessible and fit", async ({ page }) => {
   await planFolder(page, id, "shop/");
   await expect(page.getByRole("list", { name: "Planned changes" })).toBeVisible();
+  await page.setViewportSize(phone);
+  await expect(page.getByRole("button", { name: /^Restore \d+ keys? in dc1/ })).toBeInViewport({ ratio: 1 });
   await expectGoodLooks(page, "a recovery");
   await page.goto("/recoveries");
   await expect(page.getByRole("table", { name: "Restores" })).toContainText("Partial restore");

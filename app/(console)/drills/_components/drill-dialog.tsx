@@ -27,13 +27,14 @@ export function DrillDialog({ row, ...common }: Props) {
       act={start}
       verb="Run drill"
       failed="Could not start the drill."
-      hint="Runs in the background. You can close this page."
+      hint="The drill runs in the background. You can close this page."
       blocked={ability.data?.able === true ? null : "Can't run a drill yet"}
       onAct={start.mutate}
     >
       <p>
-        Snapkeep starts a temporary Consul server on its own host, restores the archive into it, compares
-        every record, checks a sample of values and removes the server. Your clusters are not touched.
+        Snapkeep starts a temporary Consul server on the Snapkeep host and restores the snapshot into it. It
+        then compares every record, checks a sample of values and removes the server. The drill doesn't touch
+        your clusters.
       </p>
       {ability.data === undefined && !ability.isError && (
         <StateText state="running" word="Looking for Consul" />
@@ -49,7 +50,7 @@ export function DrillDialog({ row, ...common }: Props) {
 function Ability({ ability, row }: { ability: DrillAbility; row: SnapshotDetail }) {
   if (!ability.able) {
     return (
-      <Note tone="warn" title="Can't run a drill on this host.">
+      <Note tone="warn" title="Can't run a drill on the Snapkeep host.">
         {ability.problem}
       </Note>
     );
@@ -59,7 +60,7 @@ function Ability({ ability, row }: { ability: DrillAbility; row: SnapshotDetail 
     <>
       <StateText state="pass" word={`Found Consul ${ability.consulVersion ?? ""}`} />
       {other && (
-        <Note tone="warn" title={`The snapshot was taken by Consul ${row.consulVersion}.`}>
+        <Note tone="warn" title={`The snapshot is from Consul ${row.consulVersion}.`}>
           The drill proves only that Consul {ability.consulVersion} can restore it.
         </Note>
       )}

@@ -29,7 +29,7 @@ const DrillProof = lazy(() => import("./drill-proof.tsx").then((module) => ({ de
 const untested = ({ restored }: SnapshotDetail) => (
   <p className="t2">
     {restored === null
-      ? "This snapshot has never been fully restored or tested in a drill, so it isn't proven that it can be restored."
+      ? "This snapshot has never been fully restored or tested in a drill."
       : "This snapshot has been restored, but never tested in a drill."}
   </p>
 );
@@ -38,13 +38,13 @@ const untested = ({ restored }: SnapshotDetail) => (
 export function DrillPanel({ row }: { row: SnapshotDetail }) {
   const query = useQuery(drillListQuery(drillsOf(row.id)));
   const dialog = useDialog<string>();
-  const newest = query.data?.rows[0];
-  const running = newest?.state === "running" ? newest : undefined;
+  const latest = query.data?.rows[0];
+  const running = latest?.state === "running" ? latest : undefined;
   const reason = running ? "A drill is running" : whyNotRestorable(row);
   const panel = useOpenedByAddress(useCan("drill.run", row).allowed && reason === null, () =>
     dialog.open(row.id),
   );
-  const isTried = row.drill !== null || newest !== undefined;
+  const isTried = row.drill !== null || latest !== undefined;
   useSnapshotAfter(running?.id);
   return (
     <Panel ref={panel} aria-label="Restore drill" aria-busy={query.isPending}>
@@ -84,7 +84,7 @@ export function DrillPanel({ row }: { row: SnapshotDetail }) {
           </>
         )}
       </div>
-      {newest !== undefined && (
+      {latest !== undefined && (
         <PanelFooter>
           <Link className="link" href={`/drills?snapshot=${row.id}`}>
             All drills of this snapshot

@@ -19,11 +19,11 @@ type Props = {
 
 /** Cancelled and interrupted drills prove nothing, so the proof can be older than the latest drill. */
 export function DrillProof({ row, drills, unproven }: Props) {
-  const [newest] = drills;
-  const ended = newest !== undefined && newest.finishedAt !== null ? newest : undefined;
+  const [latest] = drills;
+  const ended = latest !== undefined && latest.finishedAt !== null ? latest : undefined;
   // The drills are polled more often than the snapshot.
-  const fresher = ended !== undefined && ended.report !== null ? ended.id : row.drill?.id;
-  const drill = drills.find((one) => one.id === fresher);
+  const provingId = ended !== undefined && ended.report !== null ? ended.id : row.drill?.id;
+  const drill = drills.find(({ id }) => id === provingId);
   return (
     <>
       {row.drill === null && drill === undefined && unproven}

@@ -18,7 +18,7 @@ export function DrillSteps({ row }: { row: DrillRow }) {
       <Phases phases={drillPhases(row.phase)} />
       <div className="row between">
         <span className="t3 fs12">
-          by {row.byName}, started <Ago at={row.startedAt} suffix=" ago" />
+          Started by {row.byName} <Ago at={row.startedAt} suffix=" ago" />
         </span>
         {row.cancellable && (
           <GuardedButton

@@ -29,7 +29,7 @@ const columns: readonly Column<DrillRow>[] = [
   },
   { head: "Consul", cell: versionOf },
   { head: "Trigger", className: "t2", cell: ({ trigger }) => triggerWords[trigger] },
-  { head: "Started by", className: "t2", cell: ({ byName }) => byName },
+  { head: "By", className: "t2", cell: ({ byName }) => byName },
 ];
 
 export function DrillsPanel(props: Props) {
@@ -65,7 +65,7 @@ function versionOf({ consulVersion, sameVersion, snapshotVersion }: DrillRow) {
   return (
     <>
       {consulVersion}
-      {sameVersion === false && <span className="c-warn"> snapshot {snapshotVersion}</span>}
+      {sameVersion === false && <span className="c-warn"> (snapshot: {snapshotVersion})</span>}
     </>
   );
 }

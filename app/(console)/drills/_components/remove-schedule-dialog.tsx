@@ -1,5 +1,6 @@
 "use client";
 
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { removeDrillSchedule } from "../actions.ts";
@@ -9,11 +10,11 @@ type Props = { schedule: DrillSchedule; opened: boolean; onClose: () => void };
 export function RemoveScheduleDialog({ schedule, ...common }: Props) {
   return (
     <RemoveDialog
-      what={`drill schedule for ${schedule.datacenter}`}
+      what={`drill schedule for ${datacenterLabel(schedule)}`}
       remove={() => removeDrillSchedule({ id: schedule.id })}
       {...common}
     >
-      Automatic restore drills for {schedule.datacenter} stop. Past drills are kept.
+      Snapkeep stops running scheduled drills for {datacenterLabel(schedule)}. Past drills are kept.
     </RemoveDialog>
   );
 }

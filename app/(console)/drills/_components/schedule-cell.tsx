@@ -1,5 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -17,7 +18,9 @@ export function DrillScheduleCell({ dc }: Props) {
   const may = useCan("drill.run", dc);
   const { clusterId, datacenter } = dc;
   const saved =
-    data?.schedules.find((one) => one.clusterId === clusterId && one.datacenter === datacenter) ?? null;
+    data?.schedules.find(
+      (schedule) => schedule.clusterId === clusterId && schedule.datacenter === datacenter,
+    ) ?? null;
   const words = saved === null ? "None" : scheduleWords(saved);
   return (
     <>
@@ -25,7 +28,7 @@ export function DrillScheduleCell({ dc }: Props) {
         <Link
           className="link"
           prefetch={false}
-          aria-label={saved === null ? `Schedule restore drills of ${datacenter}` : undefined}
+          aria-label={saved === null ? `Schedule restore drills of ${datacenterLabel(dc)}` : undefined}
           href={settingsHref(saved === null ? "add" : "edit", "drill", dc)}
         >
           {saved === null ? "Schedule…" : words}
@@ -48,7 +51,7 @@ function LastDrill({ schedule }: { schedule: DrillSchedule | null }) {
           "disabled"
         ) : (
           <>
-            first <Time at={nextAt} as="short" />
+            first run <Time at={nextAt} as="short" />
           </>
         )}
       </small>

@@ -4,8 +4,10 @@ import { Button } from "@mantine/core";
 import { IconCalendarTime, IconPencil, IconPlus, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
+import { DatacenterLabel } from "#app/_ui/clusters/datacenter-label.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
@@ -34,7 +36,7 @@ export function SchedulesPanel() {
     <Panel aria-label="Schedules" aria-busy={query.isPending}>
       <PanelHeader
         title="Schedules"
-        sub="of the latest verified snapshot"
+        sub="each run tests the latest verified snapshot"
         actions={
           <GuardedButton
             permission="drill.run"
@@ -82,9 +84,7 @@ function Schedule({ schedule, onRemove }: ScheduleProps) {
     <li className={classes.schedule}>
       <span className="row">
         <IconCalendarTime size={16} className="t3" aria-hidden style={{ flex: "none" }} />
-        <span className="trunc">
-          <b className="med">{schedule.datacenter}</b> <span className="t3">{schedule.clusterName}</span>
-        </span>
+        <DatacenterLabel dc={schedule} className="med" />
       </span>
       <span>
         {schedule.words} <span className="mono t3 nowrap">{schedule.cron}</span>
@@ -92,10 +92,10 @@ function Schedule({ schedule, onRemove }: ScheduleProps) {
       </span>
       <span className="tn">
         {schedule.nextAt === null ? (
-          <span className="t3">off</span>
+          <span className="t3">disabled</span>
         ) : (
           <>
-            <span className="t3">next </span>
+            <span className="t3">next run </span>
             <Time at={schedule.nextAt} as="short" />
           </>
         )}
@@ -104,7 +104,7 @@ function Schedule({ schedule, onRemove }: ScheduleProps) {
         <LastResult schedule={schedule} />
       </span>
       <ActionMenu
-        label={`Actions for the schedule of ${schedule.datacenter}`}
+        label={`Actions for the schedule of ${datacenterLabel(schedule)}`}
         actions={[
           { label: "Edit…", icon: IconPencil, disabledReason, href: settingsHref("edit", "drill", schedule) },
           {

@@ -31,22 +31,20 @@ describe("a drill's verdict", () => {
   it("calls a restore proven only where it passed", () => {
     const proven = drillStates.filter((state) => /proven/i.test(drillVerdict(state)));
     expect(proven).toEqual(["passed"]);
-    expect(drillMeaning({ state: "failed", phase: "done", report: null })).toBe(
+    expect(drillMeaning({ state: "failed", report: null })).toBe(
       "This drill doesn't prove that the archive can be restored.",
     );
   });
 
   it("counts the restored records, and names those that Consul manages itself", () => {
-    const passed = { state: "passed", phase: "done" } as const;
-    expect(drillMeaning({ ...passed, report })).toBe(
-      "All 1,204 records match. 50 of 50 sampled values match byte for byte.",
-    );
+    const passed = { state: "passed" } as const;
+    expect(drillMeaning({ ...passed, report })).toBe("All 1,204 records match.");
     const moved = { ...report, equal: 1_200, moved: 4, sampledKeys: 0, sampledEqual: 0 };
     expect(drillMeaning({ ...passed, report: moved })).toBe(
-      "1,200 of 1,204 records match, the rest managed by Consul itself.",
+      "1,200 of 1,204 records match. Consul manages the others itself.",
     );
     expect(drillMeaning({ ...passed, report: { ...moved, migrated: 3, lost: 1 } })).toBe(
-      "1,200 of 1,204 records match, 3 migrated by this Consul, 1 missing data that Consul drops in every restore, the rest managed by Consul itself.",
+      "1,200 of 1,204 records match. This Consul version migrated 3 records. 1 record lost data that Consul drops in every restore. Consul manages the others itself.",
     );
   });
 
@@ -70,7 +68,7 @@ describe("the version", () => {
   it("is said where it differs, and not where it is the same or unknown", () => {
     const versions = { consulVersion: "1.8.7", snapshotVersion: "1.21.3" };
     expect(versionWords({ ...versions, sameVersion: false })).toBe(
-      "The drill used Consul 1.8.7, the snapshot was taken by 1.21.3.",
+      "The drill used Consul 1.8.7, but the snapshot is from Consul 1.21.3.",
     );
     expect(versionWords({ ...versions, sameVersion: true })).toBeNull();
     expect(versionWords({ ...versions, sameVersion: null })).toBeNull();

@@ -33,10 +33,10 @@ export function drillVerdict(state: DrillState): string {
 }
 
 /** What the result means for a restore from this archive. */
-export function drillMeaning(row: Pick<DrillRow, "state" | "phase" | "report">): string {
+export function drillMeaning(row: Pick<DrillRow, "state" | "report">): string {
   switch (row.state) {
     case "running":
-      return `${drillPhaseWords[row.phase]}. You can close this page.`;
+      return "You can close this page.";
     case "passed":
       return row.report === null
         ? "Consul restored the archive, and all data matches."
@@ -52,20 +52,15 @@ export function drillMeaning(row: Pick<DrillRow, "state" | "phase" | "report">):
   }
 }
 
-/** `All 227,163 records came back equal`, or which of them Consul changed on purpose. */
-function provenWords(report: DrillReport): string {
-  const { equal, wanted, migrated, lost, sampledKeys, sampledEqual } = report;
-  const others = [
-    ...(migrated > 0 ? [`${formatNumber(migrated)} migrated by this Consul`] : []),
-    ...(lost > 0 ? [`${formatNumber(lost)} missing data that Consul drops in every restore`] : []),
-    "the rest managed by Consul itself",
-  ];
-  const records =
-    equal === wanted
-      ? `All ${countOf(wanted, "record")} match`
-      : `${formatNumber(equal)} of ${countOf(wanted, "record")} match, ${others.join(", ")}`;
-  if (sampledKeys === 0) return `${records}.`;
-  return `${records}. ${formatNumber(sampledEqual)} of ${countOf(sampledKeys, "sampled value")} match byte for byte.`;
+/** `All 227,163 records match.`, or which of them Consul changed on purpose. */
+function provenWords({ equal, wanted, migrated, lost }: DrillReport): string {
+  if (equal === wanted) return `All ${countOf(wanted, "record")} match.`;
+  return [
+    `${formatNumber(equal)} of ${countOf(wanted, "record")} match.`,
+    ...(migrated > 0 ? [`This Consul version migrated ${countOf(migrated, "record")}.`] : []),
+    ...(lost > 0 ? [`${countOf(lost, "record")} lost data that Consul drops in every restore.`] : []),
+    "Consul manages the others itself.",
+  ].join(" ");
 }
 
 export const drillPhaseWords = {
@@ -93,7 +88,7 @@ type Versions = Pick<DrillRow, "consulVersion" | "snapshotVersion" | "sameVersio
 /** null if the versions are equal. A proof on another version is weaker. */
 export function versionWords({ consulVersion, snapshotVersion, sameVersion }: Versions): string | null {
   if (sameVersion !== false) return null;
-  return `The drill used Consul ${consulVersion}, the snapshot was taken by ${snapshotVersion}.`;
+  return `The drill used Consul ${consulVersion}, but the snapshot is from Consul ${snapshotVersion}.`;
 }
 
 type Proof = {
@@ -102,7 +97,7 @@ type Proof = {
   ms: number;
 };
 
-/** One line for a snapshot: `Proven restore on Consul 1.21.3, in 4 min 6 s`. */
+/** One line for a snapshot: `Restore proven on Consul 1.21.3, in 4 min 6 s`. */
 export function proofWords({ state, consulVersion, ms }: Proof): string {
   const where = consulVersion === null ? "" : ` on Consul ${consulVersion}`;
   return `${verdicts[state]}${where}, in ${formatDuration(ms)}`;

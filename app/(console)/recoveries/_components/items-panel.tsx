@@ -5,6 +5,7 @@ import { useInfiniteQuery } from "@tanstack/react-query";
 import { textParam } from "#app/_client/url-params.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { LongList } from "#app/_ui/restores/long-list.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
@@ -99,15 +100,19 @@ export function Items({ id, show, hasItems }: { id: string; show: Show | null; h
     );
   }
   if (rows.length === 0) {
-    return <p className={`t3 ${classes.message}`}>{show === null ? "The plan is empty." : "None."}</p>;
+    return (
+      <p className={`t3 ${classes.message}`}>
+        {show === null ? "The plan is empty." : "Nothing matches this filter."}
+      </p>
+    );
   }
   return (
     <>
-      <ul className={`lines ${classes.items}`} aria-label="Planned changes">
+      <LongList className={classes.items} label="Planned changes">
         {rows.map((item) => (
           <Item key={item.key} item={item} />
         ))}
-      </ul>
+      </LongList>
       {query.hasNextPage && (
         <div className={classes.more}>
           {query.isFetchNextPageError && <ErrorNote title="Could not load more." error={query.error} />}

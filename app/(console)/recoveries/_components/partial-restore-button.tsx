@@ -18,10 +18,10 @@ type Props = {
 export function PartialRestoreButton({ id, choice, label }: Props) {
   const chosen = "chosen" in choice ? choice.chosen : null;
   const reason = "reason" in choice ? choice.reason : null;
-  const all = useChosen(id);
+  const selection = useChosen(id);
   const scope = useSnapshotScope(id);
-  const isOn = chosen !== null && all.some((one) => one.id === chosen.id);
-  const isFull = all.length >= selectionsMax ? `You can select up to ${selectionsMax}` : null;
+  const isOn = chosen !== null && selection.some((item) => item.id === chosen.id);
+  const isFull = selection.length >= selectionsMax ? `You can select up to ${selectionsMax} items` : null;
   return (
     <GuardedButton
       permission="restore.run"

@@ -5,6 +5,7 @@ import { useEffect, useRef } from "react";
 import { isGone } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
@@ -28,9 +29,6 @@ import { PartialRestoreFacts } from "./partial-restore-facts.tsx";
 import { PartialRestoreRail } from "./partial-restore-rail.tsx";
 import { PartialRestoreVerdict } from "./partial-restore-verdict.tsx";
 import { TokensPanel } from "./tokens-panel.tsx";
-import { UndoPanel } from "./undo-panel.tsx";
-
-// Loaded on demand: each belongs to one state of a partial restore.
 
 /** A partial restore: the plan, its result, and how to undo it. */
 export function PartialRestoreDetail({ id }: { id: string }) {
@@ -70,28 +68,54 @@ function Detail({ row }: { row: OnePartialRestore }) {
   return (
     <>
       <PageHead
-        title={`Partial restore of ${row.datacenter}`}
+        title={`Partial restore of ${datacenterLabel(row)}`}
         badge={<StateBadge state={shown.name} word={shown.word} size="lg" />}
         sub={`Snapshot from ${pointInTime(row.snapshotTakenAt, times)}`}
       />
+      {row.state === "planned" ? <Plan row={row} /> : <Result row={row} />}
+      <Announcement
+        goesOn={isMoving(row) || row.state === "planned"}
+        words={`${partialRestoreVerdict(row)}. ${partialRestoreMeaning(row)}`}
+      />
+    </>
+  );
+}
+
+function Plan({ row }: { row: OnePartialRestore }) {
+  return (
+    <>
       <div className={layout.grid}>
         <div className={layout.column}>
           {row.approvalText !== null && <PendingApprovals />}
           <PartialRestoreVerdict row={row} />
           {row.canApply && <TokensPanel row={row} />}
           <NextSteps steps={row.nextSteps} />
-          {row.state !== "planning" && <ItemsPanel row={row} />}
-          <Announcement
-            goesOn={isMoving(row) || row.state === "planned"}
-            words={`${partialRestoreVerdict(row)}. ${partialRestoreMeaning(row)}`}
-          />
+          <ItemsPanel row={row} />
         </div>
-        <div className={layout.column}>
-          {row.state === "planned" && <PartialRestoreRail row={row} />}
-          <UndoPanel row={row} />
+        <PartialRestoreRail row={row} />
+      </div>
+      <Fold title="Details" look="section">
+        <div className={layout.grid}>
           <PartialRestoreFacts row={row} />
         </div>
-      </div>
+      </Fold>
+    </>
+  );
+}
+
+/** The list is collapsed, unless it names what went wrong. */
+function Result({ row }: { row: OnePartialRestore }) {
+  const isIncomplete = !isMoving(row) && row.state !== "applied" && row.state !== "undone";
+  return (
+    <>
+      <PartialRestoreVerdict row={row} />
+      <NextSteps steps={row.nextSteps} />
+      <Fold title="Details" look="section" mustOpen={isIncomplete}>
+        <div className={layout.grid}>
+          {row.state !== "planning" && <ItemsPanel row={row} />}
+          <PartialRestoreFacts row={row} />
+        </div>
+      </Fold>
     </>
   );
 }

@@ -1,3 +1,4 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
@@ -19,8 +20,8 @@ export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
       value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} />,
     },
     { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
-    { label: "Source", value: row.snapshotDatacenter ?? unknownText },
-    { label: "Target", value: `${row.datacenter} in ${row.clusterName}` },
+    { label: "Source datacenter", value: row.snapshotDatacenter ?? unknownText },
+    { label: "Target", value: datacenterLabel(row) },
     { label: "Planned", value: <Time at={row.plannedAt} /> },
     { label: "Started by", value: row.byName },
     ...(row.reason === "" ? [] : [{ label: "Reason", value: row.reason }]),

@@ -25,7 +25,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
   const [token, setToken] = useState("");
   const [accepted, setAccepted] = useState<string[]>([]);
   const toggle = (name: string) =>
-    setAccepted(accepted.includes(name) ? accepted.filter((one) => one !== name) : [...accepted, name]);
+    setAccepted(accepted.includes(name) ? accepted.filter((other) => other !== name) : [...accepted, name]);
   const needsApproval = row.approvalText !== null;
   const apply = useAction((): Promise<ActionResult<unknown>> => {
     const input = { id: row.id, reason: reason.trim(), accepted, strict: true };
@@ -36,13 +36,9 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
   const isRequested = needsApproval && apply.isSuccess;
   const missing = isRequested ? "Waiting for approval" : missingFor(row, reason, accepted);
   return (
-    <Panel aria-label="Confirm">
+    <Panel aria-label="Confirm" className={layout.rail}>
       <PanelHeader title="Confirm" />
       <div className={layout.confirm}>
-        <p className="t2">
-          Keys and records that someone changed after this plan was made are skipped and reported. You can
-          undo the restore afterwards.
-        </p>
         {row.warnings.map(({ name, accept }) => (
           <PlainCheckbox key={name} checked={accepted.includes(name)} onToggle={() => toggle(name)}>
             {accept}
@@ -60,7 +56,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
         />
         {needsApproval ? (
           <Note tone="warn" title="Requires approval">
-            {row.approvalText} It is applied with the cluster's own token.
+            {row.approvalText} The plan is applied with the cluster's saved token.
           </Note>
         ) : (
           <OwnToken value={token} onChange={setToken} purpose="this restore" />
@@ -71,31 +67,34 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
             error={apply.error}
           />
         )}
-        <GuardedButton
-          permission="restore.run"
-          scopes={[row]}
-          reason={missing}
-          fullWidth
-          variant="danger-outline"
-          leftSection={<IconArrowBackUp aria-hidden />}
-          loading={apply.isPending}
-          onClick={() => apply.mutate()}
-        >
-          {needsApproval ? "Request approval" : partialRestoreSentence(row)}
-        </GuardedButton>
-        {missing !== null && (
-          <span className="fs12 t3" role="status">
-            {missing}
-          </span>
-        )}
-        <Button component={Link} href={`/snapshots/${row.snapshotId}`} fullWidth>
-          Back to the snapshot
-        </Button>
+        <div className={layout.submit}>
+          <GuardedButton
+            permission="restore.run"
+            scopes={[row]}
+            reason={missing}
+            fullWidth
+            size="md"
+            variant="danger"
+            leftSection={<IconArrowBackUp aria-hidden />}
+            loading={apply.isPending}
+            onClick={() => apply.mutate()}
+          >
+            {needsApproval ? "Request approval" : partialRestoreSentence(row)}
+          </GuardedButton>
+          <div className="row">
+            <span className="fs12 t3 grow" role="status">
+              {missing ?? ""}
+            </span>
+            <Button size="xs" variant="ghost" component={Link} href={`/snapshots/${row.snapshotId}`}>
+              Back to the snapshot
+            </Button>
+          </div>
+        </div>
         <p className="fs12 t3">
           {row.counts.delete === 0 && !row.warnings.some(({ name }) => name === "deleted_items")
             ? "This plan deletes nothing."
-            : "This plan saves what it deletes, for an undo."}{" "}
-          It leaves out locks unless you select them by name.
+            : "Snapkeep saves whatever this plan deletes."}{" "}
+          You can undo the restore afterwards. Locks are only restored if you select them by name.
         </p>
       </div>
     </Panel>
@@ -104,7 +103,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
 
 function missingFor(row: OnePartialRestore, reason: string, accepted: readonly string[]): string | null {
   if (countWrites(row.counts) === 0) return "Nothing to restore";
-  if (!row.canApply) return "This plan has expired. Create a new one";
+  if (!row.canApply) return "This plan has expired. Create a new plan";
   if (accepted.length < row.warnings.length) return "Accept the warnings";
   return reason.trim().length < reasonCharsMin ? "Enter a reason" : null;
 }

@@ -13,7 +13,6 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
 import type { PlanInput } from "#core/restore/partial/contract.ts";
 import { type Chosen, clearChosen, unchoose } from "../_lib/chosen-store.ts";
 import { planPartialRestore } from "../actions.ts";
@@ -31,7 +30,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
     <Panel className={classes.tray} aria-label="Partial restore">
       <PanelHeader
         title="Partial restore"
-        sub={<span role="status">{countOf(chosen.length, "choice")}</span>}
+        sub={<span role="status">{chosen.length} selected</span>}
         actions={
           <Button size="xs" variant="ghost" onClick={() => clearChosen(row.id)}>
             Clear
@@ -53,9 +52,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
         </GuardedButton>
         <div className={classes.wide}>
           <OwnToken value={token} onChange={setToken} purpose="this plan" />
-          <p className="fs12 t3 from-768">
-            Shows what would change compared with the current data. Nothing is written yet.
-          </p>
+          <p className="fs12 t3 from-768">You see what would change before anything is written.</p>
           {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
         </div>
       </div>
@@ -66,16 +63,16 @@ export function PartialRestoreTray({ row, chosen }: Props) {
 function Chips({ id, chosen }: { id: string; chosen: readonly Chosen[] }) {
   return (
     <ul className={classes.chips} aria-label="Selected keys and records">
-      {chosen.map((one) => {
-        const words = keyWords(one.words, 60);
+      {chosen.map((item) => {
+        const words = keyWords(item.words, 60);
         return (
-          <li key={one.id} className={classes.chip}>
+          <li key={item.id} className={classes.chip}>
             <bdi className="mono trunc">{words}</bdi>
             <button
               type="button"
               className={classes.remove}
               aria-label={`Remove ${words}`}
-              onClick={() => unchoose(id, one.id)}
+              onClick={() => unchoose(id, item.id)}
             >
               <IconX size={13} aria-hidden />
             </button>

@@ -1,11 +1,7 @@
-import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
-import { Panel } from "#app/_ui/layout/panel.tsx";
-import layout from "#app/_ui/restores/restore-page.module.css";
-import { Glyph } from "#app/_ui/status/glyph.tsx";
+import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/phases.tsx";
-import { states } from "#app/_ui/status/states.ts";
 import { checkHref } from "#core/kernel/manual.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import {
@@ -16,6 +12,7 @@ import {
   partialRestoreVerdict,
 } from "../_lib/partial-restore-words.ts";
 import classes from "./partial-restores.module.css";
+import { Undo } from "./undo.tsx";
 
 /** Says first what the plan does or did, and what it skips. */
 export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
@@ -23,25 +20,15 @@ export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
   const shown = partialRestoreState(isLacking ? "partial" : row.state);
   const percent = row.progress === null ? null : row.progress * 100;
   return (
-    <Panel aria-label="Result">
-      <div className={layout.verdict}>
-        <Glyph tone={shown.tone} icon={states[shown.name].icon} size="lg" />
-        <div className="grow">
-          <h2 className={classes.label}>{partialRestoreVerdict(row)}</h2>
-          <p>{row.waitingText ?? partialRestoreMeaning(row)}</p>
-        </div>
-      </div>
-      {isMoving(row) && (
-        <div className={classes.bar}>
-          <ProgressBar percent={percent} label={partialRestoreVerdict(row)} />
-        </div>
-      )}
-      {row.outcomeText !== null && !saysItAll(row) && (
-        <div className="row" style={{ padding: "0 20px 16px", alignItems: "flex-start" }}>
-          <pre className={`${layout.raw} grow`}>{row.outcomeText}</pre>
-          <CopyButton text={row.outcomeText} label="Copy details" />
-        </div>
-      )}
+    <ResultPanel
+      label="Result"
+      state={shown}
+      title={partialRestoreVerdict(row)}
+      meaning={row.waitingText ?? partialRestoreMeaning(row)}
+      errorText={saysItAll(row) ? null : row.outcomeText}
+      actions={<Undo row={row} />}
+    >
+      {isMoving(row) && <ProgressBar percent={percent} label={partialRestoreVerdict(row)} />}
       {row.warnings.length > 0 && (
         <ul className={classes.warnings} aria-label="Warnings">
           {row.warnings.map(({ name, title, detail, todo }) => (
@@ -60,7 +47,7 @@ export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
           ))}
         </ul>
       )}
-    </Panel>
+    </ResultPanel>
   );
 }
 

@@ -54,7 +54,9 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
                 size="xs"
                 aria-label={`Leave out ${tokenLabel(accessorId, description)}`}
                 reason={
-                  withoutTokens(selections, [accessorId]).length === 0 ? "The plan has nothing else" : null
+                  withoutTokens(selections, [accessorId]).length === 0
+                    ? "This token is all that the plan restores"
+                    : null
                 }
                 loading={plan.isPending || plan.isSuccess}
                 onClick={() => plan.mutate(accessorId)}

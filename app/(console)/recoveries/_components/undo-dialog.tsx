@@ -27,8 +27,8 @@ export function UndoDialog({ row, ...common }: Props) {
       onAct={() => undo.mutate({ id: row.id, reason: reason.trim(), ...(token === "" ? {} : { token }) })}
     >
       <p>
-        Deletes the keys and records that were created, and resets updated and deleted ones to their previous
-        value. Anything changed since the restore is skipped and listed.
+        Snapkeep deletes the keys and records that the restore created, and resets the others to their
+        previous values. Anything changed since the restore is skipped and listed.
       </p>
       <ReasonField value={reason} onChange={setReason} />
       <OwnToken value={token} onChange={setToken} purpose="this undo" />

@@ -11,7 +11,7 @@ export type Choice = { chosen: Chosen } | { reason: string };
 
 export function keyChoice({ keyId, text }: Pick<KeyEntry, "keyId" | "text">): Choice {
   if (isOneOfSeveral(keyId))
-    return { reason: "Partial restores don't support keys that several namespaces or partitions have" };
+    return { reason: "Partial restores don't support keys that exist in several namespaces or partitions" };
   return { chosen: { id: `key:${keyId}`, selection: { keyId }, words: text } };
 }
 

@@ -18,14 +18,14 @@ export const chosenOf = (snapshotId: string): readonly Chosen[] => of(snapshotId
  * Only one snapshot has a selection at a time; selecting in another one starts again. Ignores items beyond the maximum
  * of a plan.
  */
-export function choose(snapshotId: string, one: Chosen): void {
+export function choose(snapshotId: string, item: Chosen): void {
   const before = chosenOf(snapshotId);
-  if (before.length >= selectionsMax || before.some(({ id }) => id === one.id)) return;
-  store.set({ snapshotId, chosen: [...before, one] });
+  if (before.length >= selectionsMax || before.some(({ id }) => id === item.id)) return;
+  store.set({ snapshotId, chosen: [...before, item] });
 }
 
 export function unchoose(snapshotId: string, id: string): void {
-  store.set({ snapshotId, chosen: chosenOf(snapshotId).filter((one) => one.id !== id) });
+  store.set({ snapshotId, chosen: chosenOf(snapshotId).filter((item) => item.id !== id) });
 }
 
 export function clearChosen(snapshotId: string): void {

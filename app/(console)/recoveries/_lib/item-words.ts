@@ -39,7 +39,7 @@ export type Filter = { show: Show; word: string; count: number };
 
 /** The filters with at least one item: planned actions, then results. */
 export function filtersOf(counts: PartialRestoreCounts): Filter[] {
-  const all: Filter[] = [
+  const filters: Filter[] = [
     { show: "conflict", word: "Skipped", count: counts.conflict },
     { show: "refused", word: "Rejected", count: counts.refused },
     { show: "unknown", word: "Unknown", count: counts.unknown },
@@ -52,7 +52,7 @@ export function filtersOf(counts: PartialRestoreCounts): Filter[] {
     { show: "delete", word: "Delete", count: counts.delete },
     { show: "unchanged", word: "Unchanged", count: counts.unchanged },
   ];
-  return all.filter(({ count }) => count > 0);
+  return filters.filter(({ count }) => count > 0);
 }
 
 const shows: readonly string[] = [...Object.keys(actionWords), ...Object.keys(resultStates)];

@@ -35,6 +35,7 @@ const policy: Selection = { kind: "acl-policy", identity: "operators" };
 const plan = (counts: Partial<PartialRestoreCounts>, selections: Selection[] = [prefix]) => ({
   counts: { ...none, ...counts },
   selections,
+  clusterName: "prod",
   datacenter: "dc1",
 });
 
@@ -81,9 +82,9 @@ describe("the verdict", () => {
   it("never says that nothing was written where it is not known", () => {
     const row = { ...plan({ create: 3, applied: 1, unknown: 2 }), state: "interrupted" } as const;
     expect(partialRestoreMeaning(row)).toBe(
-      "For 2, it is unknown whether they were written. See the list for details.",
+      "2 keys may or may not have been written. See the list for details.",
     );
-    expect(partialRestoreMeaning(row)).not.toContain("not sent");
+    expect(partialRestoreMeaning(row)).not.toContain("sent");
   });
 
   it("moves while something is done, and in no other state", () => {
@@ -116,12 +117,12 @@ describe("the selected items", () => {
 });
 
 it.each([
-  ["planned", ["a"], 1, "The plan lacks a"],
+  ["planned", ["a"], 1, "The plan doesn't include a"],
   ["failed", ["a"], 1, "a wasn't restored"],
   ["partial", ["a", "b", "c"], 1_202, "a, b and 1,200 more weren't restored"],
 ] as const)("names what is missing in the state %s, and what to do", (state, names, count, headline) => {
   const missing = { count, names: [...names], todos: ["Create a new plan."] };
-  const row = { state, missing, counts: none, selections: [], datacenter: "dc1" };
+  const row = { ...plan({}, []), state, missing };
   expect(partialRestoreVerdict(row)).toBe(headline);
   expect(partialRestoreMeaning(row)).toMatch(/\. Create a new plan\.$/);
 });

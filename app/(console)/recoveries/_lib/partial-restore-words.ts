@@ -1,3 +1,4 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -38,12 +39,14 @@ export function isMoving(row: Pick<PartialRestore, "state">): boolean {
 
 /** "Keys" if only keys are selected, "records" if there are none. */
 function nounOf(selections: readonly PlannedSelection[]): readonly [one: string, many: string] {
-  const records = selections.filter((one) => "kind" in one).length;
+  const records = selections.filter((selection) => "kind" in selection).length;
   if (records === 0) return ["key", "keys"];
   return records === selections.length ? ["record", "records"] : ["key or record", "keys and records"];
 }
 
 type Chosen = { counts: PartialRestoreCounts; selections: readonly PlannedSelection[] };
+
+type Plan = Chosen & Pick<PartialRestore, "clusterName" | "datacenter">;
 
 /** The count with its noun: `15 keys`. */
 export function countOfSelected({ selections }: Pick<Chosen, "selections">, count: number): string {
@@ -69,25 +72,22 @@ export function planWords({ counts, selections }: Chosen): string {
 }
 
 /** The text of the button: what is restored, and where. */
-export function partialRestoreSentence(
-  row: Pick<PartialRestore, "counts" | "selections" | "datacenter">,
-): string {
+export function partialRestoreSentence(row: Plan): string {
   const { create, update, delete: deleted } = row.counts;
   if (deleted > 0 && create + update === 0)
-    return `Delete ${countOfSelected(row, deleted)} in ${row.datacenter}`;
+    return `Delete ${countOfSelected(row, deleted)} in ${datacenterLabel(row)}`;
   const what =
     deleted > 0
       ? `${formatNumber(create + update)} and delete ${formatNumber(deleted)}`
       : countOfSelected(row, create + update);
-  return `Restore ${what} in ${row.datacenter}`;
+  return `Restore ${what} in ${datacenterLabel(row)}`;
 }
 
-export function undoSentence(row: Pick<PartialRestore, "counts" | "selections" | "datacenter">): string {
-  return `Undo ${countOfSelected(row, row.counts.applied)} in ${row.datacenter}`;
+export function undoSentence(row: Plan): string {
+  return `Undo ${countOfSelected(row, row.counts.applied)} in ${datacenterLabel(row)}`;
 }
 
-type Row = Pick<PartialRestore, "state" | "counts" | "selections" | "datacenter"> &
-  Partial<Pick<PartialRestore, "missing">>;
+type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing">>;
 
 /** What the plan or its result lacks of the selection. null: nothing, or the state is about something else. */
 export function missingIn({ state, missing }: Row): Missing | null {
@@ -102,12 +102,13 @@ export function partialRestoreVerdict(row: Row): string {
   const named = missing.names.slice(0, 2);
   const more = missing.count - named.length;
   const what = allOf(more === 0 ? named : [...named, `${formatNumber(more)} more`]);
-  if (row.state === "planned") return `The plan lacks ${what}`;
+  if (row.state === "planned") return `The plan doesn't include ${what}`;
   return `${what} ${missing.count === 1 ? "wasn't" : "weren't"} restored`;
 }
 
 function stateVerdict(row: Row): string {
-  const { state, counts, datacenter } = row;
+  const { state, counts } = row;
+  const datacenter = datacenterLabel(row);
   switch (state) {
     case "planning":
       return "Checking what would change";
@@ -130,7 +131,7 @@ function stateVerdict(row: Row): string {
     case "undoing":
       return `Undoing the changes in ${datacenter}`;
     case "undone":
-      return `${countOfSelected(row, counts.undone)} undone`;
+      return `${countOfSelected(row, counts.undone)} undone in ${datacenter}`;
     case "undone-partial":
       return `Only ${countOfSelected(row, counts.undone)} undone`;
     default:
@@ -138,44 +139,46 @@ function stateVerdict(row: Row): string {
   }
 }
 
-/** What the state means for the datacenter, and what to do if something is missing. */
+/** What the state means for the datacenter, and what to do if something is missing. Empty if the title says it all. */
 export function partialRestoreMeaning(row: Row): string {
   const todo = missingIn(row)?.todos.join(" ");
   if (todo === undefined) return stateMeaning(row);
-  if (row.state === "planned") return `${planWords(row)}. Nothing is written yet. ${todo}`;
+  if (row.state === "planned") return `${planWords(row)}. Nothing has been written yet. ${todo}`;
   return `${row.counts.applied + row.counts.matched === 0 ? "Nothing was written" : stateVerdict(row)}. ${todo}`;
 }
 
-function stateMeaning({ state, counts, datacenter }: Row): string {
+function stateMeaning(row: Row): string {
+  const { state, counts } = row;
+  const datacenter = datacenterLabel(row);
   switch (state) {
     case "planning":
-      return `Comparing the archive with ${datacenter}. Nothing is written yet.`;
+      return `Comparing the archive with ${datacenter}. Nothing has been written yet.`;
     case "planned":
       if (countWrites(counts) > 0)
-        return "Nothing is written yet. Anything that changes before you confirm is skipped.";
+        return "Nothing has been written yet. Anything that changes before you confirm is skipped.";
       return counts.unchanged > 0
         ? `${datacenter} already has this data.`
-        : "What you selected isn't missing, isn't in the snapshot, or is left out.";
+        : "The selected items aren't missing, aren't in the snapshot, or were left out of the plan.";
     case "applying":
-      return "Anything that changed since the plan was made is skipped. You can close this page.";
+      return "Anything that changed since the plan was created is skipped. You can close this page.";
     case "applied":
       return counts.matched === 0
-        ? "All planned changes were written."
+        ? ""
         : `Someone else had already made ${formatNumber(counts.matched)} of the planned changes.`;
     case "partial":
-      return "The rest was changed by someone else in the meantime, or rejected by Consul. See the list for details.";
+      return "Someone else changed the others in the meantime, or Consul rejected them. See the list for details.";
     case "failed":
       return `${datacenter} was not changed.`;
     case "interrupted":
       return counts.unknown === 0
-        ? "Changes already written are kept. The rest was not sent."
-        : `For ${formatNumber(counts.unknown)}, it is unknown whether they were written. See the list for details.`;
+        ? "The changes that were written stay in place. The others weren't sent."
+        : `${countOfSelected(row, counts.unknown)} may or may not have been written. See the list for details.`;
     case "undoing":
       return "Anything changed since the restore is skipped.";
     case "undone":
-      return `All changes made by this restore were reverted in ${datacenter}.`;
+      return "";
     case "undone-partial":
-      return "The rest was changed by someone else, or its state is unknown. See the list for details.";
+      return "Someone else changed the others, or their state is unknown. See the list for details.";
     default:
       return state satisfies never;
   }
@@ -188,7 +191,7 @@ export function selectionWords(selection: PlannedSelection, keyText: (keyId: str
   if ("keyId" in selection) return keyText(selection.keyId);
   if ("identity" in selection) return `${kindWords[selection.kind]} ${selection.identity}`;
   const except = selection.except?.length ? `, except ${formatNumber(selection.except.length)}` : "";
-  return `${kindWords[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all of the loss"}${except}`;
+  return `${kindWords[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all from this loss"}${except}`;
 }
 
 /** Decodes the name of a key from its ID. Invalid bytes are replaced. */

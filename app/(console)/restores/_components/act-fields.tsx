@@ -30,12 +30,12 @@ type SafetyProps = Change & {
  * be lost.
  */
 export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without }: SafetyProps) {
-  const like = [
-    lastBytes === null ? "" : `About ${formatBytes(lastBytes)}`,
+  const estimate = [
+    lastBytes === null ? "" : formatBytes(lastBytes),
     lastMs === null ? "" : formatDuration(lastMs),
   ].filter((part) => part !== "");
   const mayLeaveOut = without?.allowed ?? false;
-  const description = `A consistent, verified and pinned snapshot of the current state. ${like.length === 0 ? "" : `${like.join(", ")}. `}If it fails, the restore doesn't start.`;
+  const description = `It saves the current data for a rollback${estimate.length === 0 ? "" : ` (about ${estimate.join(", ")})`}. If it fails, the restore doesn't start.`;
   // A user who turned it off can always turn it on again.
   if (draft.safety && !mayLeaveOut)
     return (
@@ -55,7 +55,7 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
       </LazyControl>
       {draft.safety && (
         <Note tone="warn" title={without?.why ?? ""}>
-          You can skip it if you give a reason.
+          You can skip the safety snapshot if you give a reason.
         </Note>
       )}
       {!draft.safety && (

@@ -46,8 +46,8 @@ export function ApprovalPanel({ row }: { row: RestoreDetail }) {
         <Facts
           className={layout.facts}
           facts={[
-            { label: approval.state === "approved" ? "Approved" : "By", value: approval.byName ?? "No one" },
-            { label: "At", value: <Time at={approval.at ?? approval.expiresAt} /> },
+            { label: "By", value: approval.byName ?? "Nobody" },
+            { label: "Time", value: <Time at={approval.at ?? approval.expiresAt} /> },
           ]}
         />
       )}

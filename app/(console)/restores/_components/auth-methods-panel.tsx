@@ -22,42 +22,43 @@ const TokenActionDialog = lazy(() =>
  */
 export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
   const dialog = useDialog<string>();
-  const kept = row.authMethods;
-  if (kept === null) return null;
+  const authMethods = row.authMethods;
+  if (authMethods === null) return null;
   return (
     <Panel>
       <PanelHeader title="Auth methods" sub="saved with the safety snapshot" />
       <div className={layout.confirm}>
         <p className="t2">
-          These existed before the restore. Older Consul versions save only the first auth method in a
-          snapshot, so the others may be missing now.
+          These auth methods existed before the restore. Older Consul versions save only the first auth method
+          in a snapshot, so the others may be missing now.
         </p>
         <ul className="stack" style={{ gap: 4 }} aria-label="Saved auth methods">
-          {kept.methods.map(({ name, type }) => (
-            <li key={name} className="row between">
+          {authMethods.methods.map(({ name, type }) => (
+            <li key={name} className="row">
               <span className="mono trunc">{name}</span>
               <span className="t3 fs12">{type}</span>
             </li>
           ))}
         </ul>
-        <GuardedButton
-          permission="restore.run"
-          scopes={[row]}
-          reason={kept.whyNot}
-          fullWidth
-          leftSection={<IconKey aria-hidden />}
-          onClick={() => dialog.open(row.id)}
-        >
-          Recreate missing auth methods…
-        </GuardedButton>
-        <span className="fs12 t3" role="status">
-          {kept.whyNot ??
-            (kept.writtenBackAt !== null && (
-              <>
-                Recreated <Time at={kept.writtenBackAt} />
-              </>
-            ))}
-        </span>
+        <div className={layout.actions}>
+          <GuardedButton
+            permission="restore.run"
+            scopes={[row]}
+            reason={authMethods.whyNot}
+            leftSection={<IconKey aria-hidden />}
+            onClick={() => dialog.open(row.id)}
+          >
+            Recreate missing auth methods…
+          </GuardedButton>
+          <span className="fs12 t3" role="status">
+            {authMethods.whyNot ??
+              (authMethods.writtenBackAt !== null && (
+                <>
+                  Recreated <Time at={authMethods.writtenBackAt} />
+                </>
+              ))}
+          </span>
+        </div>
       </div>
       <DialogSlot dialog={dialog}>
         {(common, id) => (
@@ -65,12 +66,12 @@ export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
             id={id}
             act={writeAuthMethods}
             title={`Recreate auth methods in ${datacenterLabel(row)}`}
-            verb="Recreate"
+            verb={`Recreate in ${datacenterLabel(row)}`}
             failed="Could not recreate all auth methods."
             {...common}
           >
-            Missing auth methods are created again with their previous configuration. Existing ones are not
-            changed.
+            Snapkeep recreates the missing auth methods with their previous configuration. It doesn't change
+            existing auth methods.
           </TokenActionDialog>
         )}
       </DialogSlot>

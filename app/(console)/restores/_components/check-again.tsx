@@ -6,9 +6,6 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import layout from "#app/_ui/restores/restore-page.module.css";
-import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { checkAgain } from "../actions.ts";
 
@@ -21,30 +18,16 @@ export function CheckAgain({ row }: { row: RestoreDetail }) {
   const dialog = useDialog<string>();
   if (!row.canCheckAgain) return null;
   return (
-    <Panel>
-      <PanelHeader title={`Current data in ${datacenterLabel(row)}`} />
-      <div className={layout.confirm}>
-        <p className="t2">
-          {row.checkedAt === null ? (
-            "Not compared yet."
-          ) : (
-            <>
-              Last compared at <Time at={row.checkedAt} />.
-            </>
-          )}{" "}
-          Comparing takes a new snapshot and doesn't change anything.
-        </p>
-        <GuardedButton
-          permission="restore.run"
-          scopes={[row]}
-          fullWidth
-          variant="primary"
-          leftSection={<IconGitCompare aria-hidden />}
-          onClick={() => dialog.open(row.id)}
-        >
-          Compare again…
-        </GuardedButton>
-      </div>
+    <>
+      <GuardedButton
+        permission="restore.run"
+        scopes={[row]}
+        variant="primary"
+        leftSection={<IconGitCompare aria-hidden />}
+        onClick={() => dialog.open(row.id)}
+      >
+        Compare again…
+      </GuardedButton>
       <DialogSlot dialog={dialog}>
         {(common, id) => (
           <TokenActionDialog
@@ -55,11 +38,11 @@ export function CheckAgain({ row }: { row: RestoreDetail }) {
             failed="Could not compare the data."
             {...common}
           >
-            Takes a new snapshot of {datacenterLabel(row)} and compares it with the restored snapshot
-            {row.safetySnapshot === null ? "" : " and the safety snapshot"}. Nothing is changed.
+            Snapkeep takes a new snapshot of {datacenterLabel(row)} and compares it with the restored snapshot
+            {row.safetySnapshot === null ? "" : " and the safety snapshot"}. This doesn't change any data.
           </TokenActionDialog>
         )}
       </DialogSlot>
-    </Panel>
+    </>
   );
 }

@@ -11,7 +11,6 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, useNow } from "#app/_ui/text/time.tsx";
-import { useProof } from "#app/(console)/drills/index.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import {
   type ActDraft,
@@ -22,7 +21,7 @@ import {
   toStartInput,
   unconfirmed,
 } from "../_lib/confirm-draft.ts";
-import { isTargetEmpty } from "../_lib/preflight-words.ts";
+import { hasBlocker } from "../_lib/preflight-words.ts";
 import { requestRestore, startRestore } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { RestoreButtons } from "./restore-buttons.tsx";
@@ -45,11 +44,9 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
   const asks = preflight?.target.needsApproval ?? false;
   const start = useStart(asks);
   const missing = useMissing(review, draft, confirmedId, name);
-  const isBlocked = preflight?.lines.some((line) => line.result === "block") ?? false;
-  const since = review.can.allowed ? preflight?.startedAt : undefined;
-  const proof = useProof(review.snapshot, since, () => review.run(undefined, draft.token.trim()));
+  const isBlocked = hasBlocker(preflight);
   return (
-    <Panel aria-label="Confirm">
+    <Panel aria-label="Confirm" className={layout.rail}>
       <PanelHeader title="Confirm" />
       <div className={layout.confirm}>
         <SafetyField
@@ -68,8 +65,8 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         )}
         {preflight?.impact && (
           <p className="fs12 t2">
-            The preflight read the data <Ago at={preflight.impact.readAt} suffix=" ago" />. Later writes are
-            lost, too.
+            Anything written since the preflight (<Ago at={preflight.impact.readAt} suffix=" ago" />) is lost,
+            too.
           </p>
         )}
         {start.isError && (
@@ -85,24 +82,19 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
           isBlocked={isBlocked}
           missing={missing}
           pending={start.isPending}
-          // A drill protects the data of the target, and new servers have none.
-          proof={{
-            ...proof,
-            isOffered: proof.isOffered && !review.hasNewServers && !isTargetEmpty(preflight),
-          }}
           takesFocus={!review.hasNewServers}
           onRestore={() => preflight !== undefined && start.mutate(toStartInput(preflight, draft))}
         />
         {preflight !== undefined && includesRepairs(preflight) && (
           <p className="fs12 t3">
-            Where needed and permitted, Snapkeep then uses its previous ACL token again, repairs the nodes and
-            keeps a snapshot. It ends no sessions.
+            After the restore, Snapkeep switches back to its previous ACL token, repairs the nodes and takes a
+            snapshot, where needed and permitted. It doesn't end any sessions.
           </p>
         )}
         <p className="fs12 t3">
           {isBlocked
-            ? "Blockers can't be overridden. Fix the cause, then run the checks again."
-            : `${expected(preflight, draft.safety)}Reads may fail for a few seconds while Consul applies the snapshot. You can cancel until the first byte is sent.`}
+            ? "Blockers can't be overridden. Fix the cause, then run the preflight again."
+            : `${expected(preflight, draft.safety)}Reads may fail for a few seconds while Consul applies the snapshot. You can cancel until Snapkeep starts sending it.`}
         </p>
       </div>
     </Panel>
@@ -162,7 +154,7 @@ function Decisions({ preflight, confirmedId, onConfirm }: DecisionsProps) {
         checked={confirmedId === preflight.id}
         onToggle={(event) => onConfirm(event.currentTarget.checked ? preflight.id : null)}
       >
-        <b className="med">I confirm {decisions.length === 1 ? "this" : "all of this"}</b>
+        <b className="med">I confirm {decisions.length === 1 ? "this" : "all of the above"}</b>
       </PlainCheckbox>
     </fieldset>
   );

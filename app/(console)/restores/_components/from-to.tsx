@@ -49,9 +49,9 @@ function From({ review }: { review: ReviewState }) {
   return (
     <div className={classes.side}>
       <div className="t3 fs12">Snapshot</div>
-      <div className="row">
-        <b className="med nowrap">
-          {datacenterOf(snapshot)}, <span className="tn">{pointInTime(snapshot.takenAt, times)}</span>
+      <div className={classes.name}>
+        <b className="med">
+          {datacenterOf(snapshot)}, <span className="tn nowrap">{pointInTime(snapshot.takenAt, times)}</span>
         </b>
         {isStateName(snapshot.state) && <StateText state={snapshot.state} />}
       </div>
@@ -85,16 +85,17 @@ function To({ review, onTarget }: Props) {
   }
   return (
     <div className={classes.side}>
-      <div className="t3 fs12">Target (live)</div>
-      <div className="row">
-        <b className="med nowrap">{`${datacenterLabel(target)}, now`}</b>
-        {preflight !== undefined && <Health target={preflight.target} />}
-        <span className="grow" />
+      <div className="row between">
+        <span className="t3 fs12">Target (live)</span>
         {review.can.allowed && (
           <UnstyledButton className={classes.change} onClick={() => setChanging(true)}>
             Change<span className="sr-only"> target</span>
           </UnstyledButton>
         )}
+      </div>
+      <div className={classes.name}>
+        <b className="med">{datacenterLabel(target)}</b>
+        {preflight !== undefined && <Health target={preflight.target} />}
       </div>
       <div className="fs12 t3">
         {preflight === undefined ? <>&nbsp;</> : <Live target={preflight.target} />}
@@ -116,7 +117,12 @@ function Health({ target }: { target: Preflight["target"] }) {
     case "ok": {
       const { serversHealthy: healthy, serversTotal: total } = target;
       if (healthy === null || total === null) return <StateText state="ok" word="Has a leader" />;
-      return <StateText state={healthy === total ? "ok" : "warning"} word={`${healthy}/${total} healthy`} />;
+      return (
+        <StateText
+          state={healthy === total ? "ok" : "warning"}
+          word={`${healthy}/${total} servers healthy`}
+        />
+      );
     }
     default:
       return target.state satisfies never;
@@ -127,7 +133,6 @@ function Live({ target }: { target: Preflight["target"] }) {
   const rest = [
     target.raftIndex === null ? "" : `index ${formatNumber(target.raftIndex)}`,
     target.consulVersion === null ? "" : `Consul ${target.consulVersion}`,
-    target.clusterName === "" ? "" : `in ${target.clusterName}`,
   ].filter((part) => part !== "");
   if (target.leader === null) return <>{target.problem ?? "no leader"}</>;
   return (

@@ -43,7 +43,7 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
         rowKey={({ name }) => name}
         columns={[{ head: `${datacenterLabel(row)} compared with`, cell: ({ name }) => name }, ...results]}
       />
-      {againstSnapshot?.matches === false && <Kinds found={againstSnapshot} />}
+      {againstSnapshot?.matches === false && <Kinds comparison={againstSnapshot} />}
       <DoneByConsul done={againstSnapshot?.byConsul ?? []} className={classes.examples} />
       {examples.length > 0 && againstSnapshot?.matches === false && (
         <ul className={classes.examples} aria-label="Examples of differences">
@@ -65,7 +65,7 @@ const results: readonly Column<IdentityView>[] = [
       matches ? <StateText state="ok" word="Match" /> : <StateText state="warning" word="No match" />,
   },
   {
-    head: "Equal",
+    head: "Identical",
     numeric: true,
     phone: "hidden",
     cell: ({ equal, wanted }) => (
@@ -81,7 +81,7 @@ const results: readonly Column<IdentityView>[] = [
     cell: ({ writtenSince }) => formatNumber(writtenSince),
   },
   {
-    head: "Differs",
+    head: "Different",
     numeric: true,
     cell: ({ unexplained }) => (
       <span className={unexplained === 0 ? "t3" : "c-warn"}>{formatNumber(unexplained)}</span>
@@ -89,14 +89,14 @@ const results: readonly Column<IdentityView>[] = [
   },
 ];
 
-function Kinds({ found }: { found: IdentityView }) {
-  const words = found.kinds
+function Kinds({ comparison }: { comparison: IdentityView }) {
+  const words = comparison.kinds
     .filter((kind) => kind.unexplained > 0)
     .map((kind) => `${kindTitle(kind)} ${formatNumber(kind.unexplained)}`);
   if (words.length === 0) return null;
   return (
     <p className={`fs12 t2 ${classes.kinds}`}>
-      {countOf(found.unexplained, "record differs", "records differ")} from the snapshot, e.g.{" "}
+      {countOf(comparison.unexplained, "record differs", "records differ")} from the snapshot, e.g.{" "}
       {words.join(", ")}.
     </p>
   );

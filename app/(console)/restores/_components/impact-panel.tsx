@@ -5,6 +5,7 @@ import { IconLock } from "@tabler/icons-react";
 import { useState } from "react";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { LongList } from "#app/_ui/restores/long-list.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
@@ -18,7 +19,7 @@ import { kindTitle } from "#core/engine/archive/names.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { Impact, Preflight } from "#core/restore/full/contract.ts";
 import {
-  fullDiffHref,
+  comparisonHref,
   groupNames,
   impactWords,
   keyChanges,
@@ -39,7 +40,7 @@ export function ImpactPanel({ preflight, name }: Props) {
         title={`Impact on ${name}`}
         sub={
           <span className="from-768">
-            snapshot compared with live data at <Time at={impact.readAt} />
+            as of <Time at={impact.readAt} />
           </span>
         }
         actions={
@@ -53,8 +54,8 @@ export function ImpactPanel({ preflight, name }: Props) {
             >
               By record type
             </Button>
-            <Button size="xs" variant="ghost" component={Link} href={fullDiffHref(preflight, impact)}>
-              Open full diff
+            <Button size="xs" variant="ghost" component={Link} href={comparisonHref(preflight, impact)}>
+              Compare with now
             </Button>
           </>
         }
@@ -115,7 +116,7 @@ const columns: readonly Column<Row>[] = [
 function Keys({ impact }: { impact: Impact }) {
   const more = impact.keysTotal - impact.keys.length;
   return (
-    <ul className={`lines ${classes.keys}`} aria-label="Keys that change">
+    <LongList className={classes.keys} label="Keys that change">
       {impact.keys.map((key) => (
         <li key={`${key.change} ${key.label}`}>
           <ChangeSymbol sign={keyChanges[key.change].sign} tone={keyChanges[key.change].tone} />
@@ -132,9 +133,9 @@ function Keys({ impact }: { impact: Impact }) {
       <li className="t3 fs12">
         {impactWords(impact)}
         {impact.replicated > 0 &&
-          `, ${formatNumber(impact.replicated)} of them replicated from the primary datacenter again`}
-        {more > 0 && `; ${countOf(more, "more key")} in the full diff`}
+          `, ${formatNumber(impact.replicated)} of which the primary datacenter will replicate again`}
+        {more > 0 && `. The comparison lists ${countOf(more, "more key")}.`}
       </li>
-    </ul>
+    </LongList>
   );
 }

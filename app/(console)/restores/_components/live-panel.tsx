@@ -5,7 +5,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { LeaderText } from "#app/_ui/clusters/leader-text.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
-import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -15,7 +15,7 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 export function LivePanel({ row }: { row: RestoreDetail }) {
   const { data } = useQuery(datacentersQuery);
   const health = data?.datacenters.find(
-    (one) => one.clusterId === row.clusterId && one.datacenter === row.datacenter,
+    (dc) => dc.clusterId === row.clusterId && dc.datacenter === row.datacenter,
   );
   if (!health) return null;
   const servers =
@@ -50,7 +50,6 @@ export function LivePanel({ row }: { row: RestoreDetail }) {
           { label: "Raft index", value: <span className="tn">{formatNumber(health.raftIndex)}</span> },
         ]}
       />
-      <PanelFooter>A restore never lowers the raft index.</PanelFooter>
     </Panel>
   );
 }

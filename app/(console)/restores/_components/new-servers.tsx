@@ -33,7 +33,7 @@ export function NewServers(props: Props) {
   if (cluster === undefined) return error && <ErrorNote title="Could not load the cluster." error={error} />;
   return (
     <Panel aria-label="New servers">
-      <PanelHeader title="New servers" sub="if they were rebuilt" />
+      <PanelHeader title="New servers" sub="if the Consul servers were rebuilt" />
       <Fields {...props} cluster={cluster} />
     </Panel>
   );
@@ -43,8 +43,8 @@ export function NewServers(props: Props) {
 function useWhyFixed({ id, source, fixed }: ClusterView): string | null {
   const can = useCan("cluster.manage", { clusterId: id, datacenter: null });
   if (source === "environment")
-    return "To change them, restart Snapkeep with another CONSUL_HTTP_ADDR and, for HTTPS, CONSUL_CACERT.";
-  return fixed ?? (can.allowed ? null : "Only an administrator of the cluster can change them.");
+    return "To change the addresses, restart Snapkeep with another CONSUL_HTTP_ADDR and, for HTTPS, CONSUL_CACERT.";
+  return fixed ?? (can.allowed ? null : "Only an administrator of the cluster can change its addresses.");
 }
 
 function Fields({
@@ -84,7 +84,9 @@ function Fields({
         className={classes.why}
         rows={Math.min(3, cluster.addresses.length)}
         label="New addresses, if any"
-        description={whyFixed ?? `One per line. They replace all addresses of cluster ${cluster.name}.`}
+        description={
+          whyFixed ?? `Enter one address per line. They replace all addresses of cluster ${cluster.name}.`
+        }
         placeholder={cluster.addresses.join("\n")}
         disabled={whyFixed !== null}
         spellCheck={false}
@@ -104,7 +106,7 @@ function Fields({
       {hasMoved && cluster.hasHttpAuth && (
         <SecretInput
           label="HTTP basic auth"
-          description="Enter user:password again. The saved one is only sent to the old addresses."
+          description="Enter user:password again. The saved password is only sent to the old addresses."
           visibilityToggleButtonProps={{ "aria-label": "Show the password", tabIndex: 0 }}
           value={httpAuth}
           onChange={(event) => setHttpAuth(event.currentTarget.value)}

@@ -2,13 +2,15 @@
 
 import { Button } from "@mantine/core";
 import { IconKey, IconRefresh } from "@tabler/icons-react";
-import { lazy } from "react";
+import { lazy, type ReactNode } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/phases.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -36,10 +38,12 @@ type Props = {
   /** Runs the preflight again. null: the user may only look. */
   again: (() => void) | null;
   starting?: boolean;
+  /** Follows the checks. */
+  children?: ReactNode;
 };
 
 /** Shows first what blocks the restore and what would be lost. */
-export function PreflightPanel({ preflight, again, starting = false }: Props) {
+export function PreflightPanel({ preflight, again, starting = false, children }: Props) {
   const dialog = useDialog<string>();
   if (preflight === undefined) return <NotYet />;
   const running = preflight.state === "running";
@@ -76,13 +80,15 @@ export function PreflightPanel({ preflight, again, starting = false }: Props) {
           <Line
             key={line.name}
             line={line}
+            snapshotId={preflight.snapshot.id}
             again={running ? null : again}
             onToken={again === null ? null : () => dialog.open(preflight.id)}
           />
         ))}
       </ul>
+      {children}
       <DialogSlot dialog={dialog}>
-        {(common, what) => <TokenDialog preflightId={what} {...common} />}
+        {(common, preflightId) => <TokenDialog preflightId={preflightId} {...common} />}
       </DialogSlot>
     </Panel>
   );
@@ -114,7 +120,13 @@ function FoldedChecks({ preflight, title, has }: FoldedProps) {
         {isShown && (
           <ul className={`lines ${classes.checks}`} aria-label={title}>
             {lines.map((line) => (
-              <Line key={line.name} line={line} again={null} onToken={null} />
+              <Line
+                key={line.name}
+                line={line}
+                snapshotId={preflight.snapshot.id}
+                again={null}
+                onToken={null}
+              />
             ))}
           </ul>
         )}
@@ -158,14 +170,14 @@ function Standing({ preflight }: { preflight: Preflight }) {
       {preflight.state === "failed" && (
         <div className={classes.standing}>
           <Note tone="bad" role="alert" title="The preflight failed.">
-            {formatSentence(preflight.failureText ?? "")} No data was changed. Run it again.
+            {formatSentence(preflight.failureText ?? "")} No data was changed. Run the preflight again.
           </Note>
         </div>
       )}
       {preflight.state === "ready" && isOutdated(preflight, now) && (
         <div className={classes.standing}>
           <Note tone="warn" role="status" title="This preflight is out of date.">
-            {datacenterLabel(preflight.target)} may have changed since. Run it again.
+            {datacenterLabel(preflight.target)} may have changed since then. Run the preflight again.
           </Note>
         </div>
       )}
@@ -175,6 +187,7 @@ function Standing({ preflight }: { preflight: Preflight }) {
 
 type LineProps = {
   line: PreflightLine;
+  snapshotId: string;
   again: (() => void) | null;
   onToken: (() => void) | null;
 };
@@ -199,7 +212,7 @@ function Line({ line, ...acts }: LineProps) {
   );
 }
 
-function Act({ line, again, onToken }: LineProps) {
+function Act({ line, snapshotId, again, onToken }: LineProps) {
   const act = lineAct(line);
   switch (act) {
     case null:
@@ -208,6 +221,12 @@ function Act({ line, again, onToken }: LineProps) {
       return onToken === null ? null : (
         <Button size="xs" leftSection={<IconKey size={14} aria-hidden />} onClick={onToken}>
           Check token…
+        </Button>
+      );
+    case "run-drill":
+      return again === null ? null : (
+        <Button size="xs" component={Link} href={`/snapshots/${snapshotId}${runDrillHash}`}>
+          Run drill…
         </Button>
       );
     case "run-again":

@@ -34,7 +34,7 @@ export function RemovedNote({ row }: { row: RestoreDetail }) {
         </GuardedButton>
       }
     >
-      The safety snapshot has the data as it was before.
+      The previous data is in the safety snapshot.
     </Note>
   );
 }

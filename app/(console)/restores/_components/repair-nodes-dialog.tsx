@@ -38,7 +38,7 @@ export function RepairNodesDialog({ row, ...common }: Props) {
       ? { act: list, verb: "List nodes", failed: "Could not list the nodes.", onAct: () => list.mutate() }
       : {
           act: repair,
-          verb: verbOf(plan, endSessions),
+          verb: `${verbOf(plan, endSessions)} in ${datacenterLabel(row)}`,
           failed: "Could not repair the nodes.",
           blocked: missingIn(plan, { reason, endSessions }),
           onAct: () => repair.mutate({ ...input, reason, endSessions }),
@@ -79,7 +79,7 @@ function Nodes({ plan: { nodes, source } }: { plan: NodeRepairPlan }) {
   if (nodes.length === 0) return <p className="t2">No {checked} has an old ID or address.</p>;
   return (
     <>
-      <p className="t2">These nodes get their live IDs and addresses. Their services stay registered.</p>
+      <p className="t2">These nodes get their current IDs and addresses. Their services stay registered.</p>
       {source === "preflight" && (
         <Note tone="warn" title="The new addresses are from the preflight.">
           None of the cluster's addresses belongs to an agent of this datacenter, so Snapkeep can't ask for
@@ -118,7 +118,7 @@ function Sessions({ sessions, checked, onChange }: SessionsProps) {
     <div className="stack" style={{ gap: 8 }}>
       <Checkbox
         label={`End ${countOf(sessions.length, "session")} of the old hosts`}
-        description="They have no TTL, so they keep their locks until someone ends them. A lock is free 15 seconds later."
+        description="They have no TTL, so they keep their locks until someone ends them. Their locks are released 15 seconds after that."
         checked={checked}
         onChange={(event) => onChange(event.currentTarget.checked)}
       />

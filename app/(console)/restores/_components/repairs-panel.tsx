@@ -93,12 +93,12 @@ function Nodes({ row }: { row: RestoreDetail }) {
           title={hasMoved ? "Lookups can return hosts that no longer exist." : oldIdsText}
           action={button}
         >
-          The snapshot has brought back {countOf(staleNodes, "old node")}, and Consul rejects new nodes with
-          the same names. {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
+          The snapshot contained {countOf(staleNodes, "old node")}, and Consul rejects new nodes with the same
+          names. {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
         </Note>
       ) : (
         <Note action={button}>
-          The last check found no node to repair. You can still end sessions of old hosts.
+          The last check found no nodes to repair. You can still end the sessions of old hosts.
         </Note>
       )}
       {unsyncedNodes > 0 && (
@@ -108,8 +108,9 @@ function Nodes({ row }: { row: RestoreDetail }) {
       )}
       {row.nodeSource === "preflight" && (
         <Note tone="warn" title="Nodes that joined after the preflight aren't checked.">
-          None of the cluster's addresses belongs to an agent of {row.datacenter}. To check and repair all
-          nodes, run <span className="mono">snapkeep restore --repair-only FILE</span> against one.
+          None of the cluster's addresses belongs to an agent of {datacenterLabel(row)}. To check and repair
+          all nodes, run <span className="mono">snapkeep restore --repair-only FILE</span> against such an
+          agent.
         </Note>
       )}
       <DialogSlot dialog={dialog}>{(common) => <RepairNodesDialog row={row} {...common} />}</DialogSlot>

@@ -1,15 +1,12 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { IconBan, IconFlask2, IconRestore, IconUsers } from "@tabler/icons-react";
+import { IconBan, IconRestore, IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { useEffect, useRef } from "react";
-import { Link } from "#app/_ui/controls/link.tsx";
+import layout from "#app/_ui/restores/restore-page.module.css";
 import { restoreSentence } from "#app/_ui/restores/restore-words.ts";
-import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { DrillProgress, type Proof } from "#app/(console)/drills/index.ts";
 
 type Props = {
   facts: { id: string; takenAt: string };
@@ -18,12 +15,11 @@ type Props = {
   isBlocked: boolean;
   missing: string | null;
   pending: boolean;
-  proof: Proof;
   takesFocus: boolean;
   onRestore: () => void;
 };
 
-/** If the archive has no proof yet and a drill can run, the drill is the first button and the restore the second. */
+/** The button that starts the restore, and what it still needs. */
 export function RestoreButtons({
   facts,
   name,
@@ -31,7 +27,6 @@ export function RestoreButtons({
   isBlocked,
   missing,
   pending,
-  proof,
   takesFocus,
   onRestore,
 }: Props) {
@@ -45,14 +40,12 @@ export function RestoreButtons({
   const goBack = () => (window.history.length > 1 ? router.back() : router.push(`/snapshots/${facts.id}`));
   const Picture = isBlocked ? IconBan : asks ? IconUsers : IconRestore;
   const sentence = restoreSentence(name === "" ? "a datacenter" : name, facts.takenAt, times);
-  const provesFirst = !isBlocked && (proof.isOffered || proof.running !== null);
   return (
-    <div className="stack" style={{ gap: 8 }}>
-      {provesFirst && <ProveFirst proof={proof} />}
+    <div className={layout.submit}>
       <Button
-        size={provesFirst ? "sm" : "md"}
+        size="md"
         fullWidth
-        variant={provesFirst ? "danger-outline" : "danger"}
+        variant="danger"
         leftSection={<Picture aria-hidden />}
         disabled={missing !== null}
         loading={pending}
@@ -61,46 +54,14 @@ export function RestoreButtons({
       >
         {asks ? "Request approval" : sentence}
       </Button>
-      <span id="restore-missing" className="fs12 t3" role="status">
-        {missing ?? ""}
-      </span>
       <div className="row">
-        <Button ref={back} className="grow" onClick={goBack}>
+        <span id="restore-missing" className="fs12 t3 grow" role="status">
+          {missing ?? ""}
+        </span>
+        <Button ref={back} size="xs" variant="ghost" onClick={goBack}>
           Back
         </Button>
-        {!provesFirst && (
-          <Button
-            className="grow"
-            component={Link}
-            href={`/snapshots/${facts.id}${runDrillHash}`}
-            leftSection={<IconFlask2 aria-hidden />}
-          >
-            Run drill…
-          </Button>
-        )}
       </div>
     </div>
-  );
-}
-
-function ProveFirst({ proof }: { proof: Proof }) {
-  if (proof.running !== null) return <DrillProgress row={proof.running} />;
-  return (
-    <>
-      <Button
-        size="md"
-        fullWidth
-        variant="primary"
-        leftSection={<IconFlask2 aria-hidden />}
-        loading={proof.isStarting}
-        onClick={proof.start}
-      >
-        Run drill
-      </Button>
-      <p className="fs12 t3">
-        A drill restores the snapshot into a temporary Consul server and shows the result here.
-      </p>
-      {proof.error !== null && <ErrorNote title="Could not start the drill." error={proof.error} />}
-    </>
   );
 }

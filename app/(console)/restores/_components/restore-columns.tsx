@@ -26,7 +26,7 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     name: `${isPartial(row) ? "partial restore" : "restore"} of ${datacenterLabel(row)}`,
   })),
   datacenterColumn,
-  { head: "Kind", phone: "value", cell: (row) => (isPartial(row) ? "Partial restore" : "Full restore") },
+  { head: "Type", phone: "value", cell: (row) => (isPartial(row) ? "Partial restore" : "Full restore") },
   {
     head: "Contents",
     phone: "line",
@@ -34,14 +34,14 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     cell: (row) => (isPartial(row) ? <PartialRestoreSummary row={row} /> : <FullSummary row={row} />),
   },
   { head: "Reason", className: "t2", phone: "line", wraps: true, cell: ({ reason }) => reason },
-  { head: "Started by", className: "t2", cell: ({ byName }) => byName },
+  { head: "By", className: "t2", cell: ({ byName }) => byName },
 ];
 
 function FullSummary({ row }: { row: RestoreRow }) {
   const { startedAt, finishedAt } = row;
   return (
     <>
-      Snapshot of <BackTo row={row} />
+      Snapshot from <BackTo row={row} />
       {finishedAt !== null && (
         <small>took {formatDuration(Date.parse(finishedAt) - Date.parse(startedAt))}</small>
       )}

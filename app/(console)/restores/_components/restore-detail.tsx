@@ -3,39 +3,34 @@
 import { useQuery } from "@tanstack/react-query";
 import { isGone } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { isMoving } from "#app/_client/restore-facts.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { restoreStages, stageOf } from "#app/_ui/restores/restore-words.ts";
-import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
-import { useNow, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
 import { stepPhases } from "../_lib/step-phases.tsx";
-import { useOutageAlert } from "../_lib/use-outage-alert.ts";
-import { verdictWords } from "../_lib/verdict-words.ts";
 import { restoreDetailQuery } from "../queries.ts";
 import { ApprovalImpact } from "./approval-impact.tsx";
 import { ApprovalPanel } from "./approval-panel.tsx";
 import { AuthMethodsPanel } from "./auth-methods-panel.tsx";
-import { CheckAgain } from "./check-again.tsx";
 import { IdentityPanel } from "./identity-panel.tsx";
 import { LivePanel } from "./live-panel.tsx";
 import { LogPanel } from "./log-panel.tsx";
-import { NextPanels } from "./next-panels.tsx";
 import { RemovedNote } from "./removed-note.tsx";
 import { RepairsPanel } from "./repairs-panel.tsx";
 import { RestoreFacts } from "./restore-facts.tsx";
-import { SafetyPanel } from "./safety-panel.tsx";
+import { NoRollbackNote } from "./rollback.tsx";
 import { SincePanel } from "./since-panel.tsx";
 import { VerdictPanel } from "./verdict-panel.tsx";
-
-// Loaded on demand: needed only later or below the fold, so the first sentence doesn't wait for them.
 
 /** A restore in progress or after its end. All state is on the server, so the page can be reloaded. */
 export function RestoreDetail({ id }: { id: string }) {
@@ -67,43 +62,72 @@ export function RestoreDetail({ id }: { id: string }) {
         <>
           <PageHead
             title={`${row.returnOf === null ? "Restore" : "Roll back"} ${datacenterLabel(row)}`}
-            actions={<Stepper steps={restoreStages} active={stageOf(row)} />}
+            sub={<Time at={row.startedAt} />}
+            actions={
+              isMoving(row) || row.state === "waiting" ? (
+                <Stepper steps={restoreStages} active={stageOf(row)} />
+              ) : undefined
+            }
           />
-          <Body row={row} />
+          {row.state === "waiting" ? <Request row={row} /> : <Result row={row} />}
         </>
       )}
     </>
   );
 }
 
-function Body({ row }: { row: Detail }) {
+/** What the approver needs to decide. */
+function Request({ row }: { row: Detail }) {
   return (
     <div className={layout.grid}>
       <div className={layout.column}>
         <VerdictPanel row={row} />
-        {row.state === "waiting" && row.preflightId !== null && (
+        <NoRollbackNote row={row} />
+        {row.preflightId !== null && (
           <ApprovalImpact preflightId={row.preflightId} name={datacenterLabel(row)} />
         )}
-        <RepairsPanel row={row} />
-        <RemovedNote row={row} />
-        <NextSteps steps={row.nextSteps} />
-        <Steps row={row} />
-        <IdentityPanel row={row} />
-        <LogPanel row={row} />
-        <Said row={row} />
       </div>
       <div className={layout.column}>
-        {row.state === "waiting" && <ApprovalPanel row={row} />}
-        {row.samples.length > 0 ? <SincePanel row={row} /> : <LivePanel row={row} />}
-        <CheckAgain row={row} />
-        <SafetyPanel row={row} />
-        {row.authMethods !== null && <AuthMethodsPanel row={row} />}
-        <NextPanels row={row} />
-        {row.state !== "waiting" && <ApprovalPanel row={row} />}
+        <ApprovalPanel row={row} />
         <RestoreFacts row={row} />
       </div>
     </div>
   );
+}
+
+/** The outcome, its warnings and the next steps. The evidence is collapsed, unless the user has to judge it. */
+function Result({ row }: { row: Detail }) {
+  return (
+    <>
+      <VerdictPanel row={row} />
+      <RepairsPanel row={row} />
+      <RemovedNote row={row} />
+      <NoRollbackNote row={row} />
+      <AuthMethodsPanel row={row} />
+      <NextSteps steps={row.nextSteps} />
+      {isMoving(row) && <Steps row={row} />}
+      <Fold title="Details" look="section" mustOpen={needsReview(row)}>
+        <div className={layout.grid}>
+          <div className={layout.column}>
+            <IdentityPanel row={row} />
+            {!isMoving(row) && <Steps row={row} />}
+            <LogPanel row={row} />
+          </div>
+          <div className={layout.column}>
+            {row.samples.length > 0 ? <SincePanel row={row} /> : <LivePanel row={row} />}
+            <ApprovalPanel row={row} />
+            <RestoreFacts row={row} />
+          </div>
+        </div>
+      </Fold>
+    </>
+  );
+}
+
+/** A restore can succeed although a step didn't, such as the monitoring. */
+function needsReview({ state, steps }: Detail): boolean {
+  if (state !== "succeeded") return state === "unknown";
+  return steps.some((step) => step.state === "failed" || (step.state === "skipped" && step.step === "watch"));
 }
 
 function Steps({ row }: { row: Detail }) {
@@ -116,12 +140,4 @@ function Steps({ row }: { row: Detail }) {
       </PanelBody>
     </Panel>
   );
-}
-
-/** Announces the result. An interruption is an end, too. */
-function Said({ row }: { row: Detail }) {
-  const times = useTimes();
-  const { title, meaning } = verdictWords(row, times, useOutageAlert(row));
-  const goesOn = row.state === "running" || row.state === "waiting";
-  return <Announcement goesOn={goesOn} words={`${title}. ${meaning}`} />;
 }

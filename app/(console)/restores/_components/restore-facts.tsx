@@ -1,9 +1,11 @@
 "use client";
 
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
+import { formatDuration } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { acceptedWords } from "../_lib/preflight-words.ts";
@@ -14,8 +16,16 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
   const facts: Fact[] = [
     { label: "Snapshot", value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} /> },
     { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
-    { label: "Target", value: `${row.datacenter} in ${row.clusterName}` },
+    { label: "Target", value: datacenterLabel(row) },
     { label: "Started", value: <Time at={row.startedAt} /> },
+    ...(row.finishedAt === null
+      ? []
+      : [
+          {
+            label: "Duration",
+            value: formatDuration(Date.parse(row.finishedAt) - Date.parse(row.startedAt)),
+          },
+        ]),
     { label: "Started by", value: row.byName },
     { label: "Reason", value: row.reason },
     { label: "Accepted warnings", value: acceptedWords(row.accepted) },
@@ -35,6 +45,10 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
 
 function linkFacts(row: RestoreDetail): Fact[] {
   const facts: Fact[] = [];
+  if (row.safetySnapshot !== null) {
+    const { id } = row.safetySnapshot;
+    facts.push({ label: "Safety snapshot", value: <IdLink href={`/snapshots/${id}`} id={id} /> });
+  }
   if (row.preflightId !== null) {
     const href = preflightHref(row.snapshotId, row.preflightId);
     facts.push({ label: "Preflight", value: <IdLink href={href} id={row.preflightId} /> });

@@ -9,6 +9,7 @@ import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
+import { countOf } from "#core/kernel/words.ts";
 import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 import { emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
 import { returnToSafety } from "../actions.ts";
@@ -33,7 +34,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
     common.onClose();
     router.push(`/restores/${id}`);
   });
-  const seen = useRollbackPreflight(snapshotId);
+  const check = useRollbackPreflight(snapshotId);
   const name = datacenterLabel(row);
   const point = pointInTime(takenAt, times);
   return (
@@ -45,13 +46,13 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
       act={act}
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
-      blocked={crashOf(seen) ?? missingInDraft(draft, name) ?? waitWords(seen)}
+      blocked={crashOf(check) ?? missingInDraft(draft, name) ?? waitWords(check)}
       onAct={() => act.mutate(toReturnInput(row.id, draft))}
     >
-      <Note tone="bad" title={`All data in ${name} is reset to ${point}.`}>
+      <Note tone="bad" title={`All data in ${name} will be reset to ${point}.`}>
         You lose everything written since then, including the data from this restore.
         <div role="status">
-          <b>{summaryOf(seen)}</b>
+          <b>{summaryOf(check)}</b>
         </div>
       </Note>
       <RejectedTokenNote row={row} />
@@ -64,15 +65,15 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
         without={row.withoutSafety}
       />
       <ActFields draft={draft} onChange={setDraft} name={name} blocked={false} />
-      <Impact {...seen} name={name} />
+      <Impact {...check} name={name} />
     </ActionDialog>
   );
 }
 
-type Seen = { preflight: Preflight | undefined; problem: string | null };
+type RollbackCheck = { preflight: Preflight | undefined; problem: string | null };
 
 /** Runs a preflight of the safety snapshot. A rollback can be urgent, so it is also possible if this one fails. */
-function useRollbackPreflight(snapshotId: string): Seen {
+function useRollbackPreflight(snapshotId: string): RollbackCheck {
   const [preflightId, setPreflightId] = useState<string | null>(null);
   const { preflight, can, error, startError } = useReview({
     snapshotId,
@@ -86,23 +87,23 @@ function useRollbackPreflight(snapshotId: string): Seen {
 }
 
 /** A rollback repeats the quick checks, but only this preflight has tried a snapshot. */
-const crashOf = ({ preflight }: Seen): string | undefined =>
+const crashOf = ({ preflight }: RollbackCheck): string | undefined =>
   preflight?.lines.find(({ name, result }) => name === "impact" && result === "block")?.title;
 
 /** The preflight names the tokens that become valid again, and finds a leader that the rollback would crash. */
-const waitWords = ({ preflight, problem }: Seen): string | null =>
+const waitWords = ({ preflight, problem }: RollbackCheck): string | null =>
   problem === null && (preflight?.state ?? "running") === "running"
-    ? "Wait for the check of the impact"
+    ? "Wait until the impact has been checked"
     : null;
 
 /** One line above the fields, so that they don't move when the result arrives. */
-function summaryOf({ preflight, problem }: Seen): string {
+function summaryOf({ preflight, problem }: RollbackCheck): string {
   const total = preflight?.impact?.total;
   if (total === undefined) return problem === null ? "Checking the impact…" : "The impact is unknown.";
-  return `Records: ${formatNumber(total.disappears)} removed, ${formatNumber(total.reverts)} reverted, ${formatNumber(total.comesBack)} restored.`;
+  return `The rollback removes ${countOf(total.disappears, "record")}, reverts ${formatNumber(total.reverts)} and restores ${formatNumber(total.comesBack)}.`;
 }
 
-function Impact({ preflight, problem, name }: Seen & { name: string }) {
+function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) {
   if (problem !== null)
     return (
       <Note tone="warn" title="Could not compare with the live data.">

@@ -17,10 +17,12 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
+import { useProof } from "#app/(console)/drills/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import { emptyDraft } from "../_lib/confirm-draft.ts";
-import { isTargetEmpty } from "../_lib/preflight-words.ts";
+import { hasBlocker, isTargetEmpty } from "../_lib/preflight-words.ts";
 import { ConfirmRail } from "./confirm-rail.tsx";
+import { DrillOffer } from "./drill-offer.tsx";
 import { FromTo } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { PassedPanel, PreflightPanel } from "./preflight-panel.tsx";
@@ -71,11 +73,14 @@ function Body({ review, facts, name }: BodyProps) {
     review.run(to);
   }
   const again = review.can.allowed ? () => review.run(undefined, draft.token.trim()) : null;
+  const proof = useProof(review.snapshot, again === null ? undefined : preflight?.startedAt, () => again?.());
+  // A drill protects the data of the target, and new servers have none.
+  const isDrillUseful = !review.hasNewServers && !isTargetEmpty(preflight) && !hasBlocker(preflight);
   return (
     <div className={layout.grid}>
       <div className={layout.column}>
         {!review.can.allowed && (
-          <Note tone="warn" title="You can view this, but not restore.">
+          <Note tone="warn" title="You can view this page, but you can't start a restore.">
             {review.can.reason}.
           </Note>
         )}
@@ -118,7 +123,9 @@ function Body({ review, facts, name }: BodyProps) {
         {(preflight !== undefined || review.starting) && (
           <>
             <RemoteArchiveNote snapshotId={facts.id} />
-            <PreflightPanel preflight={preflight} again={again} starting={review.starting} />
+            <PreflightPanel preflight={preflight} again={again} starting={review.starting}>
+              {isDrillUseful && <DrillOffer proof={proof} />}
+            </PreflightPanel>
             {!isTargetEmpty(preflight) && <ImpactPanel preflight={preflight} name={name} />}
           </>
         )}
@@ -134,7 +141,7 @@ function Loss({ id, takenAt, name, isEmpty }: BodyProps["facts"] & { name: strin
   if (isEmpty)
     return (
       <Note title={`The preflight found ${name} empty.`}>
-        It gets all data of {pointInTime(takenAt, times)}.
+        The restore fills it with all data from {pointInTime(takenAt, times)}.
       </Note>
     );
   return (
@@ -144,7 +151,7 @@ function Loss({ id, takenAt, name, isEmpty }: BodyProps["facts"] & { name: strin
       title={`A restore replaces all data in ${name}.`}
       action={
         <Button size="xs" component={Link} href={waysHref(id)}>
-          Restore only a part…
+          Restore selected…
         </Button>
       }
     >

@@ -20,7 +20,7 @@ export function ServerTlsFields({ datacenter, tls, onChange }: Props) {
       />
       <TextInput
         label="TLS server name, if any"
-        description="It is only needed if their certificates don't have these addresses."
+        description="Only needed if the servers' certificates don't list these addresses."
         placeholder={`server.${datacenter}.consul`}
         spellCheck={false}
         value={tls.tlsServerName}

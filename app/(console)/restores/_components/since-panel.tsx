@@ -28,7 +28,6 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
         actions={row.watch !== null && <WatchBadge watch={row.watch} isLive={isWatched(row)} />}
       />
       <Facts className={layout.facts} facts={factsOf(row, first, last)} />
-      <p className={`fs12 t3 ${classes.sinceHint}`}>A restore never lowers the raft index.</p>
       {chart !== null && <Chart chart={chart} isLive={isWatched(row)} lastAt={last.at} />}
     </Panel>
   );

@@ -50,7 +50,7 @@ function Answer({ check }: { check: TokenCheck }) {
     <Note tone={check.inSnapshot && check.isManagement ? "good" : "warn"} role="status" title={check.text}>
       {check.accessorId !== null && (
         <>
-          Accessor <span className="mono">{check.accessorId}</span>
+          AccessorID <span className="mono">{check.accessorId}</span>
         </>
       )}
     </Note>

@@ -22,8 +22,8 @@ export function useMoveCluster(datacenter: string, onMoved: () => void) {
       const { checks, datacenters } = await unwrapped(testConnection(input));
       const blocker = checks.find(({ result }) => result === "block");
       if (blocker !== undefined) return blocker;
-      const known = await client.fetchQuery({ ...datacentersQuery, networkMode: "always" });
-      const obstacle = findMoveObstacle({ clusterId: input.id, datacenter }, datacenters, known.datacenters);
+      const saved = await client.fetchQuery({ ...datacentersQuery, networkMode: "always" });
+      const obstacle = findMoveObstacle({ clusterId: input.id, datacenter }, datacenters, saved.datacenters);
       if (obstacle !== null) return obstacle;
       return (await unwrapped(updateCluster(input))).waiting ? approval : null;
     },

@@ -80,7 +80,7 @@ export function useReview({
     start.mutate({ snapshotId: id, ...dc, ...(token === "" ? {} : { token }) });
   }
   const health = datacenters.data?.datacenters.find(
-    (one) => one.clusterId === target?.clusterId && one.datacenter === target.datacenter,
+    (dc) => dc.clusterId === target?.clusterId && dc.datacenter === target.datacenter,
   );
   useFirstRun(
     !hasNewServers && preflightId === null && detail.data !== undefined && target !== null && can.allowed,
@@ -125,12 +125,12 @@ function targetOf(
   preflight: Preflight | undefined,
   snapshot: SnapshotDetail | undefined,
   chosen: DatacenterChoice | null,
-  known: DatacenterList | undefined,
+  list: DatacenterList | undefined,
 ): DatacenterChoice | null {
   if (preflight !== undefined) return preflight.target;
   if (chosen !== null) return chosen;
-  const own = known?.datacenters.find(
-    (one) => one.clusterId === snapshot?.clusterId && one.datacenter === snapshot.datacenter,
+  const own = list?.datacenters.find(
+    (dc) => dc.clusterId === snapshot?.clusterId && dc.datacenter === snapshot.datacenter,
   );
   return own ? { clusterId: own.clusterId, datacenter: own.datacenter } : null;
 }

@@ -32,16 +32,17 @@ export function WhichSnapshot({ dc, snapshot, hasNewServers, isTargetEmpty }: Pr
       tone={isComplete && choice.pick === "complete" ? "idle" : "warn"}
       title={
         complete === null
-          ? "There is a newer snapshot."
+          ? "A newer snapshot exists."
           : `This ${isComplete ? "is" : "isn't"} the last complete snapshot.`
       }
       action={
         <Button size="xs" component={Link} href={newRestoreHref(other.id, hasNewServers)}>
-          Use the {name} one
+          Use the {name} snapshot
         </Button>
       }
     >
-      {choice.reason} The {name} one is from {pointInTime(other.takenAt, times)}, and has {other.countsText}.
+      {choice.reason} The {name} snapshot is from {pointInTime(other.takenAt, times)} and has{" "}
+      {other.countsText}.
     </Note>
   );
 }

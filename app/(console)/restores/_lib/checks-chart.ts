@@ -30,22 +30,22 @@ export function checksChart(
   appliedAt: string | null,
   times: Times,
 ): ChecksChart | null {
-  const known = samples.flatMap((sample) =>
+  const points = samples.flatMap((sample) =>
     sample.checksPassing === null ? [] : [{ atMs: Date.parse(sample.at), value: sample.checksPassing }],
   );
-  const [first] = known;
-  const last = known.at(-1);
-  if (first === undefined || last === undefined || known.length < 2) return null;
+  const [first] = points;
+  const last = points.at(-1);
+  if (first === undefined || last === undefined || points.length < 2) return null;
   const total = samples.findLast((sample) => sample.checksTotal !== null)?.checksTotal ?? null;
-  const x = linearScale(extent(known.map((point) => point.atMs)), [0, chartWidth - rightGap]);
-  const y = linearScale(valueRange(known, total), [plotBottom, plotTop]);
-  const low = known.reduce((least, point) => (point.value < least.value ? point : least), first);
-  const appliedX = xOfApplied(known, x, appliedAt);
+  const x = linearScale(extent(points.map((point) => point.atMs)), [0, chartWidth - rightGap]);
+  const y = linearScale(valueRange(points, total), [plotBottom, plotTop]);
+  const low = points.reduce((least, point) => (point.value < least.value ? point : least), first);
+  const appliedX = xOfApplied(points, x, appliedAt);
   const appliedText = textBeside(appliedX ?? 0);
   const lowX = x(low.atMs);
   return {
-    path: linePath(known, x, y),
-    gridY: y(total ?? Math.max(...known.map((point) => point.value))),
+    path: linePath(points, x, y),
+    gridY: y(total ?? Math.max(...points.map((point) => point.value))),
     last: { x: x(last.atMs), y: y(last.value), value: last.value, total },
     low: low.value < last.value ? { x: lowX, value: low.value, textX: lowTextX(lowX, appliedX) } : null,
     appliedX,

@@ -10,7 +10,7 @@ import {
   toStartInput,
   unconfirmed,
 } from "./confirm-draft.ts";
-import { fullDiffHref, keyChangeWords, lineAct, preflightSummary } from "./preflight-words.ts";
+import { comparisonHref, keyChangeWords, lineAct, preflightSummary } from "./preflight-words.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const line = (name: PreflightLine["name"], result: PreflightLine["result"]): PreflightLine => ({
@@ -56,9 +56,9 @@ describe("before the red button", () => {
     expect(blockedBy(preflight, now)).toBeNull();
   });
   it("needs a new confirmation when the preflight runs again", () => {
-    expect(unconfirmed(preflight, null)).toBe("Confirm the list above");
+    expect(unconfirmed(preflight, null)).toBe("Confirm the warnings above");
     expect(unconfirmed(preflight, "p-1")).toBeNull();
-    expect(unconfirmed({ ...preflight, id: "p-2" }, "p-1")).toBe("Confirm the list above");
+    expect(unconfirmed({ ...preflight, id: "p-2" }, "p-1")).toBe("Confirm the warnings above");
   });
   it("accepts expected warnings without asking, and has new nodes repaired", () => {
     const rebuilt = { ...preflight, lines: [{ ...line("node_ids", "warning"), isExpected: true }] };
@@ -99,7 +99,7 @@ describe("the preflight in words", () => {
   it("offers a solution", () => {
     expect(lineAct(line("token", "warning"))).toBe("check-token");
     expect(lineAct(line("target", "block"))).toBe("run-again");
-    expect(lineAct(line("drill", "warning"))).toBeNull();
+    expect(lineAct(line("drill", "warning"))).toBe("run-drill");
     expect(lineAct(line("age", "warning"))).toBeNull();
     expect(lineAct(line("token", "pass"))).toBeNull();
   });
@@ -113,7 +113,7 @@ describe("the preflight in words", () => {
     );
   });
   it("links to the comparison of that very moment", () => {
-    const impact = { comparisonId: "x-1" } as Parameters<typeof fullDiffHref>[1];
-    expect(fullDiffHref(preflight, impact)).toBe("/comparisons?a=s-1&b=live&id=x-1");
+    const impact = { comparisonId: "x-1" } as Parameters<typeof comparisonHref>[1];
+    expect(comparisonHref(preflight, impact)).toBe("/comparisons?a=s-1&b=live&id=x-1");
   });
 });

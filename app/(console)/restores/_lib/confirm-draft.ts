@@ -1,6 +1,6 @@
 import type { Preflight, ReturnInput, StartRestoreInput } from "#core/restore/full/contract.ts";
 import { reasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
-import { isOutdated, isStanding, isTargetEmpty } from "./preflight-words.ts";
+import { hasBlocker, isOutdated, isStanding, isTargetEmpty } from "./preflight-words.ts";
 
 /** The user's input before a restore or a rollback. */
 export type ActDraft = {
@@ -33,7 +33,7 @@ export function missingInDraft(draft: ActDraft, datacenter: string): string | nu
 export function blockedBy(preflight: Preflight | undefined, now: number): string | null {
   if (preflight === undefined || preflight.state === "running") return "The preflight is still running";
   if (preflight.state === "failed") return "The preflight failed. Run it again";
-  if (preflight.lines.some((line) => line.result === "block")) return "Resolve blockers first";
+  if (hasBlocker(preflight)) return "Resolve blockers first";
   return isOutdated(preflight, now) ? "The preflight is out of date. Run it again" : null;
 }
 
@@ -47,7 +47,7 @@ export const decisionsOf = (preflight: Preflight) =>
 export function unconfirmed(preflight: Preflight, confirmedId: string | null): string | null {
   return decisionsOf(preflight).length === 0 || confirmedId === preflight.id
     ? null
-    : "Confirm the list above";
+    : "Confirm the warnings above";
 }
 
 /** A restore onto new servers includes the repairs that it needs. */

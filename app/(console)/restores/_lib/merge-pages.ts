@@ -9,10 +9,10 @@ export function mergePages<Row extends { id: string }>(
   timeOf: (row: Row) => string,
 ): Page<Row> {
   const positionOf = (row: Row) => `${timeOf(row)} ${row.id}`;
-  const all = pages.flatMap(({ rows }) => rows).sort((a, b) => (positionOf(a) < positionOf(b) ? 1 : -1));
-  for (const [at, row] of all.entries()) {
+  const merged = pages.flatMap(({ rows }) => rows).sort((a, b) => (positionOf(a) < positionOf(b) ? 1 : -1));
+  for (const [at, row] of merged.entries()) {
     const nextCursor = pages.find(({ rows }) => rows.at(-1) === row)?.nextCursor ?? null;
-    if (nextCursor !== null) return { rows: all.slice(0, at + 1), nextCursor };
+    if (nextCursor !== null) return { rows: merged.slice(0, at + 1), nextCursor };
   }
-  return { rows: all, nextCursor: null };
+  return { rows: merged, nextCursor: null };
 }

@@ -11,14 +11,14 @@ export type MoveObstacle = { title: string; detail: string };
 export function findMoveObstacle(
   target: Pick<DatacenterHealth, "clusterId" | "datacenter">,
   listed: readonly string[],
-  known: readonly Pick<DatacenterHealth, "clusterId" | "datacenter" | "state">[],
+  datacenters: readonly Pick<DatacenterHealth, "clusterId" | "datacenter" | "state">[],
 ): MoveObstacle | null {
   if (!listed.includes(target.datacenter))
     return {
       title: `These servers don't know ${target.datacenter}`,
-      detail: `They list ${listed.join(", ")}.`,
+      detail: `They only list ${listed.join(", ")}.`,
     };
-  const cutOff = known
+  const cutOff = datacenters
     .filter(({ clusterId, state }) => clusterId === target.clusterId && state === "ok")
     .map(({ datacenter }) => datacenter)
     .filter((name) => !listed.includes(name));

@@ -16,6 +16,9 @@ export type PreflightName = (typeof preflightNames)[number];
 export const isStanding = ({ result, isExpected }: PreflightLine): boolean =>
   result !== "pass" && isExpected !== true;
 
+export const hasBlocker = (preflight: Preflight | undefined): boolean =>
+  preflight?.lines.some(({ result }) => result === "block") ?? false;
+
 export const isTargetEmpty = (preflight: Preflight | undefined): boolean =>
   preflight?.impact?.isTargetEmpty === true;
 
@@ -52,10 +55,11 @@ export function isOutdated(preflight: Pick<Preflight, "validUntil">, now: number
   return preflight.validUntil !== null && Date.parse(preflight.validUntil) <= now;
 }
 
-/** The action that helps with a warning or a block. */
-export function lineAct(line: PreflightLine): "check-token" | "run-again" | null {
+/** The action that helps with a warning or a blocker. */
+export function lineAct(line: PreflightLine): "check-token" | "run-drill" | "run-again" | null {
   if (!isStanding(line)) return null;
   if (line.name === "token" || line.name === "administrators") return "check-token";
+  if (line.name === "drill") return "run-drill";
   return line.result === "block" ? "run-again" : null;
 }
 
@@ -90,11 +94,11 @@ export function impactWords({ total }: Impact): string {
   const changed = total.comesBack + total.reverts + total.disappears;
   return changed === 0
     ? "No changes. The live data already matches the snapshot."
-    : `${countOf(changed, "record")} in total`;
+    : `${countOf(changed, "record")} will change in total`;
 }
 
 /** Links to the comparison made by the preflight. If it has expired, the page offers a new one. */
-export function fullDiffHref(preflight: Preflight, impact: Impact): string {
+export function comparisonHref(preflight: Preflight, impact: Impact): string {
   return `/comparisons?a=${encodeURIComponent(preflight.snapshot.id)}&b=live&id=${encodeURIComponent(impact.comparisonId)}`;
 }
 

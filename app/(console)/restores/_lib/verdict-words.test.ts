@@ -4,7 +4,7 @@ import { jobWords, timeLeft } from "#app/_ui/restores/job-words.ts";
 import { restoreState, stageOf } from "#app/_ui/restores/restore-words.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import { restorePhases, restoreStates } from "#core/restore/full/contract.ts";
+import { type RestoreSample, restorePhases, restoreStates } from "#core/restore/full/contract.ts";
 import { type VerdictFacts, verdictWords } from "./verdict-words.ts";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
@@ -38,11 +38,13 @@ const base: VerdictFacts = {
   returnOf: null,
   finishedAt: "2026-07-23T03:18:00Z",
   openRepairs: null,
+  samples: [],
 };
 const say = (change: Partial<VerdictFacts>) => {
   const { title, meaning } = verdictWords({ ...base, ...change }, times);
   return `${title}. ${meaning}`;
 };
+const sample = (checksPassing: number) => ({ checksPassing, checksTotal: 9 }) as RestoreSample;
 const approval = { state: "waiting" as const, at: null, mayApprove: false, whyNot: null, byName: null };
 
 const table: [Partial<VerdictFacts>, string][] = [
@@ -72,11 +74,11 @@ const table: [Partial<VerdictFacts>, string][] = [
   ],
   [
     { phase: "comparing" },
-    "Verifying the data in dc1. Comparing a new snapshot of dc1 with the restored one. The restore isn't confirmed until this finishes.",
+    "Verifying the data in dc1. Comparing a new snapshot of dc1 with the restored snapshot. The restore isn't confirmed until this finishes.",
   ],
   [
     { state: "interrupted", phase: "comparing" },
-    "The restore of dc1 was interrupted. It stopped after part of the archive had been sent to Consul. Snapkeep is comparing dc1 with the restored snapshot and the safety snapshot to find out which data it has. Don't start anything in dc1 until this page shows the result.",
+    "The restore of dc1 was interrupted. Part of the archive had already been sent to Consul. Snapkeep is comparing dc1 with the restored snapshot and the safety snapshot to find out which data it has. Don't change anything in dc1 until this page shows the result.",
   ],
   [
     { state: "succeeded", phase: "done", verdict: "snapshot", againstSnapshot: equal },
@@ -84,11 +86,19 @@ const table: [Partial<VerdictFacts>, string][] = [
   ],
   [
     { state: "succeeded", phase: "watching", verdict: "snapshot", watchUntil: "2026-07-23T03:28:20Z" },
-    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. Monitoring until 03:28:20 UTC, so you can still roll back cleanly if a problem shows up.",
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. Snapkeep is monitoring dc1 until 03:28:20 UTC.",
   ],
   [
-    { state: "succeeded", phase: "watching", watchUntil: "2026-07-23T03:28:20Z", safetySnapshot: null },
-    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. Monitoring until 03:28:20 UTC.",
+    { state: "succeeded", phase: "watching", samples: [sample(1), sample(7)] },
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. 2 of 9 service checks aren't passing. Snapkeep is monitoring dc1.",
+  ],
+  [
+    { state: "succeeded", phase: "done", samples: [sample(7)] },
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. 2 of 9 service checks didn't pass when monitoring ended.",
+  ],
+  [
+    { state: "succeeded", phase: "done", samples: [sample(1), sample(9)] },
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot.",
   ],
   [
     {
@@ -98,7 +108,7 @@ const table: [Partial<VerdictFacts>, string][] = [
       watch: "unsettled",
       againstSnapshot: { ...equal, isExact: false, writtenSince: 12, moved: 1 },
     },
-    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot, except for 12 records written since and 1 record updated by agents. The leader or the servers are not stable yet.",
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot, except for 12 records written since the restore and 1 record updated by agents. The leader or the servers aren't stable yet.",
   ],
   [
     {
@@ -128,7 +138,7 @@ const table: [Partial<VerdictFacts>, string][] = [
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5 },
-    "The state of dc1 is unknown. Part of the archive was sent to Consul, and dc1 could not be compared since. Assume that its data was replaced, and compare again as soon as it has a leader.",
+    "The state of dc1 is unknown. Part of the archive was sent to Consul, and Snapkeep hasn't been able to check dc1 since. Assume that its data was replaced, and compare again as soon as it has a leader.",
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "neither" },

@@ -3,6 +3,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
@@ -28,6 +29,7 @@ export type VerdictFacts = Pick<
   | "finishedAt"
   | "returnOf"
   | "openRepairs"
+  | "samples"
 >;
 type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: string };
 
@@ -138,7 +140,7 @@ function runningWords(row: VerdictFacts, times: Times): Sentences {
     case "comparing":
       return {
         title: `Verifying the data in ${dc}`,
-        meaning: `Comparing a new snapshot of ${dc} with the restored one. The ${noun} isn't confirmed until this finishes.`,
+        meaning: `Comparing a new snapshot of ${dc} with the restored snapshot. The ${noun} isn't confirmed until this finishes.`,
       };
     case "watching":
     case "done":
@@ -156,7 +158,7 @@ function interruptedWords(row: VerdictFacts): Sentences {
     row.safetySnapshot === null ? "the restored snapshot" : "the restored snapshot and the safety snapshot";
   return {
     title: `The ${wordsOf(row).noun} of ${dc} was interrupted`,
-    meaning: `It stopped after part of the archive had been sent to Consul. Snapkeep is comparing ${dc} with ${others} to find out which data it has. Don't start anything in ${dc} until this page shows the result.`,
+    meaning: `Part of the archive had already been sent to Consul. Snapkeep is comparing ${dc} with ${others} to find out which data it has. Don't change anything in ${dc} until this page shows the result.`,
   };
 }
 
@@ -164,14 +166,26 @@ function succeededMeaning(row: VerdictFacts, times: Times): string {
   const parts = [contentsWords(row)];
   if (row.verdict === "both") parts.push(`The data was the same before the ${wordsOf(row).noun}.`);
   if (row.outages.length > 0) parts.push(outageWords(row, times));
-  else if (row.watch === "unsettled") parts.push("The leader or the servers are not stable yet.");
+  else if (row.watch === "unsettled") parts.push("The leader or the servers aren't stable yet.");
+  parts.push(...checksWords(row));
   if (isWatched(row)) {
     const until = row.watchUntil === null ? "" : ` until ${times.exact(row.watchUntil)}`;
-    const why =
-      row.safetySnapshot === null ? "" : ", so you can still roll back cleanly if a problem shows up";
-    parts.push(`Monitoring${until}${why}.`);
+    parts.push(`Snapkeep is monitoring ${datacenterLabel(row)}${until}.`);
   }
   return parts.join(" ");
+}
+
+/** The right data doesn't mean that the applications work. */
+function checksWords(row: VerdictFacts): string[] {
+  const { checksPassing = null, checksTotal = null } = row.samples.at(-1) ?? {};
+  if (checksPassing === null || checksTotal === null || checksPassing >= checksTotal) return [];
+  const failing = checksTotal - checksPassing;
+  const checks = `${formatNumber(failing)} of ${countOf(checksTotal, "service check")}`;
+  return [
+    isWatched(row)
+      ? `${checks} ${failing === 1 ? "isn't" : "aren't"} passing.`
+      : `${checks} didn't pass when monitoring ended.`,
+  ];
 }
 
 /** An outage stays in the summary after its end. */
@@ -188,17 +202,21 @@ function outageWords(row: VerdictFacts, times: Times): string {
 }
 
 /** Agents and users have written since the restore, so differences are expected. */
-function contentsWords({ againstSnapshot: found }: VerdictFacts): string {
-  if (found === null || found.isExact) return "The data matches the snapshot.";
+function contentsWords({ againstSnapshot: comparison }: VerdictFacts): string {
+  if (comparison === null || comparison.isExact) return "The data matches the snapshot.";
   const since = [
-    found.migrated > 0 ? `${countOf(found.migrated, "record")} migrated by Consul` : "",
-    found.replicated > 0 ? `${countOf(found.replicated, "record")} replicated from the primary` : "",
-    found.writtenSince > 0 ? `${countOf(found.writtenSince, "record")} written since` : "",
-    found.moved > 0 ? `${countOf(found.moved, "record")} updated by agents` : "",
+    comparison.migrated > 0 ? `${countOf(comparison.migrated, "record")} migrated by Consul` : "",
+    comparison.replicated > 0
+      ? `${countOf(comparison.replicated, "record")} replicated from the primary`
+      : "",
+    comparison.writtenSince > 0
+      ? `${countOf(comparison.writtenSince, "record")} written since the restore`
+      : "",
+    comparison.moved > 0 ? `${countOf(comparison.moved, "record")} updated by agents` : "",
   ].filter((part) => part !== "");
   const lost =
-    found.lost > 0
-      ? ` ${countOf(found.lost, "record")} lost data that this Consul version drops in every restore.`
+    comparison.lost > 0
+      ? ` ${countOf(comparison.lost, "record")} lost data that this Consul version drops in every restore.`
       : "";
   return `The data matches the snapshot${since.length === 0 ? "" : `, except for ${since.join(" and ")}`}.${lost}`;
 }
@@ -223,16 +241,16 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
     case null:
       return {
         title: `The state of ${dc} is unknown`,
-        meaning: `Part of the archive was sent to Consul, and ${dc} could not be compared since. Assume that its data was replaced, and compare again as soon as it has a leader.`,
+        meaning: `Part of the archive was sent to Consul, and Snapkeep hasn't been able to check ${dc} since. Assume that its data was replaced, and compare again as soon as it has a leader.`,
       };
     case "neither": {
-      const found =
+      const mismatch =
         row.safetySnapshot === null
           ? "doesn't match the snapshot"
           : "matches neither the snapshot nor the state before the restore";
       return {
         title: `${dc} doesn't have the data from ${point}`,
-        meaning: `Its data ${found}. Stop writes to ${dc}, review the differences below, then ${back}.`,
+        meaning: `Its data ${mismatch}. Stop writes to ${dc}, review the differences below, then ${back}.`,
       };
     }
     case "snapshot":

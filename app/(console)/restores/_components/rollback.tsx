@@ -1,0 +1,57 @@
+"use client";
+
+import { IconArrowBackUp } from "@tabler/icons-react";
+import { lazy } from "react";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Note } from "#app/_ui/status/note.tsx";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
+
+const ReturnDialog = lazy(() =>
+  import("./return-dialog.tsx").then((module) => ({ default: module.ReturnDialog })),
+);
+
+/** Offers the rollback, or says why it isn't possible. */
+export function Rollback({ row }: { row: RestoreDetail }) {
+  const dialog = useDialog<string>();
+  const safety = row.safetySnapshot;
+  const mayHaveReplaced = row.state === "succeeded" || row.state === "unknown";
+  if (safety === null || !(row.canReturn || mayHaveReplaced)) return null;
+  const rollbackId = row.returnedBy.at(-1);
+  return (
+    <>
+      <GuardedButton
+        permission="restore.run"
+        scopes={[row]}
+        reason={row.whyNoReturn}
+        variant="danger-outline"
+        leftSection={<IconArrowBackUp aria-hidden />}
+        onClick={() => dialog.open(row.id)}
+      >
+        Roll back…
+      </GuardedButton>
+      <span className="fs12 t3">{row.whyNoReturn ?? "You can roll back within a day."}</span>
+      {rollbackId !== undefined && (
+        <Link className="link" href={`/restores/${rollbackId}`}>
+          Open the rollback
+        </Link>
+      )}
+      <DialogSlot dialog={dialog}>
+        {(common) => <ReturnDialog row={row} snapshotId={safety.id} takenAt={safety.takenAt} {...common} />}
+      </DialogSlot>
+    </>
+  );
+}
+
+export function NoRollbackNote({ row }: { row: RestoreDetail }) {
+  if (row.safetySnapshot !== null || row.withoutSafetyReason === null) return null;
+  return (
+    <Note tone="warn" title="No safety snapshot.">
+      Snapkeep can't roll back {datacenterLabel(row)}. Reason for skipping the snapshot:{" "}
+      {row.withoutSafetyReason}
+    </Note>
+  );
+}
