@@ -67,10 +67,6 @@ export function toNotes(notes: PlanNotes): string[] {
       `${leftOut(unreachable, "because Consul's API can't write such a name or a value of this size")} Only a full restore can restore them.`,
     ],
     [
-      withoutCas,
-      "Consul has no check-and-set for ACL records, prepared queries and intentions. A change made at the same moment could be overwritten.",
-    ],
-    [
       ambiguous.length,
       leftOut(
         ambiguous,
@@ -82,5 +78,12 @@ export function toNotes(notes: PlanNotes): string[] {
       `${keys(elsewhere, "is", "are")} not included, because they are in Enterprise namespaces or partitions.`,
     ],
   ];
-  return [...lines.filter(([count]) => count > 0).map(([, text]) => text), ...notes.records];
+  // What is left out matters more than a race that is rare.
+  const race =
+    withoutCas > 0
+      ? [
+          "Consul has no check-and-set for ACL records, prepared queries and intentions. A change made at the same moment could be overwritten.",
+        ]
+      : [];
+  return [...lines.filter(([count]) => count > 0).map(([, text]) => text), ...notes.records, ...race];
 }

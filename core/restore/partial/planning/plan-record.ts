@@ -5,6 +5,7 @@ import type { Appender } from "../plan-files/files.ts";
 import type { NewItem, StoredRecord } from "../plan-files/plan-item.ts";
 import { itemChangeWords } from "../records/entry-items.ts";
 import { differingFields, endpointOf, fitted, type LiveRecord, standOf } from "../records/index.ts";
+import { effectWords } from "../records/intention.ts";
 import { type PlainFields, textIn, without } from "../records/kind.ts";
 import { unwrittenFields } from "../records/unknown-fields.ts";
 import { withMissingRules } from "./missing-rules.ts";
@@ -90,8 +91,9 @@ export async function compareRecord(
 const bytesOf = ({ body, ref }: StoredRecord): number => Buffer.byteLength(JSON.stringify({ body, ref }));
 
 function entryFacts({ kind, isEntryItem, wanted, live }: Compared): Pick<NewItem, "isEntryItem" | "detail"> {
-  if (isEntryItem) return { isEntryItem };
-  return kind === "config-entry" ? { detail: itemChangeWords(wanted.body, live?.body ?? {}) } : {};
+  const effect = kind === "intention" ? { detail: effectWords(wanted.body) } : {};
+  if (isEntryItem) return { isEntryItem, ...effect };
+  return kind === "config-entry" ? { detail: itemChangeWords(wanted.body, live?.body ?? {}) } : effect;
 }
 
 /** Saves the values in the plan's file. */

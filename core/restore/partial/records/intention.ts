@@ -1,7 +1,7 @@
 import { consulSays } from "#core/engine/consul/index.ts";
 import { isHidden, type Reading } from "../keys/read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
-import { type KindEndpoint, markOf, type PlainFields, pick, textIn } from "./kind.ts";
+import { type KindEndpoint, listIn, markOf, type PlainFields, pick, textIn } from "./kind.ts";
 
 const endpointFields = [
   "SourceNS",
@@ -24,6 +24,13 @@ const toBody = (fields: PlainFields): PlainFields => ({
 });
 const toEndpoints = (fields: PlainFields): string =>
   endpointFields.map((name) => textIn(fields, name) || (name.endsWith("NS") ? "default" : "")).join("\n");
+
+/** @param body an intention, or a config entry with one source. */
+export function effectWords(body: PlainFields): string {
+  const action = textIn(listIn(body, "Sources")[0] ?? body, "Action");
+  if (action === "") return "Its L7 permissions decide about each request.";
+  return `${action === "allow" ? "Allows" : "Denies"} the connection.`;
+}
 
 /**
  * Intentions, identified by source and destination. Since 1.9, they are config entries of the kind service-intentions.

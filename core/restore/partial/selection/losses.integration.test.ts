@@ -87,6 +87,9 @@ describe("lost intentions", () => {
         detail: expect.stringContaining("web to db (despite web to *)"),
       },
     ]);
+    expect(await restores.items(plan.id)).toContainEqual(
+      expect.objectContaining({ label: "Intention web to db", detail: "Allows the connection." }),
+    );
     expect(await restores.apply(plan.id)).toMatchObject({ state: "applied" });
     expect(await isAllowed("web", "db")).toBe(true);
   });
