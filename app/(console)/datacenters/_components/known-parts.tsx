@@ -45,7 +45,6 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
         groups={comesBack}
         isChosen={isChosen}
         onToggle={toggle}
-        leftOutTokens={leftOutTokens}
         onToggleToken={toggleToken}
       />
       {note !== "" && <p className={split.note}>{note}</p>}

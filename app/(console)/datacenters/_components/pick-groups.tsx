@@ -7,6 +7,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { shownNames } from "#core/inspect/changes/names.ts";
 import type { PickGroup } from "#core/monitoring/datacenters/contract.ts";
+import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { PhraseText } from "./phrase-text.tsx";
 import css from "./picked.module.css";
 
@@ -15,8 +16,6 @@ const firstNames = 6;
 type Choice = {
   isChosen: (group: PickGroup) => boolean;
   onToggle: (group: PickGroup) => void;
-  /** The AccessorIDs of the tokens that the user has deselected in their groups. */
-  leftOutTokens: readonly string[];
   onToggleToken: (accessorId: string) => void;
 };
 
@@ -49,7 +48,8 @@ export function Groups({
 
 /** A folder or records of one type. Without a checkbox, only a full restore brings it back. */
 function Group({ group, startsOpen, ...choice }: Choice & { group: PickGroup; startsOpen: boolean }) {
-  const { isChosen, onToggle, leftOutTokens } = choice;
+  const { isChosen, onToggle } = choice;
+  const leftOutTokens = useLeftOutTokens().accessorIds;
   const [isOpen, setOpen] = useState(startsOpen);
   const { countText, note, names, selections } = group;
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;
@@ -84,7 +84,8 @@ function Group({ group, startsOpen, ...choice }: Choice & { group: PickGroup; st
   );
 }
 
-function Names({ group, isChosen, leftOutTokens, onToggleToken }: Choice & { group: PickGroup }) {
+function Names({ group, isChosen, onToggleToken }: Choice & { group: PickGroup }) {
+  const leftOutTokens = useLeftOutTokens().accessorIds;
   const { names, count } = group;
   const labels = shownNames(group);
   const hasBoxes = hasOnlyTokens(group) && isChosen(group);
