@@ -205,7 +205,7 @@ test("a destination for one datacenter is encrypted before its first file, and g
     await expect.poll(async () => (await saved())?.backup?.lastAt).toBeTruthy();
     await page.getByRole("button", { name: "Decide whether share gets the database" }).click();
     await dialog.getByLabel("Stop, and delete the backups there").check();
-    await expect(dialog).toContainText("No other destination outside this host has a backup");
+    await expect(dialog).toContainText("No other off-host destination has a backup");
     await dialog.getByRole("button", { name: "Delete backups" }).click();
     await expect.poll(async () => (await saved())?.databaseUse).toBe("none");
     await page.getByRole("button", { name: "Actions for share" }).click();
@@ -260,7 +260,7 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
     expect(await copyOf()).toBe("waiting");
     expect(readdirSync(folder)).toEqual([]);
     await locations.getByRole("button", { name: "Confirm location…" }).click();
-    await expect(dialog).toContainText("Confirm it only if the disk or bucket is the right one");
+    await expect(dialog).toContainText("Confirm only if this is the right disk or bucket");
     await dialog.getByRole("button", { name: "Use this location" }).click();
     await expect(locations).not.toContainText("Wrong location");
     await expect.poll(() => copyOf()).toBe("good");
@@ -296,7 +296,7 @@ test("snapshots that another instance may need wait for an administrator's decis
     await expect(locations).toContainText("1 unknown snapshot found here.");
     await locations.getByRole("link", { name: "Show list" }).click();
     const kept = page.getByRole("table", { name: "Kept beyond the rules" });
-    await expect(kept).toContainText("Snapkeep found it in old disk");
+    await expect(kept).toContainText("Found in old disk");
     await page.getByRole("button", { name: "Release…" }).click();
     await dialog.getByRole("button", { name: "Release", exact: true }).click();
     await expect(kept).toBeHidden();

@@ -34,7 +34,7 @@ async function followsAWeeklySchedule(page: Page): Promise<void> {
   const scheduleForm = `/schedules?edit=schedule&clusterId=${/c-\w+/.exec(datacenterPage)?.[0]}&datacenter=dc1`;
   await page.goto(scheduleForm);
   await dialog.getByRole("radiogroup", { name: "Repeat" }).first().getByText("Weekly").click();
-  await expect(dialog.getByText(/^The objective follows this schedule: (7 d|169 h)/)).toBeVisible();
+  await expect(dialog.getByText(/^RPO: (7 d|169 h).*based on this schedule/)).toBeVisible();
   await save();
 
   await page.getByRole("link", { name: "Clusters" }).first().click();
@@ -87,7 +87,7 @@ test("the setup creates the administrator with the printed link, connects a clus
     await expect(page.getByText("Unknown token")).toBeVisible();
     await token.fill(world.dc1.token ?? "");
     await page.getByRole("button", { name: "Save and continue" }).click();
-    await expect(page.getByText("takes a first snapshot of dc1")).toBeVisible();
+    await expect(page.getByText("takes the first snapshot of dc1")).toBeVisible();
     await page.getByRole("button", { name: "Finish setup" }).click();
     await page.waitForURL(/\/datacenters\/c-\w+\/dc1$/);
     await expect(page.getByRole("heading", { name: /^dc1 can be restored to/ })).toBeVisible();
@@ -124,7 +124,7 @@ test("after the setup is skipped, the overview has its styles, and an added clus
       .fill(world.dc1.httpAddress);
     await dialog.getByRole("textbox", { name: "ACL token" }).fill(world.dc1.token ?? "");
     await dialog.getByRole("button", { name: "Save and continue" }).click();
-    await expect(dialog).toContainText("takes a first snapshot of dc1, dc2");
+    await expect(dialog).toContainText("takes the first snapshot of dc1, dc2");
     await dialog.getByRole("button", { name: "Finish", exact: true }).click();
     const verified = async () => {
       const { rows } = await stored<SnapshotPage>(page, "/api/v1/snapshots");

@@ -10,7 +10,7 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
 }) => {
   const schedules = async () => (await stored<ScheduleList>(page, "/api/v1/schedules")).schedules;
   await page.goto("/schedules");
-  await expect(page.getByRole("heading", { name: /no schedule$/ })).toBeVisible();
+  await expect(page.getByRole("table", { name: "Schedules" })).toContainText("No schedule");
   await page.getByRole("link", { name: "Add schedule" }).first().click();
   const next = page.getByRole("list", { name: "Next runs" });
   await page.getByText("Daily", { exact: true }).click();

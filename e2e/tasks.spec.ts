@@ -44,14 +44,14 @@ test("a question about backups is answered within three clicks of the overview",
     await page.goto("/");
     await page.getByRole("link", { name: "Schedules", exact: true }).click();
   };
-  const summary = page.getByRole("region", { name: "Summary" });
+  const rowOf = (name: string) =>
+    page.getByRole("table", { name: "Schedules" }).getByRole("row", { name: new RegExp(`^${name}`) });
 
   await test.step("is the new datacenter backed up?", async () => {
     await set("/schedules", { clusterId, datacenter: "dc1", cron: "* * * * *" });
     await askSchedules();
-    await expect(summary).toContainText("dc2 has no schedule");
-    await expect(page.getByRole("row", { name: /^dc2/ })).toContainText("No schedule");
-    await summary.getByRole("link", { name: "Add schedule" }).click();
+    await expect(rowOf("dc2")).toContainText("No schedule");
+    await rowOf("dc2").getByRole("link", { name: "Add schedule" }).click();
     await expect(page.getByRole("radio", { name: "Only dc2" })).toBeChecked();
   });
 
@@ -75,9 +75,9 @@ test("a question about backups is answered within three clicks of the overview",
     const states = async () => (await datacenters()).map(({ lastRun }) => lastRun?.state);
     await expect.poll(states, { timeout: 150_000 }).toEqual(["verified", "verified"]);
     await askSchedules();
-    await expect(summary).toContainText("Both datacenters are backed up on schedule");
+    for (const name of ["dc1", "dc2"]) await expect(rowOf(name)).toContainText("Verified");
     await expect(page.getByRole("region", { name: "Runs to check" })).toContainText(
-      "Every run of the last 30 days left a good snapshot.",
+      "Every run in the last 30 days produced a good snapshot.",
     );
   });
 

@@ -9,7 +9,7 @@ import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-test("one click from the page of dc1 shows where its copies are, and what would be lost with this host", async ({
+test("one click from the page of dc1 shows where its copies are, and which snapshots have no off-host copy", async ({
   browser,
   world: { dc1 },
 }) => {
@@ -43,7 +43,7 @@ test("one click from the page of dc1 shows where its copies are, and what would 
     const table = page.getByRole("table", { name: "If this host is lost" });
     const row = table.getByRole("row", { name: /^dc1/ });
     await expect(table).toContainText("second folder, on the same disk");
-    await expect(page.getByRole("heading", { name: "dc1 would be lost with this host" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "dc1 has no off-host copy" })).toBeVisible();
     await expect(row).toContainText(/1 snapshot$/);
     await expectGoodLooks(page, "destinations, in danger", everyWidth);
 
@@ -53,10 +53,10 @@ test("one click from the page of dc1 shows where its copies are, and what would 
     await expect.poll(async () => (await coverage())?.onlyHere).toBe(0);
     await page.goto(dc1Page);
     await partsOf(page).facts.getByRole("link", { name: "Copied off this host" }).click();
-    await expect(page.getByRole("heading", { name: "dc1 can be restored without this host" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "dc1 has an off-host copy" })).toBeVisible();
     const { takenAt } = await stored<{ takenAt: string }>(page, `/api/v1/snapshots/${id}`);
     const time = `${takenAt.slice(11, 16)} UTC`;
-    await expect(row).toHaveText(new RegExp(`^dc1.*${time}${time}${time}Nothing$`));
+    await expect(row).toHaveText(new RegExp(`^dc1.*${time}${time}${time}None$`));
     await expectGoodLooks(page, "destinations, all well", everyWidth);
     await context.close();
   } finally {

@@ -12,7 +12,7 @@ export type ConsulExchange = {
 };
 
 export const notServed = (request: string): string =>
-  `Snapkeep doesn't serve ${request}. It only takes snapshots and tells who Consul's servers are. Send this request to Consul itself.`;
+  `Snapkeep doesn't serve ${request}. It only takes snapshots and lists Consul's servers. Send this request to Consul itself.`;
 
 export const restoreElsewhere = (url: string): string =>
   `Snapkeep doesn't restore through this address. Upload the archive and restore it at ${url}`;

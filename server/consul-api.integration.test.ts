@@ -94,8 +94,8 @@ describe("a request that is refused", () => {
     const before = (await snapkeep.listRows()).length;
     const viewer = await makeToken("looker", "viewer");
     const cases = [
-      ["", /ACL not found\. There is no token\. Set CONSUL_HTTP_TOKEN to an API token of Snapkeep/],
-      ["b1gs33cr3t-0000-0000-0000-000000000000", /ACL not found\. This isn't a token of Snapkeep/],
+      ["", /ACL not found\. There is no token\. Set CONSUL_HTTP_TOKEN to a Snapkeep API token/],
+      ["b1gs33cr3t-0000-0000-0000-000000000000", /ACL not found\. This isn't a Snapkeep token/],
       ["skt_nobody", /ACL not found\. This API token is unknown, expired or revoked/],
       [viewer, /Permission denied\. Requires the backup, restorer or administrator role/],
     ] as const;

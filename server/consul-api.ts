@@ -90,7 +90,7 @@ async function callerOf({ runtime, req, context }: ConsulExchange, token: string
   const refused = (userMessage: string) => new AppError({ code: "unauthenticated", userMessage });
   if (!/^skt_[\w-]+$/.test(token))
     throw refused(
-      `${token === "" ? "There is no token" : "This isn't a token of Snapkeep"}. Set CONSUL_HTTP_TOKEN to an API token of Snapkeep with the backup role.`,
+      `${token === "" ? "There is no token" : "This isn't a Snapkeep token"}. Set CONSUL_HTTP_TOKEN to a Snapkeep API token with the backup role.`,
     );
   const headers = new Headers({
     authorization: `Bearer ${token}`,

@@ -6,7 +6,7 @@ import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { SchedulesView } from "./_components/schedules-view.tsx";
-import { answerQuery, approvalsQuery, keptQuery, outlookQuery, recentQuery } from "./queries.ts";
+import { approvalsQuery, keptQuery, outlookQuery, recentQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Schedules" };
 
@@ -15,7 +15,6 @@ const queries = [
   recentQuery,
   outlookQuery(false),
   drillSchedulesQuery,
-  answerQuery,
   keptQuery,
   approvalsQuery,
 ];

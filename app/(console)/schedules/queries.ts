@@ -8,7 +8,7 @@ import type {
   RetentionPreview,
 } from "#core/backup/retention/contract.ts";
 import type { RecentRuns, RunListInput, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
-import type { SchedulesAnswer } from "#core/monitoring/datacenters/contract.ts";
+
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import type { Target } from "./_lib/settings-draft.ts";
 
@@ -37,5 +37,3 @@ export function keepsQuery({ clusterId, datacenter }: Target, rules: KeepRules, 
 }
 
 export const approvalsQuery = apiQuery<ApprovalList>("approvals", "/approvals");
-
-export const answerQuery = apiQuery<SchedulesAnswer>("verdicts", "/schedules/verdict", { every: 15_000 });

@@ -146,7 +146,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       copyId: string,
       old: { objectName: string; version?: string | null },
     ): Promise<void> {
-      if (readings.get(copyId) === null) throw conflict("The new copy was not read back.");
+      if (readings.get(copyId) === null) throw conflict("The new copy hasn't been verified.");
       await removerOf(driver).remove(old.objectName, old.version);
     },
     async removeTrial(driver: Driver, name: string, stored: Stored): Promise<void> {

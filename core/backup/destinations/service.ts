@@ -86,7 +86,7 @@ export function createDestinationService(deps: {
       managed.assertFree(id);
       const { length } = await store.onlyThere(id);
       const advice =
-        "Turn off “Remove older local archives” (if it is off, turn it on first), release any unknown snapshots, and wait until the archives are back, or delete those snapshots.";
+        "Turn off “Remove older local archives” (if it is off, turn it on first), release any unknown snapshots, and wait until the archives are downloaded. Or delete those snapshots.";
       if (length > 0) throw conflict(`${onlyThereText(length)} ${advice}`);
       return store.removeDestination(id, tx);
     },
@@ -102,7 +102,7 @@ export function createDestinationService(deps: {
     /** From now on, the rules apply to the snapshots with Snapkeep's names that were found there. */
     async accept(id: string, tx: Tx): Promise<void> {
       if ((await store.accept((await find(id)).id, tx)) === 0)
-        throw conflict("The destination has no snapshots that wait to be accepted.");
+        throw conflict("The destination has no snapshots waiting to be accepted.");
     },
 
     /** Decides whether a destination that isn't for all clusters gets Snapkeep's database. */

@@ -11,7 +11,7 @@ const units: Record<Periodic, string> = {
 };
 
 /**
- * Explains why no rule keeps a snapshot: `older than the 48 hourly snapshots, not the last of its day`.
+ * Explains why no rule keeps a snapshot: `older than the latest 48 hourly snapshots, and another snapshot covers that day`.
  * @param good the times of past and future good snapshots of its datacenter.
  */
 export function deletionReason(
@@ -31,12 +31,12 @@ export function deletionReason(
   const yields = active.find((rule) => !isLast(rule));
   const older =
     counted !== undefined
-      ? `older than the ${some(rules[counted], `${counted} snapshot`)}`
+      ? `older than the latest ${some(rules[counted], `${counted} snapshot`)}`
       : rules.last > 0
         ? `older than the latest ${some(rules.last, "snapshot")}`
         : null;
-  const notLast = yields === undefined ? null : `not the last good one of its ${units[yields]}`;
-  const words = [older, notLast].filter((part) => part !== null).join(", ");
+  const notLast = yields === undefined ? null : `another snapshot covers that ${units[yields]}`;
+  const words = [older, notLast].filter((part) => part !== null).join(", and ");
   return words === "" ? `older than ${rules.leastDays} ${rules.leastDays === 1 ? "day" : "days"}` : words;
 }
 

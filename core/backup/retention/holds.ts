@@ -67,11 +67,11 @@ export async function holdsOf(
 /** Explains in a sentence why snapshots aren't deleted, or returns null. */
 export function heldWords(holds: readonly Hold[], attempt: Attempt): string | null {
   if (holds.includes("old database"))
-    return "Snapkeep's database may be outdated. The snapshots from before are kept until an administrator releases them.";
+    return "Snapkeep's database may be outdated. Earlier snapshots are kept until an administrator releases them.";
   if (holds.includes("failure") && attempt !== null)
     return `The latest snapshot ${attempt.state === "failed" ? "failed" : `is ${attempt.state}`}. Nothing is deleted until there is a good snapshot.`;
   if (holds.includes("copy")) return "Some snapshots are kept until they have a copy, for up to 14 days.";
   return holds.includes("loss") || holds.includes("notice")
-    ? "The last snapshot before a loss is kept for 30 days. For a critical loss, they count from its end."
+    ? "The last snapshot before a loss is kept for 30 days. For a critical loss, the 30 days start when the loss is closed."
     : null;
 }

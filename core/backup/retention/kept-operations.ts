@@ -39,7 +39,8 @@ async function listKept({ stores: { retention, copies }, oldDatabase }: Deps): P
       takenAt: new Date(takenAt).toISOString(),
       bytes: Number(bytes),
       isInHistory: Number(inHistory) > 0,
-      reason: foundIn === null ? (old?.text ?? "") : `Snapkeep found it in ${foundIn}, and didn't know it.`,
+      reason:
+        foundIn === null ? (old?.text ?? "") : `Found in ${foundIn}, but unknown to Snapkeep's database.`,
     })),
   };
 }

@@ -9,11 +9,11 @@ import type { RetentionStore } from "./store.ts";
 
 const causeTexts = {
   restored: "Snapkeep's database was restored from a backup.",
-  copied: "Snapkeep's database is a copy of another one.",
+  copied: "Snapkeep's database is a copy of another database.",
   "rolled back": "Snapkeep's database was replaced by an older one.",
   "used elsewhere": "Another instance has used a destination with a copy of Snapkeep's database.",
   "newer copies": "A destination has snapshots that are newer than Snapkeep's database.",
-  unreadable: "Snapkeep can't read whether its database was restored or copied.",
+  unreadable: "Snapkeep can't tell whether its database was restored or copied.",
 } as const;
 export type OldDatabaseCause = keyof typeof causeTexts;
 

@@ -86,7 +86,7 @@ it("a snapshot shows the rules that keep it; pinned and proven ones always stay"
   const why = (id: string) => snapkeep.execute("retention.why", { id });
   expect(await why(third)).toEqual({
     isOn: true,
-    text: "Kept until at least 8 Mar 2027 because it is the snapshot of its day.",
+    text: "Kept until at least 8 Mar 2027 because of the daily rule.",
     reasons: [{ by: "daily", until: "2027-03-08T00:00:00.000Z" }],
   });
   expect((await why(pinned)).reasons.map(({ by }) => by)).toEqual(["pinned"]);

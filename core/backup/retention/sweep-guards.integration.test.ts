@@ -346,8 +346,8 @@ describe("the run history", () => {
     ["a failure", fail, why(/^The latest snapshot failed/)],
     ["a stale snapshot", (r) => r.setSnapshot("new", { state: "stale" }), why(/snapshot is stale/)],
     ["a missing copy", wantCopies, why(/until they have a copy/)],
-    ["a refused deletion", inUse("b"), why(/^One was kept: In use/, 1)],
-    ["refused deletions", inUse("a", "b"), why(/^2 were kept: In use/)],
+    ["a refused deletion", inUse("b"), why(/^One snapshot was kept: In use/, 1)],
+    ["refused deletions", inUse("a", "b"), why(/^2 snapshots were kept: In use/)],
     ["early deletions", inTurn(fail, freeBytes(0)), why(/^The archive disk was full/, 2)],
   ])("shows %s", async (_, change, runs) => {
     const fixture = await fixtureWith({ a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) } });

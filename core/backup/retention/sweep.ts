@@ -190,11 +190,11 @@ export function createSweep(deps: SweepDeps) {
 }
 
 const diskSpaceWords =
-  "The archive disk was full or nearly so. Snapshots that no rule keeps were deleted early, so that the next one fits.";
+  "The archive disk was full or almost full. Expired snapshots were deleted early to make space for the next snapshot.";
 
 function leftWords(reasons: readonly string[]): string | null {
   const [first] = reasons;
   return first === undefined
     ? null
-    : `${reasons.length === 1 ? "One was kept" : `${reasons.length} were kept`}: ${first}`;
+    : `${reasons.length === 1 ? "One snapshot was kept" : `${reasons.length} snapshots were kept`}: ${first}`;
 }

@@ -5,15 +5,15 @@ const until = Date.parse("2027-03-08T00:00:00Z");
 
 it.each<[Parameters<typeof whyWords>[0], string]>([
   [[], "No retention rule keeps it. It will be deleted soon."],
-  [[{ by: "daily", until }], "Kept until at least 8 Mar 2027 because it is the snapshot of its day."],
+  [[{ by: "daily", until }], "Kept until at least 8 Mar 2027 because of the daily rule."],
   [
     [
       { by: "age", until: until - 9e9 },
       { by: "weekly", until },
     ],
-    "Kept until at least 8 Mar 2027 because it is younger than the minimum age and the snapshot of its week.",
+    "Kept until at least 8 Mar 2027 because of the minimum age and the weekly rule.",
   ],
-  [[{ by: "last", until: null }], "Kept because it is one of the latest snapshots."],
+  [[{ by: "last", until: null }], "Kept because of the “Last” rule."],
   [
     [
       { by: "daily", until },

@@ -67,7 +67,7 @@ export function othersLines(all: readonly Series[], restored: Series | null): st
     const other =
       installation === restored?.owner?.installation ? "instance of this installation" : "installation";
     const who = restored?.owner ? `Another ${other}` : `Installation ${name}`;
-    return `${who} has backups here: ${times}. To restore its latest one, add --installation ${name}.`;
+    return `${who} has backups here: ${times}. To restore its latest backup, add --installation ${name}.`;
   });
 }
 
@@ -79,6 +79,6 @@ export function unsignedWarning({ isEncrypted, owner }: Series, { hasKey }: Back
       ? "an earlier version of Snapkeep wrote this backup without a signature"
       : "the signature of this backup can't be checked without the instance key in SNAPKEEP_SECRET";
   return [
-    `Warning: ${why}. Everyone who can write to the destination could have changed it. After the start, check the users and API tokens.`,
+    `Warning: ${why}. Anyone with write access to the destination could have changed it. After the start, check the users and API tokens.`,
   ];
 }

@@ -45,7 +45,7 @@ export async function chooseSeries(
     throw new AppError({
       code: "not_found",
       userMessage:
-        `${where} has no backup of Snapkeep's database. Check the folder or prefix: it must be the one of the destination. ${hiddenFault ?? ""}`.trim(),
+        `${where} has no backup of Snapkeep's database. Check the folder or prefix: it must be the same as the destination's. ${hiddenFault ?? ""}`.trim(),
     });
   const marker = await readMarker(opened);
   const secret = env.SNAPKEEP_KEY_LOST === true ? undefined : env.SNAPKEEP_SECRET;
@@ -65,7 +65,7 @@ export async function chooseSeries(
     const when = until === undefined ? "" : ` up to ${utc(until)}`;
     const title =
       faults.length > 0
-        ? `No backup${whose} in ${where} is whole.`
+        ? `No backup${whose} in ${where} is complete.`
         : `${where} has no backup${whose}${when}.`;
     return refusal([title, ...faults, ...passedOver(null), ...othersLines(all, null)].join(" "));
   };
@@ -75,7 +75,7 @@ export async function chooseSeries(
   async function tryDatabase(reading: Reading): Promise<ReadDatabase | null> {
     const { series } = reading;
     if (series.isEncrypted && !asked.hasKit) throw needsKit(where, faults, candidates);
-    const name = `The backup of ${timesOf([series])}`;
+    const name = `The ${timesOf([series])} backup`;
     try {
       const read = await readDatabase(reading);
       const its = read?.installation == null ? null : shortInstallation(read.installation);
@@ -124,14 +124,14 @@ export async function chooseSeries(
 const wasHiddenText =
   "This backup had been deleted, so Snapkeep read it from the hidden versions of the bucket.";
 const otherKeyText =
-  "isn't signed with the key in SNAPKEEP_SECRET: it was changed, or needs another key. If the key was rotated, set the one of that time. If it is lost, also set SNAPKEEP_KEY_LOST=true.";
+  "isn't signed with the key in SNAPKEEP_SECRET: it was changed, or needs another key. If the key was rotated, set the key that was in use then. If it is lost, also set SNAPKEEP_KEY_LOST=true.";
 
 const isSameOwner = ({ owner }: Series, other: Series): boolean =>
   owner === null || owner.instance === other.owner?.instance;
 
 function needsKit(where: string, faults: readonly string[], candidates: readonly Series[]): AppError {
   const plain = candidates.filter(({ isEncrypted }) => !isEncrypted);
-  const older = `To restore an older one that isn't encrypted, add --at with its time: ${timesOf(plain)}.`;
+  const older = `To restore an older backup that isn't encrypted, add --at with its time: ${timesOf(plain)}.`;
   const title = `The latest backups in ${where} are encrypted. Put the key of the recovery kit into a file and add --recovery-key FILE.`;
   return refusal([...faults, title, ...(plain.length > 0 ? [older] : [])].join(" "));
 }

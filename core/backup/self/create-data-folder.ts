@@ -11,7 +11,7 @@ import { syncFolder } from "#core/kernel/sync-folder.ts";
 import { archivesName, databaseName } from "./held.ts";
 import { journalName, leftoversIn, lockName, unfinishedSuffix } from "./leftovers.ts";
 
-const rehearsalText = "This data folder is that of a rehearsal. To end the rehearsal, delete the folder.\n";
+const rehearsalText = "This data folder belongs to a rehearsal. To end the rehearsal, delete the folder.\n";
 
 type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
 export type NewFiles = {

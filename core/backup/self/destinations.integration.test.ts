@@ -288,7 +288,7 @@ describe("backups in a destination", () => {
     const dataFolder = path.join(fixture, "parts-damaged-data");
     const done = await restore(dataFolder, copy);
     expect(done.code).toBe(0);
-    expect(done.out).toMatch(/What changed after .* couldn't be read/);
+    expect(done.out).toMatch(/Changes after .* couldn't be read/);
     expect(done.out).toContain("1 snapshot in this destination is newer");
     const after = await start(dataFolder, secret);
     expect(await after.listRows()).toHaveLength(2);
@@ -354,7 +354,7 @@ describe("backups in a destination", () => {
     cpSync(destination.address, copy.address, { recursive: true });
     truncateSync(path.join(copy.address, parts()[0] ?? ""), 200);
     const dataFolder = path.join(fixture, "parts-none-data");
-    expect((await restore(dataFolder, copy)).errors).toContain("is whole. The backup of");
+    expect((await restore(dataFolder, copy)).errors).toMatch(/is complete\. The .+ UTC backup /);
     expect(readdirSync(dataFolder)).toEqual(["instance.lock"]);
     const empty = { ...destination, address: path.join(fixture, "parts-empty") };
     mkdirSync(empty.address);

@@ -49,7 +49,7 @@ async function applyParts(reading: Reading, most: number): Promise<Applied | nul
     } catch (error) {
       if (last === null || isDiskFull(error)) throw error;
       // Earlier parts are complete, and later ones depend on this one.
-      const fault = `What changed after ${utc(new Date(last.about.at))} couldn't be read: ${reasonOf(error)}`;
+      const fault = `Changes after ${utc(new Date(last.about.at))} couldn't be read: ${reasonOf(error)}`;
       return { ...last, fault };
     }
   }

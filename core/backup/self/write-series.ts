@@ -83,7 +83,7 @@ export async function writePart(
       const packed = await packPart({ ...deps, ...packing });
       const damage = packed === null ? null : await image.damage(driver.signal);
       if (damage === null) return packed;
-      const userMessage = `The database is damaged (${damage}), so it isn't uploaded. The earlier backups stay.`;
+      const userMessage = `The database is damaged (${damage}), so it isn't uploaded. Earlier backups are kept.`;
       throw new AppError({ code: "conflict", userMessage });
     }, driver.signal);
     if (sums === null) return written;

@@ -127,7 +127,7 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
   if (lost > 0 && absent.length === stored.size)
     throw new AppError({
       code: "not_found",
-      userMessage: `${folder} has none of the archives of the history. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
+      userMessage: `${folder} contains none of the stored archives. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
     });
 
   const hasKey = keyMark === null ? existsSync(keyFileOf(dataFolder)) : isKeyFileOf(dataFolder, keyMark);

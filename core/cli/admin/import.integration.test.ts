@@ -291,7 +291,7 @@ describe("exit code 0 means that every archive is safe", () => {
     expect(fresh).toMatchObject({ code: 2, errors: expect.stringContaining("contains none of the stored") });
     const file = path.join(newFolder(), "backup.tar");
     expect((await runInProcess(dataFolder, ["backup", file], other)).errors).toContain(
-      "has none of the archives",
+      "contains none of the stored archives",
     );
     expect(readdirSync(path.dirname(file))).toEqual([]);
 

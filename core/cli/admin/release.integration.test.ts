@@ -16,7 +16,7 @@ it("lists earlier and unknown snapshots together, and releases them only with --
   const release = async (...flags: string[]) => (await runInProcess(copy, ["release", ...flags])).out;
 
   const list = await release();
-  expect(list).toMatch(new RegExp(`${unknown}.+found it in disk.+\\n${earlier}.+is a copy`));
+  expect(list).toMatch(new RegExp(`${unknown}.+Found in disk.+\\n${earlier}.+is a copy`));
   expect(await fixture.alerts(copied)).toHaveLength(2);
   expect(await release("--yes")).toContain("Released 2 snapshots");
   expect(await release()).toBe("No snapshots are kept beyond the rules.\n");

@@ -36,7 +36,7 @@ export function fromAnswer(answer: ConsulAnswer): AppError {
   }
   return fail(
     "consul_error",
-    sentences(quoted, isBusy ? "Consul asks Snapkeep to slow down." : ""),
+    sentences(quoted, isBusy ? "Consul is rate-limiting Snapkeep, or is overloaded." : ""),
     status >= 500,
   );
 }

@@ -47,7 +47,7 @@ export async function openStaleList(
     if (index === null)
       throw new AppError({
         code: "consul_error",
-        userMessage: "A response lacks the header X-Consul-Index.",
+        userMessage: "The response has no X-Consul-Index header.",
       });
     if (!isUsed) continue;
     const isFiltered = headerOf(headers, "x-consul-results-filtered-by-acls") === "true";

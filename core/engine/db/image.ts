@@ -51,7 +51,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
       if (attempts === attemptsMost)
         throw new AppError({
           code: "conflict",
-          userMessage: "Another program is reading Snapkeep's database without a pause.",
+          userMessage: "Another program keeps reading Snapkeep's database.",
           retryable: true,
         });
       await sleep(50 * attempts);

@@ -48,7 +48,7 @@ export function changedConfig(saved: DriverConfig, changes: ConfigFields): Drive
   if (parsed.fault !== null) throw invalid(parsed.fault.path[0] ?? "place", faultText(parsed.fault));
   const isKept = secret !== null && !changes[secret] && secretOf(parsed.data) !== "";
   if (isKept && holderOf(parsed.data) !== holderOf(saved))
-    throw invalid(secret, "Enter the secret again. The saved one is only used for the previous location");
+    throw invalid(secret, "Enter the secret again. The saved secret is only used for the previous location");
   return parsed.data;
 }
 

@@ -99,6 +99,6 @@ function notVerified(
   const text = reports[side]?.findings[0]?.text ?? "it is incomplete";
   return new AppError({
     code: "archive_invalid",
-    userMessage: `The archive of ${side === 0 ? "A" : "B"} no longer verifies: ${text}`,
+    userMessage: `The archive of ${side === 0 ? "A" : "B"} no longer passes verification: ${text}`,
   });
 }

@@ -122,7 +122,9 @@ it.each([
   const sums = (right: string) => (isGood ? right : right.replaceAll(/^\w{8}/gm, "00000000"));
   const ended = await compareWith(await addArchive(name, writeArchive({ records, sums })));
   const read = async () => services.comparisons.archives(ended.id);
-  expect(await refusal(read())).toMatch(isGood ? /^ok/ : /^conflict: The archive of B no longer verifies/);
+  expect(await refusal(read())).toMatch(
+    isGood ? /^ok/ : /^conflict: The archive of B no longer passes verification/,
+  );
   expect((await services.snapshots.get(name)).state).toBe(isGood ? "verified" : "corrupt");
 });
 

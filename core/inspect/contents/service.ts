@@ -82,7 +82,7 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
   }
 
   async function entryOf(archive: StoredArchive, keyId: string): Promise<KvEntry> {
-    const entry = await keyIn(archive, keyId, "Choose one in the list of keys.");
+    const entry = await keyIn(archive, keyId, "Select the key in the key list.");
     if (entry !== null) return entry;
     throw new AppError({ code: "not_found", userMessage: "This snapshot doesn't contain this key." });
   }

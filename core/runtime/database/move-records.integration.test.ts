@@ -91,7 +91,7 @@ describe("an installation that moves to PostgreSQL", () => {
     expect(JSON.parse((await move(first, url, "--json")).text).counts.AuditEntry).toBeTypeOf("number");
     expect(await move(second, url)).toMatchObject({
       code: 2,
-      text: expect.stringContaining("already has data"),
+      text: expect.stringContaining("already contains Snapkeep data"),
     });
     expect(existsSync(path.join(second, "database.url"))).toBe(false);
   });

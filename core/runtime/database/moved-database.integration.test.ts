@@ -73,7 +73,7 @@ it.each<[string, Story]>([
   expect(alert?.severity).toBe("notice");
   const { count, bytes, rows } = await kept();
   expect([count, bytes]).toEqual([rows.length, rows.reduce((sum, row) => sum + row.bytes, 0)]);
-  expect(rows.at(-1)?.reason).toBe("Snapkeep's database is a copy of another one.");
+  expect(rows.at(-1)?.reason).toBe("Snapkeep's database is a copy of another database.");
   await moved.execute("retention.releaseKept", {});
   expect((await kept()).count).toBe(0);
 });

@@ -11,7 +11,7 @@ export function AzureSignIn({ typed, onChange }: Props) {
     <>
       <Switch
         label="Use the identity of the Snapkeep host"
-        description={`Snapkeep then stores no key. Its managed identity, workload identity or service principal needs the role ${azureRole}.`}
+        description={`Snapkeep won't store a key. The host's managed identity, workload identity or service principal needs the role ${azureRole}.`}
         checked={usesIdentity}
         onChange={() => onChange({ ...typed, key: "", signIn: usesIdentity ? "key" : "identity" })}
       />

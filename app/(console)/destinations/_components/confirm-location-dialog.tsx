@@ -9,13 +9,13 @@ type Props = { destination: Destination; opened: boolean; onClose: () => void };
 /** What the user should check, by the problem found in the location. */
 const checks = {
   missing:
-    "Confirm it only if the disk or bucket is the right one and is empty on purpose. To use the old copies, mount it again instead.",
+    "Confirm only if this is the right disk or bucket, and it is meant to be empty. To use the old copies, mount their disk again instead.",
   foreign:
-    "Confirm it only if the other installation no longer uses this location. It will stop copying there.",
+    "Confirm only if the other installation no longer needs this location. That installation will stop copying there.",
   shared:
     "Two destinations in one location delete each other's copies. Choose another folder or prefix, or remove the other destination first.",
   outdated:
-    "Confirm it only if no other instance uses this database. A test instance must get a location of its own.",
+    "Confirm only if no other instance uses this database. A test instance needs a separate location.",
   unreachable: "Copying resumes automatically when the location can be read again.",
 } as const satisfies Record<NonNullable<Destination["hold"]>["reason"], string>;
 
@@ -39,7 +39,7 @@ export function ConfirmLocationDialog({ destination, ...common }: Props) {
           {hold.text} {checks[hold.reason]}
         </p>
       )}
-      <p>Snapkeep then checks all copies there, and creates those that are missing.</p>
+      <p>Snapkeep will then verify all copies in this location, and recreate the missing ones.</p>
     </ActionDialog>
   );
 }

@@ -58,10 +58,7 @@ const columns: readonly Column<Copy>[] = [
     phone: "side",
     cell: (copy) => <Taken copy={copy} />,
   },
-  {
-    ...datacenterColumn,
-    cell: (copy) => datacenterColumn.cell({ ...copy, datacenter: copy.datacenter ?? "archive" }),
-  },
+  datacenterColumn,
   { head: "Destination", cell: ({ destinationName }) => destinationName },
   { head: "Size", numeric: true, phone: "value", cell: ({ bytes }) => formatBytes(bytes) },
   {

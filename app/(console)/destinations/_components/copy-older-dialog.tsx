@@ -17,11 +17,11 @@ export function CopyOlderDialog({ destination: { id, name, older, rules }, ...co
       act={copying}
       onAct={copying.mutate}
       verb={`Copy ${countOf(older, "snapshot")}`}
-      failed="Could not copy them."
+      failed="Could not copy the snapshots."
     >
       <p>
-        New snapshots are copied to {name} automatically. Older ones are copied only if you choose so here.
-        {rules !== null && " Those that its rules don't keep are skipped."}
+        New snapshots are copied to {name} automatically. Older snapshots are only copied on request.
+        {rules !== null && " Snapshots that its retention rules wouldn't keep are skipped."}
       </p>
     </ActionDialog>
   );

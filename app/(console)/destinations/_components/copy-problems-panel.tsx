@@ -31,7 +31,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
       />
       {retry.isError && (
         <PanelBody>
-          <ErrorNote title="Could not try again." error={retry.error} />
+          <ErrorNote title="Could not retry the copies." error={retry.error} />
         </PanelBody>
       )}
       {troubles.length === 0 && <PanelBody className="t2">{quietWords(coverage)}</PanelBody>}
@@ -50,7 +50,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
                 {one.text}{" "}
                 {one.nextTryAt !== null && (
                   <>
-                    Next try <Time at={one.nextTryAt} as="short" />.
+                    Next attempt: <Time at={one.nextTryAt} as="short" />.
                   </>
                 )}
               </small>
@@ -81,5 +81,5 @@ function quietWords({ datacenters, destinations }: Coverage): string {
   const isMade = datacenters.some(({ copies }) => copies.some(({ latestAt }) => latestAt !== null));
   const names = destinations.filter(({ id }) => held.has(id)).map(({ name }) => name);
   if (names.length > 0) return `Copies in ${names.join(", ")} can't be checked now.`;
-  return isMade ? "Every copy that was made is good." : "No copies yet.";
+  return isMade ? "No problems found with the existing copies." : "No copies yet.";
 }

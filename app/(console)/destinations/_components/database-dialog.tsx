@@ -39,7 +39,9 @@ export function DatabaseDialog({ destination, ...common }: Props) {
       blocked={answer === null ? "Choose an answer" : null}
       onAct={choice.mutate}
     >
-      <p>This destination isn't for all clusters, but the database is. A backup contains:</p>
+      <p>
+        This destination is limited to one cluster, but the database covers all clusters. A backup contains:
+      </p>
       <ul className={css.contents}>
         <li>the addresses of all clusters, and the names of their keys and records that changed</li>
         <li>all users with their hashed passwords, and the audit log</li>
@@ -49,8 +51,8 @@ export function DatabaseDialog({ destination, ...common }: Props) {
       </ul>
       <p>
         {isSealed
-          ? "The recovery kit of this destination opens all of it, and also secret.key and the values of partial restores."
-          : "The destination isn't encrypted, so everyone who can read it can read the backups. They don't contain the instance key."}
+          ? "This destination's recovery kit decrypts all of this, as well as secret.key and the values of partial restores."
+          : "The destination isn't encrypted, so anyone with access to it can read the backups. The backups don't contain the instance key."}
       </p>
       <Radio.Group aria-label="Backups of the database" value={answer} onChange={setAnswer}>
         <div className="stack" style={{ gap: 8 }}>
@@ -77,7 +79,7 @@ function lossOf({ id, isSealed }: Destination, all: readonly Destination[]): str
       ? [backup]
       : [],
   );
-  if (others.length === 0) return "No other destination outside this host has a backup of the database.";
+  if (others.length === 0) return "No other off-host destination has a backup of the database.";
   const isOnlyKey = isSealed && others.every(({ needs }) => needs === "key");
-  return isOnlyKey ? "These backups may have the only copy of the instance key outside this host." : null;
+  return isOnlyKey ? "These backups may have the only off-host copy of the instance key." : null;
 }

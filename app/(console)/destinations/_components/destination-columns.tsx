@@ -2,6 +2,7 @@ import { IconBucket, IconDeviceFloppy, IconFolder } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time, useNow } from "#app/_ui/text/time.tsx";
@@ -37,12 +38,12 @@ export const destinationColumns: readonly Column<Destination | Host>[] = [
   {
     ...column("Destination", DestinationName, ({ folder }) => (
       <Name icon={<IconDeviceFloppy aria-hidden />} location={folder}>
-        <b className="med">This host</b>
+        <b className="med">Snapkeep host</b>
       </Name>
     )),
     rowHead: true,
   },
-  column("Copies of", Scope, () => "every datacenter"),
+  column("Copies of", Scope, () => "all datacenters"),
   column("Good copies", GoodCopies, ({ count }) => countOf(count, "archive")),
   column("Size", Size, ({ bytes, freeBytes }) => (
     <>
@@ -52,7 +53,7 @@ export const destinationColumns: readonly Column<Destination | Host>[] = [
   )),
   column("Protection", Protection, () => "disk encryption unknown"),
   column("Latest copy", LatestCopy),
-  column("Read back", ReadBack),
+  column("Last verified", LastVerified),
 ];
 
 function Name({ icon, location, children }: { icon: ReactNode; location: string; children: ReactNode }) {
@@ -104,7 +105,7 @@ function Size({ destination: { bytes, counts } }: Props) {
 function LatestCopy({ destination: { copiedAt, hold } }: Props) {
   if (hold !== null) return <span className="t3">{unknownText}</span>;
   return copiedAt === null ? (
-    <span className="t3">none yet</span>
+    <span className="t3">no copies yet</span>
   ) : (
     <span className="tn">
       <Time at={copiedAt} as="short" />
@@ -114,9 +115,11 @@ function LatestCopy({ destination: { copiedAt, hold } }: Props) {
 
 function Scope({ destination: { clusterId, datacenter } }: Props) {
   const { data } = useQuery(datacentersQuery);
-  if (clusterId === null) return datacenter ?? "every datacenter";
+  if (clusterId === null) return datacenter ?? "all datacenters";
   const clusterName = data?.datacenters.find((one) => one.clusterId === clusterId)?.clusterName ?? clusterId;
-  return datacenter === null ? clusterName : `${datacenter} in ${clusterName}`;
+  return datacenter === null
+    ? `all datacenters in ${clusterName}`
+    : datacenterLabel({ clusterId, clusterName, datacenter });
 }
 
 /** Whether the copies are encrypted, and until when they are locked. */
@@ -146,11 +149,11 @@ function Protection({ destination }: Props) {
   );
 }
 
-function ReadBack({ destination: { checkedAt, checkDays, hold } }: Props) {
+function LastVerified({ destination: { checkedAt, checkDays, hold } }: Props) {
   const now = useNow(3_600_000);
   if (hold !== null) return <span className="t3">{unknownText}</span>;
-  if (checkedAt === null) return <span className="t3">nothing yet</span>;
+  if (checkedAt === null) return <span className="t3">not verified yet</span>;
   const days = Math.floor((now - Date.parse(checkedAt)) / dayMs);
-  if (days <= checkDays) return <>all within {countOf(checkDays, "day")}</>;
-  return <span className="c-warn">oldest {days} days ago</span>;
+  if (days <= checkDays) return <>within {countOf(checkDays, "day")}</>;
+  return <span className="c-warn">up to {days} days ago</span>;
 }

@@ -188,7 +188,7 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
         {saved === null && (
           <Switch
             label="Encrypt copies"
-            description="Next, you create a recovery kit. Nothing is copied before that."
+            description="You'll create a recovery kit in the next step. Copying starts after that."
             checked={encrypts}
             onChange={(event) => setEncrypts(event.currentTarget.checked)}
           />
@@ -207,7 +207,7 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
         <RemoveLocalField days={giveUpDays} onChange={setGiveUpDays} />
         <Switch
           label="Import snapshots found here"
-          description="Adds existing .snap files, and those that other tools write later, to the snapshot history. The files stay where they are."
+          description="Adds .snap files from other tools to the snapshot history, including future files. The files stay where they are."
           checked={adopts}
           onChange={(event) => setAdopts(event.currentTarget.checked)}
         />

@@ -5,7 +5,7 @@ import { type UseMutationResult, useQuery } from "@tanstack/react-query";
 import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Panel, PanelBody } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -36,7 +36,6 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
   const error = test.error ?? query.error;
   return (
     <Panel aria-busy={query.isPending}>
-      <PanelHeader title="Destinations" sub="where copies of snapshots are stored" />
       {(error !== null || test.isSuccess) && (
         <PanelBody>
           {error !== null && <ErrorNote title="Can't use this destination." error={error} />}
@@ -61,8 +60,8 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
       )}
       {query.data?.destinations.length === 0 && (
         <Empty title="No destinations yet" picture={false}>
-          Archives are stored only on the Snapkeep host. Add a disk of another host, an S3 bucket or an Azure
-          container to keep copies elsewhere.
+          Archives are stored only on the Snapkeep host. To keep off-host copies, add a network share, an S3
+          bucket or an Azure container.
         </Empty>
       )}
     </Panel>
@@ -84,7 +83,7 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
       label: "Copy…",
     });
   if (unaccepted > 0) {
-    const text = `${countOf(unaccepted, "unknown snapshot")} found here. No rule applies until you release what was found.`;
+    const text = `${countOf(unaccepted, "unknown snapshot")} found here. Retention won't delete unknown snapshots until you release them.`;
     lines.push({ text, href: "/schedules#kept", label: "Show list" });
   }
   if (lines.length === 0) return null;

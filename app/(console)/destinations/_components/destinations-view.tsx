@@ -19,7 +19,7 @@ import { LossAnswer } from "./loss-answer.tsx";
 import { LossPanel } from "./loss-panel.tsx";
 import { OwnBackupsPanel } from "./own-backups-panel.tsx";
 
-/** Shows what would remain if the Snapkeep host was lost. */
+/** The destinations, and then which datacenters have an off-host copy. */
 export function DestinationsView() {
   const coverage = useQuery(coverageQuery);
   const mayManage = useCan("destination.manage", everywhere).allowed;
@@ -38,6 +38,7 @@ export function DestinationsView() {
     <>
       <PageHead title="Destinations" {...(mayManage ? { actions: add } : {})} />
       <PendingApprovals />
+      {mayManage && <DestinationsPanel dialog={dialog} test={test} />}
       <ListFrame
         list={coverage}
         failed="Could not load copies"
@@ -54,7 +55,7 @@ export function DestinationsView() {
           </WrittenAt>
         )}
       </ListFrame>
-      {mayManage && <DestinationsPanel dialog={dialog} test={test} />}
+
       {mayManage && <OwnBackupsPanel dialog={dialog} />}
       {coverage.data !== undefined && <CopyProblemsPanel coverage={coverage.data} mayManage={mayManage} />}
       <DestinationDialogs dialog={dialog} onAdded={test.mutate} />

@@ -62,7 +62,7 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
       blocked={typed.trim() === "" ? "Enter the key from the recovery kit" : null}
       onAct={confirm.mutate}
     >
-      <Note tone="warn" title="Store the recovery kit away from both Snapkeep and the copies.">
+      <Note tone="warn" title="Store the recovery kit separately from Snapkeep and the copies.">
         If the Snapkeep host is lost, the key in the kit is the only way to decrypt the copies.
       </Note>
       {key === null ? (

@@ -47,11 +47,11 @@ export function KeepingFields({ id, value, onChange, isChanged }: Props) {
           <RuleFields
             value={rules}
             onChange={(changed) => onChange({ ...value, rules: { ...rules, ...changed } })}
-            ageHint="Younger copies are always kept. These rules apply even after the snapshot itself is deleted."
+            ageHint="Copies are always kept for at least this long. These rules apply even after the snapshot itself is deleted."
           />
           <TimeZoneField
             value={rules.timeZone}
-            description="Days, weeks, months and years begin by its clocks."
+            description="Used for the start of a day, week, month and year."
             onChange={(timeZone) => onChange({ ...value, rules: { ...rules, timeZone } })}
           />
         </>

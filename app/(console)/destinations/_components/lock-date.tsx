@@ -23,9 +23,7 @@ export function LockDate({ rules, dc }: Props) {
   const without = its.filter(({ leastDays }) => leastDays === null).map(({ name }) => name);
   if (without.length > 0)
     return (
-      <p className="c-warn">
-        Retention is off for {without.join(", ")}, so there is no date to lock copies until.
-      </p>
+      <p className="c-warn">Retention is off for {without.join(", ")}, so the lock would have no end date.</p>
     );
   const dates = its.map(({ leastDays }) => firstLock(now, { from: now, leastDays: leastDays ?? 0 }));
   if (dates.length === 0) return null;

@@ -13,7 +13,7 @@ import type { OpenDestinationDialog } from "./destination-dialogs.tsx";
 type Help = NonNullable<HostLoss["help"]>;
 type Props = { answer: HostLoss; dialog: Dialog<OpenDestinationDialog>; mayManage: boolean };
 
-/** Says in a sentence what would be lost with this host, and offers the best fix. */
+/** Says in a sentence which datacenters have an off-host copy, and offers the best fix. */
 export function LossAnswer({ answer, dialog, mayManage }: Props) {
   const { tone, title, detail, help } = answer;
   const action = help !== null && mayManage ? <HelpButton help={help} dialog={dialog} /> : undefined;
@@ -33,7 +33,7 @@ function HelpButton({ help, dialog }: { help: Help; dialog: Dialog<OpenDestinati
   if (help.act === "retry")
     return (
       <Button loading={retry.isPending} onClick={() => retry.mutate(id)}>
-        Try {name} again
+        Retry copying to {name}
       </Button>
     );
   if (help.act === "edit" && fixed !== null) return null;

@@ -21,8 +21,8 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
   return (
     <Panel>
       <PanelHeader
-        title="If this host is lost"
-        sub={<span className="from-768">latest good snapshot of each datacenter in each location</span>}
+        title="Latest copies"
+        sub={<span className="from-768">the latest good snapshot in each destination</span>}
       />
       <SortableTable
         label="If this host is lost"
@@ -42,15 +42,11 @@ const columnsOf = (destinations: readonly Destination[]): Column<Datacenter>[] =
   {
     head: "Datacenter",
     rowHead: true,
-    cell: (one) => (
-      <>
-        <b className="med">{datacenterName(one)}</b> <span className="t3">{one.clusterName}</span>
-      </>
-    ),
+    cell: (dc) => <b className="med">{datacenterName(dc)}</b>,
     sortBy: nameOf,
   },
   {
-    head: "This host",
+    head: "Snapkeep host",
     cell: ({ latestAt }) =>
       latestAt === null ? (
         <span className="t3">only stale snapshots</span>
@@ -64,7 +60,7 @@ const columnsOf = (destinations: readonly Destination[]): Column<Datacenter>[] =
     cell: (one: Datacenter) => <Copies datacenter={one} destination={destination} />,
   })),
   {
-    head: "Lost with this host",
+    head: "Without off-host copy",
     id: "lost",
     cell: (one) => <Lost datacenter={one} />,
     sortBy: ({ onlyHere }) => onlyHere,
@@ -92,7 +88,7 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
           state="overdue"
           word={
             <>
-              {time}, {behind} behind
+              {time}, {countOf(behind, "snapshot")} behind
             </>
           }
         />
@@ -109,7 +105,7 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
 }
 
 function Lost({ datacenter: { onlyHere, latestAt, latestAwayAt: offHostAt } }: { datacenter: Datacenter }) {
-  if (onlyHere === 0) return <span className="t2">Nothing</span>;
+  if (onlyHere === 0) return <span className="t2">None</span>;
   const isSafe = offHostAt !== null && (latestAt === null || offHostAt >= latestAt);
   if (isSafe) return <span className="t2">{countOf(onlyHere, "older snapshot")}</span>;
   return <StateBadge state="atRisk" word={countOf(onlyHere, "snapshot")} />;

@@ -20,7 +20,7 @@ const needsWords: Readonly<Record<Needs, string>> = {
   kit: "the recovery kit",
   "kit and secret": "the recovery kit and the value of SNAPKEEP_SECRET",
   secret: "the value of SNAPKEEP_SECRET",
-  key: "a copy of secret.key, which only this host has",
+  key: "a copy of secret.key, which exists only on the Snapkeep host",
 };
 
 /** Backups of Snapkeep's own database, with what a restore needs. */
@@ -31,8 +31,8 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<OpenDestinationDial
       <Panel>
         <PanelHeader title="Snapkeep's database" />
         <PanelBody>
-          It is on PostgreSQL, so Snapkeep doesn't back it up, neither to destinations nor before an upgrade.
-          Schedule pg_dump for it.
+          Snapkeep doesn't back up a PostgreSQL database, not even before an upgrade. Schedule backups with
+          pg_dump.
         </PanelBody>
       </Panel>
     );
@@ -65,10 +65,11 @@ const isUndecided = ({ databaseUse }: Destination): boolean =>
 
 const reasons: Readonly<Record<Destination["databaseUse"], string | null>> = {
   automatic: null,
-  chosen: "It isn't for all clusters. An administrator chose it.",
-  inherited: "It isn't for all clusters, but gets the data of all until you decide.",
-  left: "It gets no new backups, but still has earlier ones.",
-  none: "It isn't for all clusters, so it doesn't get the database.",
+  chosen: "This destination is limited to one cluster. An administrator chose it for database backups.",
+  inherited:
+    "This destination is limited to one cluster, but receives data about all clusters until you decide.",
+  left: "This destination receives no new database backups, but still has earlier ones.",
+  none: "This destination is limited to one cluster, so it doesn't receive database backups.",
 };
 
 const columnsOf = (dialog: Dialog<OpenDestinationDialog>): Column<Destination>[] => [
@@ -78,7 +79,7 @@ const columnsOf = (dialog: Dialog<OpenDestinationDialog>): Column<Destination>[]
     cell: ({ backup }) => (backup === null ? <span className="t3">off</span> : <Latest backup={backup} />),
   },
   {
-    head: "To restore it, you need",
+    head: "Needed for a restore",
     cell: (destination) =>
       destination.backup && (
         <span className="row" style={{ gap: "4px 12px", flexWrap: "wrap" }}>
@@ -115,9 +116,13 @@ function Latest({ backup: { lastAt, fault } }: { backup: Backup }) {
   if (fault !== null)
     return (
       <>
-        <StateText state="failed" word={time ?? "none yet"} />
+        <StateText state="failed" word={time ?? "no backups yet"} />
         <small>{fault}</small>
       </>
     );
-  return time === null ? <span className="t3">none yet</span> : <StateText state="stored" word={time} />;
+  return time === null ? (
+    <span className="t3">no backups yet</span>
+  ) : (
+    <StateText state="stored" word={time} />
+  );
 }

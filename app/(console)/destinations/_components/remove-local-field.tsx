@@ -13,7 +13,7 @@ export function RemoveLocalField({ days, onChange }: Props) {
     <div className="stack" style={{ gap: 8 }}>
       <Switch
         label="Remove older local archives"
-        description="Frees up disk space on the Snapkeep host. Older archives are stored only at this destination and downloaded when needed. The latest snapshot of each datacenter and pinned snapshots also stay local."
+        description="Frees up disk space on the Snapkeep host. Older archives are stored only at this destination and downloaded when needed. Pinned snapshots and each datacenter's latest snapshot stay on the host."
         checked={days !== null}
         onChange={(event) => onChange(event.currentTarget.checked ? usualDays : null)}
       />

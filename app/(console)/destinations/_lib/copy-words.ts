@@ -21,5 +21,5 @@ export function copyState(state: ListedCopyState): Shown {
 /** Behind the name of a destination that doesn't outlive this host. */
 export const lostWithWords = {
   disk: "on the same disk",
-  host: "on this host",
+  host: "on the Snapkeep host",
 } as const satisfies Record<LostWith, string>;

@@ -27,7 +27,7 @@ export function BadRunsPanel() {
         sub={
           count === 0
             ? "no runs yet"
-            : `${formatNumber(badCount)} of ${formatNumber(count)} in the last 30 days`
+            : `${formatNumber(badCount)} of ${countOf(count, "run")} in the last 30 days`
         }
         actions={
           <Button size="xs" variant="ghost" component={Link} href="/schedules/runs">
@@ -39,7 +39,7 @@ export function BadRunsPanel() {
         <PanelBody className="t2">
           {count === 0
             ? "Failed, missed and stale runs are listed here."
-            : "Every run of the last 30 days left a good snapshot."}
+            : "Every run in the last 30 days produced a good snapshot."}
         </PanelBody>
       ) : (
         <ul className={`lines ${css.list}`} aria-label="Runs without a good snapshot">
@@ -60,7 +60,7 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
     snapshotId === null
       ? `/schedules/runs?${new URLSearchParams({ clusterId, datacenter })}`
       : `/snapshots/${snapshotId}`;
-  const often = runs === 1 ? "" : `${countOf(runs, "run")}.`;
+  const often = runs === 1 ? "" : `This affected ${countOf(runs, "run")}.`;
   return (
     <li>
       <StateText state={name} word={word} className={css.state ?? ""} />

@@ -16,7 +16,7 @@ import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
 import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { runCells, runState } from "../_lib/run-words.ts";
+import { runCells, runState, scheduledName } from "../_lib/run-words.ts";
 import { outlookQuery, recentQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 import { ScheduleMenu } from "./schedule-menu.tsx";
@@ -25,10 +25,14 @@ type RowProps = { dc: ScheduledDatacenter; schedule: Schedule | null };
 /** `dc` is null if the schedule applies to no datacenter: none is known yet, or each has its own. */
 type Row = RowProps | { dc: null; schedule: Schedule };
 
-const nameOf = ({ dc, schedule }: Row): string =>
-  dc === null ? (schedule.datacenter ?? "all others") : datacenterLabel(dc);
-const clusterOf = ({ dc, schedule }: Row): string => (dc ?? schedule).clusterName;
-const textOf = (row: Row): string => `${nameOf(row)} ${clusterOf(row)}`;
+function nameOf({ dc, schedule }: Row): string {
+  if (dc !== null) return datacenterLabel(dc);
+  return schedule.datacenter === null
+    ? `Other datacenters in ${schedule.clusterName}`
+    : scheduledName(schedule);
+}
+
+const textOf = (row: Row): string => `${nameOf(row)} ${(row.dc ?? row.schedule).clusterName}`;
 
 const ofDatacenter = (Cell: (props: RowProps) => ReactNode) => (row: Row) => row.dc && <Cell {...row} />;
 
@@ -36,13 +40,8 @@ const columns: readonly Column<Row>[] = [
   {
     head: "Datacenter",
     rowHead: true,
-    cell: (row) => (
-      <>
-        <b className="med">{nameOf(row)}</b>
-        <small>{clusterOf(row)}</small>
-      </>
-    ),
-    sortBy: textOf,
+    cell: (row) => <b className="med">{nameOf(row)}</b>,
+    sortBy: nameOf,
   },
   {
     head: "Schedule",
@@ -57,7 +56,7 @@ const columns: readonly Column<Row>[] = [
     sortFirst: "descending",
   },
   { head: "Next run", cell: ofDatacenter(Next), sortBy: ({ dc }) => dc?.nextAt ?? null },
-  { head: "Retention keeps", cell: ofDatacenter(Kept) },
+  { head: "Retention", cell: ofDatacenter(Kept) },
   { head: "Restore drills", cell: ({ dc }) => dc && <DrillScheduleCell dc={dc} /> },
 ];
 
@@ -99,11 +98,15 @@ function Timing({ dc, schedule }: Row) {
     return (
       <>
         <b className="c-warn med">No schedule</b>
-        <small>only manually or by scripts</small>
+        <small>
+          <Link className="link" href={settingsHref("add", "schedule", dc ?? undefined)} prefetch={false}>
+            Add schedule
+          </Link>
+        </small>
       </>
     );
   }
-  const whose = schedule.datacenter === null ? `schedule of ${dc?.clusterName}` : "own schedule";
+  const scope = schedule.datacenter === null ? "cluster schedule" : "datacenter schedule";
   return (
     <>
       <Link
@@ -116,7 +119,7 @@ function Timing({ dc, schedule }: Row) {
       >
         {scheduleWords(schedule)}
       </Link>
-      <small>{dc === null ? "applies to no datacenter yet" : whose}</small>
+      <small>{dc === null ? "not used by any datacenter" : scope}</small>
     </>
   );
 }
@@ -133,7 +136,7 @@ function Strip({ dc }: RowProps) {
 function Latest({ dc }: RowProps) {
   const recent = useRecent(dc);
   const { lastRun } = dc;
-  if (lastRun === null) return <span className="t3">none yet</span>;
+  if (lastRun === null) return <span className="t3">no runs yet</span>;
   const { name, word, tone } = runState(lastRun.state);
   const size = [
     ...(recent?.durationMs == null ? [] : [formatDuration(recent.durationMs)]),
@@ -190,17 +193,17 @@ function Kept({ dc }: { dc: ScheduledDatacenter }) {
   const outlook = useQuery(outlookQuery(false)).data;
   const kept = outlook?.places.find((one) => isAt(one, dc));
   if (outlook === undefined) return null;
-  if (kept === undefined || kept.kept === 0) return <span className="t3">nothing yet</span>;
+  if (kept === undefined || kept.kept === 0) return <span className="t3">no snapshots yet</span>;
   return (
     <>
       {countOf(kept.kept, "snapshot")}
       <small>
         {kept.isOn ? (
           <>
-            {formatBytes(kept.keptBytes)}, back to <Time at={kept.oldestAt} as="short" />
+            {formatBytes(kept.keptBytes)} since <Time at={kept.oldestAt} as="short" />
           </>
         ) : (
-          "all of them, no rules"
+          "retention is off"
         )}
       </small>
     </>

@@ -10,6 +10,7 @@ import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { KeptList } from "#core/backup/retention/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -32,13 +33,13 @@ const columns: Column<KeptList["rows"][number]>[] = [
         </Link>
       ) : (
         <span>
-          <Time at={takenAt} as="short" /> <span className="t2">(only a copy)</span>
+          <Time at={takenAt} as="short" /> <span className="t2">(copies only)</span>
         </span>
       ),
   },
   {
     head: "Datacenter",
-    cell: ({ clusterName, datacenter }) => [datacenter, clusterName].filter(Boolean).join(" in ") || null,
+    cell: datacenterOf,
   },
   { head: "Size", numeric: true, phone: "side", cell: ({ bytes }) => formatBytes(bytes) },
   { head: "Reason", className: "t2", wraps: true, phone: "line", cell: ({ reason }) => reason },

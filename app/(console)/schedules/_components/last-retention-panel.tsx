@@ -1,7 +1,8 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
@@ -19,12 +20,11 @@ export function LastRetentionPanel() {
   if (datacenters.length === 0) return null;
   return (
     <Panel>
-      <PanelHeader title="Last retention run" sub="deleted and kept snapshots" />
+      <PanelHeader title="Last retention run" />
       <ul className={`lines ${css.runs}`} aria-label="Deleted by retention">
         {datacenters.map(({ clusterId, clusterName, datacenter, lastRun }) => (
           <li key={keyOf({ clusterId, datacenter })}>
-            <b className="med">{datacenter}</b>
-            <span className="t3">{clusterName}</span>
+            <b className="med">{datacenterLabel({ clusterId, clusterName, datacenter })}</b>
             {lastRun === null ? <span className="t3">no runs yet</span> : <Last run={lastRun} />}
           </li>
         ))}
@@ -42,9 +42,9 @@ function Last({ run: { at, deleted, freedBytes, kept, text } }: { run: Run }) {
       <span>
         {deleted === 0
           ? "Nothing was deleted."
-          : `${countOf(deleted, "snapshot")}, ${formatBytes(freedBytes)}.`}
+          : `Deleted ${countOf(deleted, "snapshot")} (${formatBytes(freedBytes)}).`}
       </span>
-      <span className="t3">{formatNumber(kept)} kept.</span>
+      <span className="t3">Kept {countOf(kept, "snapshot")}.</span>
       {text !== null && <span className="t2">{text}</span>}
     </>
   );

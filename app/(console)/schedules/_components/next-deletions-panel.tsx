@@ -30,7 +30,7 @@ export function NextDeletionsPanel() {
     <Panel aria-label="Expires next">
       <PanelHeader
         title="Expires next"
-        {...(count === 0 ? {} : { sub: `by retention, ${countOf(count, "snapshot")} within 24 h` })}
+        {...(count === 0 ? {} : { sub: `${countOf(count, "snapshot")} in the next 24 hours` })}
         actions={
           !isOn ? (
             <GuardedButton permission="schedule.manage" size="xs" href={settingsHref("edit", "retention")}>
@@ -47,9 +47,7 @@ export function NextDeletionsPanel() {
       />
       {rows.length === 0 ? (
         <PanelBody className="t2">
-          {isOn
-            ? "Retention deletes nothing in the next 24 hours."
-            : "No snapshots are deleted automatically."}
+          {isOn ? "No snapshots expire in the next 24 hours." : "No snapshots are deleted automatically."}
         </PanelBody>
       ) : (
         <ul className={`lines ${css.list}`} aria-label="Snapshots that expire next">

@@ -29,13 +29,15 @@ export function PlanFields({ plan }: { plan: Plan }) {
             onChange={(event) => choose(part, event.currentTarget.checked)}
           />
         ))}
-      {names.length > 0 && <Note>When you finish, Snapkeep takes a first snapshot of {someOf(names)}.</Note>}
+      {names.length > 0 && (
+        <Note>When you finish, Snapkeep takes the first snapshot of {someOf(names)}.</Note>
+      )}
       {names.length === 0 && isReady && (
-        <Note tone="warn" title={`Snapkeep has found no datacenter in ${cluster.name} yet.`}>
-          It keeps checking. You can also finish without a first snapshot.
+        <Note tone="warn" title={`No datacenters found in ${cluster.name} yet.`}>
+          Snapkeep keeps checking. You can also finish without a first snapshot.
         </Note>
       )}
-      {error !== null && <ErrorNote title="Could not load the plan." error={error} />}
+      {error !== null && <ErrorNote title="Could not load the suggested settings." error={error} />}
     </>
   );
 }

@@ -17,13 +17,13 @@ export function ReleaseDialog({ count, ...common }: Props) {
       act={releasing}
       onAct={releasing.mutate}
       verb="Release"
-      failed="Could not release them."
+      failed="Could not release the snapshots."
     >
       <p>
-        Retention then deletes those that no rule keeps, here and in the destinations. Check the rules first,
-        and pin what you need: this database may lack earlier pins.
+        Retention will then delete the snapshots that no rule keeps, including their copies. Check the rules
+        first, and pin the snapshots that you need: earlier pins may be missing from this database.
       </p>
-      <p>Don't release them in a test instance, or if another Snapkeep still needs their copies.</p>
+      <p>Don't release them in a test instance, or if another Snapkeep instance still needs their copies.</p>
     </ActionDialog>
   );
 }

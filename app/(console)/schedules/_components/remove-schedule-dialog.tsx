@@ -45,8 +45,10 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
       onAct={() => remove.mutate({ id, retention: choice ?? "keep" })}
     >
       <p>
-        {goesOn ? `The schedule of ${clusterName} applies instead.` : "Automatic snapshots stop."} This
-        doesn't delete existing snapshots.
+        {goesOn
+          ? `The cluster schedule of ${clusterName} will apply instead.`
+          : "Scheduled snapshots will stop."}{" "}
+        This doesn't delete existing snapshots.
       </p>
       {hasRules && (
         <Radio.Group
@@ -59,7 +61,7 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
               value="keep"
               label="Keep the rules"
               description={
-                rules.enabled ? "Old snapshots are still deleted automatically." : "They stay disabled."
+                rules.enabled ? "Old snapshots are still deleted automatically." : "The rules stay disabled."
               }
             />
             <Radio
@@ -67,7 +69,7 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
               label="Remove the rules"
               description={
                 ofCluster?.enabled
-                  ? `The rules of ${clusterName} apply instead, and may delete more.`
+                  ? `The cluster rules of ${clusterName} will apply instead, and may delete more snapshots.`
                   : "Snapshots are no longer deleted automatically."
               }
             />

@@ -1,5 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
@@ -19,13 +20,17 @@ export function RunsView() {
       <Crumbs items={[{ label: "Schedules", href: "/schedules" }, { label: "Runs" }]} />
       <PageHead
         title="Scheduled runs"
-        sub={params.datacenter === null ? "newest first" : `of ${params.datacenter}, newest first`}
+        sub={
+          params.datacenter === null
+            ? "newest first"
+            : `${datacenterLabel({ ...params, datacenter: params.datacenter })} · newest first`
+        }
         {...(params.datacenter === null
           ? {}
           : {
               actions: (
                 <Link className="link" href="/schedules/runs">
-                  Runs of all datacenters
+                  Show all datacenters
                 </Link>
               ),
             })}

@@ -45,7 +45,7 @@ function linksOf(dc: Datacenter, schedule: Schedule | null) {
   return [
     { label: "Edit…", href: settingsHref("edit", "schedule", dc) },
     ...(schedule?.datacenter === null
-      ? [{ label: "Add own schedule…", href: settingsHref("add", "schedule", dc) }]
+      ? [{ label: "Add datacenter schedule…", href: settingsHref("add", "schedule", dc) }]
       : []),
     { label: "All runs", href: `/schedules/runs?${query}` },
     { label: "Snapshots", href: `/snapshots?${query}` },

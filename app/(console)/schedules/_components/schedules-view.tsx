@@ -10,7 +10,7 @@ import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
-import { Answer } from "./answer.tsx";
+
 import { BadRunsPanel } from "./bad-runs-panel.tsx";
 import { DatacentersPanel } from "./datacenters-panel.tsx";
 import { KeptPanel } from "./kept-panel.tsx";
@@ -19,7 +19,7 @@ import { PendingApprovals } from "./pending-approvals.tsx";
 import { LinkedSettings } from "./settings/linked-settings.tsx";
 import css from "./watch.module.css";
 
-/** Says whether everything is backed up, and shows the next runs and recent problems. */
+/** The schedule of each datacenter, the next deletions, and the runs that left no good snapshot. */
 export function SchedulesView() {
   const schedules = useQuery(schedulesQuery);
   return (
@@ -42,10 +42,7 @@ export function SchedulesView() {
         list={schedules}
         failed="Could not load schedules"
         goesOn="This doesn't affect scheduled snapshots."
-        shape={[
-          [1, 72],
-          [3, 52],
-        ]}
+        shape={[[3, 52]]}
       >
         {(list) =>
           list.places.length + list.schedules.length === 0 ? (
@@ -55,7 +52,7 @@ export function SchedulesView() {
           ) : (
             <>
               <LinkedSettings list={list} />
-              <Answer />
+
               <ObjectiveNotes />
               <DatacentersPanel list={list} />
             </>

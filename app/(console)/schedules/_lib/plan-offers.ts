@@ -30,7 +30,7 @@ export function keptObjective(
 
 const saved: PlanOffer = {
   state: "unavailable",
-  text: "The cluster has its own settings for this. They stay.",
+  text: "This is already configured for the cluster, and won't be changed.",
 };
 
 /** The plan replaces no settings, and preselects nothing that would delete an existing snapshot. */
@@ -38,8 +38,8 @@ export function planOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
   const { isSaved, effect, drillProblem, objectiveMinutes } = facts;
   const text =
     objectiveMinutes === null
-      ? "The recovery point objective follows the schedule: Snapkeep raises an alert if a snapshot is more than an hour late."
-      : `The recovery point objective is ${objectiveWords(objectiveMinutes)}: Snapkeep raises an alert if the latest good snapshot gets older.`;
+      ? "The recovery point objective (RPO) follows the schedule. Snapkeep raises an alert if a snapshot is more than an hour late."
+      : `The recovery point objective (RPO) is ${objectiveWords(objectiveMinutes)}. Snapkeep raises an alert if the latest good snapshot is older than that.`;
   return {
     schedule: isSaved.schedule ? saved : { state: "preselected", text },
     retention: isSaved.retention ? saved : retentionOffer(effect),
@@ -49,7 +49,7 @@ export function planOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
 
 function retentionOffer({ deleted, kept, freedBytes }: Effect): PlanOffer {
   const { last, hourly, daily, weekly, monthly } = usualRules;
-  const rules = `Snapkeep keeps the latest ${last} snapshots, and ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly ones.`;
+  const rules = `Snapkeep keeps the latest ${last} snapshots, plus ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly snapshots.`;
   if (deleted + kept === 0) return { state: "preselected", text: rules };
   const existing = countOf(deleted + kept, "existing snapshot");
   if (deleted === 0)

@@ -1,8 +1,9 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DayOutcome, StripCell } from "#app/_ui/status/outcome-strip.tsx";
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
 import type { Times } from "#app/_ui/text/times.ts";
-import type { RunMark } from "#core/backup/schedules/contract.ts";
+import type { RunMark, Schedule } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 
 const stateNames = {
@@ -47,8 +48,8 @@ export function runCells(runs: readonly RunMark[], { short }: Times): StripCell[
   return cells.slice(-cellsMost);
 }
 
-/** `all of prod`, or `dc1 in prod`. */
-export const scheduledName = (one: { clusterName: string; datacenter: string | null }): string =>
-  one.datacenter === null
-    ? `all datacenters in ${one.clusterName}`
-    : `${one.datacenter} in ${one.clusterName}`;
+/** What a schedule is for: `prod/dc1`, or `all datacenters in prod`. */
+export const scheduledName = ({ datacenter, ...cluster }: Schedule): string =>
+  datacenter === null
+    ? `all datacenters in ${cluster.clusterName}`
+    : datacenterLabel({ ...cluster, datacenter });

@@ -26,19 +26,19 @@ const inBucket = (state: "none" | "copying" | "late") => [
 it("is good only while the latest snapshot of each datacenter has a copy elsewhere", () => {
   expect(answer({ datacenters: [dc("dc1"), dc("stg")] })).toMatchObject({
     tone: "good",
-    title: "dc1 and stg can be restored without this host",
+    title: "dc1 and stg have an off-host copy",
     help: null,
   });
   expect(answer({ datacenters: [dc("dc1"), dc("stg", lost)] })).toMatchObject({
     tone: "warn",
-    title: "stg would be lost with this host",
-    detail: "30 snapshots have no copy outside this host. dc1 can be restored without it.",
+    title: "stg has no off-host copy",
+    detail: "30 snapshots exist only on the Snapkeep host. dc1 has an off-host copy.",
   });
   const late = { latestAwayAt: "2026-07-22T23:22:00.000Z", copies: inBucket("late") };
   expect(answer({ datacenters: [dc("dc1", late)] })).toMatchObject({
     tone: "warn",
-    title: "The latest snapshots of dc1 are only on this host",
-    detail: "Without it, you could restore dc1 as of 22 Jul 23:22 UTC.",
+    title: "The latest snapshots of dc1 have no off-host copy",
+    detail: "If the Snapkeep host is lost, you can restore dc1 to 22 Jul 23:22 UTC.",
   });
   expect(answer({ datacenters: [dc("dc1", { ...late, copies: inBucket("copying") })] }).tone).toBe("good");
 });
@@ -46,7 +46,7 @@ it("is good only while the latest snapshot of each datacenter has a copy elsewhe
 it("names the recovery kits that would be needed", () => {
   const destinations = [{ ...bucket, isSealed: true }];
   expect(answer({ destinations, datacenters: [dc("dc1")] }).detail).toContain(
-    "Keep the recovery kit of s3-backups outside this host, too.",
+    "Keep the recovery kit for s3-backups off-host, too.",
   );
 });
 

@@ -15,13 +15,16 @@ function namesIn(all: readonly Datacenter[]) {
     datacenter === null ? "Uploaded archives" : nameOf({ ...cluster, datacenter });
   const namesOf = (some: readonly Datacenter[]): string =>
     some.length > namedMost ? countOf(some.length, "datacenter") : allOf(some.map(datacenterName));
-  return { datacenterName, namesOf };
+  // "Uploaded archives" is a plural, too.
+  const haveOrHas = (some: readonly Datacenter[]): string =>
+    `${namesOf(some)} ${some.length === 1 && some[0]?.datacenter !== null ? "has" : "have"}`;
+  return { datacenterName, namesOf, haveOrHas };
 }
 
 /** Whether everything could be restored after the loss of this host, and the best fix if not. */
 export function hostLoss(coverage: Coverage, now: number): HostLoss {
   const { datacenters, destinations } = coverage;
-  const { datacenterName, namesOf } = namesIn(datacenters);
+  const { datacenterName, namesOf, haveOrHas } = namesIn(datacenters);
   const offHost = destinations.filter(({ lostWith }) => lostWith === null);
   const lost = datacenters.filter((one) => !hasCopyOffHost(one));
   const safe = datacenters.filter(hasCopyOffHost);
@@ -31,33 +34,35 @@ export function hostLoss(coverage: Coverage, now: number): HostLoss {
     return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
   if (first !== undefined) {
     const snapshots = lost.reduce((sum, one) => sum + one.snapshots, 0);
-    const have = snapshots === 1 ? "The only snapshot has" : `${countOf(snapshots, "snapshot")} have`;
-    const rest = safe.length === 0 ? "" : ` ${namesOf(safe)} can be restored without it.`;
+    const exist = `${countOf(snapshots, "snapshot")} ${snapshots === 1 ? "exists" : "exist"}`;
+    const rest = safe.length === 0 ? "" : ` ${haveOrHas(safe)} an off-host copy.`;
     return {
       tone: "warn",
-      title: `${namesOf(lost)} would be lost with this host`,
-      detail: `${have} no copy outside this host.${rest}`,
+      title: `${haveOrHas(lost)} no off-host copy`,
+      detail: `${exist} only on the Snapkeep host.${rest}`,
       help: helpFor(first, coverage),
     };
   }
   if (late.length > 0) {
     const points = late
       .slice(0, namedMost)
-      .map((one) => `${datacenterName(one)} as of ${utcShort(one.latestAwayAt, now)} UTC`);
-    const more = late.length > namedMost ? ` and ${late.length - namedMost} more as of earlier` : "";
+      .map((one) => `${datacenterName(one)} to ${utcShort(one.latestAwayAt, now)} UTC`);
+    const more =
+      late.length > namedMost
+        ? ` Off-host copies are also behind for ${countOf(late.length - namedMost, "more datacenter")}.`
+        : "";
     return {
       tone: "warn",
-      title: `The latest snapshots of ${namesOf(late)} are only on this host`,
-      detail: `Without it, you could restore ${allOf(points)}${more}.`,
+      title: `The latest snapshots of ${namesOf(late)} have no off-host copy`,
+      detail: `If the Snapkeep host is lost, you can restore ${allOf(points)}.${more}`,
       help: null,
     };
   }
   const encrypted = offHost.filter(({ isSealed }) => isSealed).map(({ name }) => name);
-  const kits =
-    encrypted.length === 0 ? "" : ` Keep the recovery kit of ${allOf(encrypted)} outside this host, too.`;
+  const kits = encrypted.length === 0 ? "" : ` Keep the recovery kit for ${allOf(encrypted)} off-host, too.`;
   return {
     tone: "good",
-    title: `${namesOf(safe)} can be restored without this host`,
+    title: `${haveOrHas(safe)} an off-host copy`,
     detail: `The latest copies are in ${allOf(offHost.map(({ name }) => name))}.${kits}`,
     help: null,
   };

@@ -120,7 +120,7 @@ describe("a bucket whose locks follow the rules", () => {
   });
 
   it("is refused where there are no rules", async () => {
-    await expect(add({})).rejects.toThrow(/no date to lock copies until/);
+    await expect(add({})).rejects.toThrow(/the lock would have no end date/);
     await snapkeep.execute("retention.save", { clusterId, datacenter: "dc1", daily: 7 });
     await expect(add({})).rejects.toThrow(/all datacenters in default/);
     await add({ clusterId, datacenter: "dc1" });

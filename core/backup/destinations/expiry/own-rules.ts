@@ -3,6 +3,7 @@ import { type Effect, type KeepRules, keepRules, ruleMax } from "#core/backup/re
 import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -65,13 +66,17 @@ export function createOwnRules(deps: {
     /** @throws AppError if locks should follow the rules, but there are none. */
     async assertToLockBy({ clusterId, datacenter, rulesJson }: DestinationRecord): Promise<void> {
       if (rulesJson !== null) return;
+      const labelOf = labelsAmong((await clusters.list()).map(({ id }) => ({ clusterId: id })));
       for (const { id, name } of await concerned(clusterId)) {
         if ((await retention.rulesAt({ clusterId: id, datacenter })) !== null) continue;
-        const where = datacenter === null ? `all datacenters in ${name}` : `${datacenter} in ${name}`;
+        const where =
+          datacenter === null
+            ? `all datacenters in ${name}`
+            : labelOf({ clusterId: id, clusterName: name, datacenter });
         throw new AppError({
           code: "invalid_input",
           field: "lockBy",
-          userMessage: `Retention is off for ${where}, so there is no date to lock copies until. Turn on retention, or set separate rules for copies.`,
+          userMessage: `Retention is off for ${where}, so the lock would have no end date. Turn on retention, or set separate rules for copies.`,
         });
       }
     },

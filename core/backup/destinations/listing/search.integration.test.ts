@@ -160,6 +160,6 @@ it("archives are recognized by their first bytes, and other files are read only 
   await search();
   expect((await history()).map(({ raftIndex }) => raftIndex).sort()).toEqual([100, 301, 400, 500, 600, 700]);
   expect((await copies()).filter(({ state }) => state !== "good")).toMatchObject([
-    { text: "Not a usable snapshot: packed.gz is packed. Add it with snapkeep import." },
+    { text: "Not a usable snapshot: packed.gz is a packed file. Add it with snapkeep import." },
   ]);
 });

@@ -96,7 +96,8 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
         const start = await turn.waitFor(readStart(driver, name, startBytes));
         const { kind } = kindOfFile(start ?? Buffer.alloc(0));
         if (kind === "other") return await passOver(null);
-        if (kind === "wrapped") return await passOver(`${name} is packed. Add it with snapkeep import.`);
+        if (kind === "wrapped")
+          return await passOver(`${name} is a packed file. Add it with snapkeep import.`);
       }
       const source = await turn.waitFor(driver.open(name));
       if (source === null) return;

@@ -45,6 +45,6 @@ export async function whyWrong(
 
 async function missingText(driver: Driver): Promise<string> {
   for await (const _ of driver.list())
-    return "The folder has neither its marker file nor a known copy. Check that it is the right one.";
+    return "The folder has neither its marker file nor a known copy. Check that it is the right folder.";
   return "The folder is empty. Is the disk mounted?";
 }

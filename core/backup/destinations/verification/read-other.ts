@@ -14,7 +14,7 @@ type Deps = {
 };
 
 const noResponse = ({ name }: DestinationRecord) =>
-  new AppError({ code: "storage_failed", userMessage: `${name} doesn't respond.` });
+  new AppError({ code: "storage_failed", userMessage: `${name} isn't responding.` });
 
 /**
  * Reads the copy that a deletion in another destination relies on. New copies wait behind that deletion, so it gives

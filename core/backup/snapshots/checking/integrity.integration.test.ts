@@ -69,7 +69,7 @@ it("a truncated archive is shown as corrupt when first used, and as good again o
   await snapkeep.execute("restores.startPreflight", preflight).catch(() => undefined);
   const row = await stateOf(id, "corrupt");
   // The preflight detects the size, but the background check can be faster.
-  expect(row.failureText).toMatch(/has [\d,]+ instead of [\d,]+ bytes|no longer verifies/);
+  expect(row.failureText).toMatch(/has [\d,]+ instead of [\d,]+ bytes|no longer passes verification/);
   const found = (await snapkeep.auditRows()).filter(({ action }) => action === "snapshot.check");
   expect(found).toMatchObject([{ targetId: id, outcome: "failed", actorName: "snapkeep" }]);
   writeFileSync(file, whole);
@@ -82,7 +82,7 @@ it("the background check finds a single changed byte, and doesn't read a new arc
   const other = await takeUnchecked();
   await startAgain(() => changeByte(snapkeep.archivePath(other.id)));
   const row = await stateOf(other.id, "corrupt");
-  expect(row.failureText).toMatch(/^The archive no longer verifies: /);
+  expect(row.failureText).toMatch(/^The archive no longer passes verification: /);
   expect(await snapkeep.snapshotRow(id)).toMatchObject({ state: "verified", checkedAt: verifiedAt });
 });
 
@@ -94,7 +94,7 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
   expect(row).toMatchObject({ failureCode: missingCode, failureText: "The archive file is missing." });
   const target = { snapshotId: id, clusterId, datacenter: "dc1" };
   expect(await refusal(snapkeep.execute("restores.startPreflight", target))).toBe(
-    `not_found: ${id}.snap is missing in the archive folder. If you put it back, Snapkeep verifies it and uses it again.`,
+    `not_found: ${id}.snap is missing from the archive folder. If you put it back, Snapkeep verifies it and uses it again.`,
   );
   const { id: later } = await snapkeep.take();
   await forgetCheck(later);

@@ -239,7 +239,9 @@ const sizeText = (bytes: number, wanted: number): string =>
 /** null: the archive is identical to the stored one. */
 function damageIn(report: VerifyReport, { archiveSha256 }: SnapshotRecord): Fault | null {
   if (!report.ok)
-    return damaged(`The archive no longer verifies: ${report.findings[0]?.text ?? "it is incomplete."}`);
+    return damaged(
+      `The archive no longer passes verification: ${report.findings[0]?.text ?? "it is incomplete."}`,
+    );
   if (archiveSha256 === null || report.digests.archiveSha256 === archiveSha256) return null;
   return damaged("The archive file was replaced by a different one.");
 }

@@ -35,7 +35,7 @@ export function createOpening({
   async function whyMissing(id: string, isKept: boolean): Promise<string> {
     if (!isKept) return "This snapshot has no stored archive.";
     if (!(await mountCheck.isThere())) return missingStoreText;
-    return `${id}.snap is missing in the archive folder. If you put it back, Snapkeep verifies it and uses it again.`;
+    return `${id}.snap is missing from the archive folder. If you put it back, Snapkeep verifies it and uses it again.`;
   }
 
   /** The archive's data, with the facts for the headers of a download. @throws AppError `not_found`. */

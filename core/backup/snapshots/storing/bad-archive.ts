@@ -4,7 +4,7 @@ import { AppError } from "#core/kernel/errors.ts";
 /** Turns a failed verification into an error with the words of its first finding. */
 export function badArchive(report: VerifyReport, from: "consul" | "upload"): AppError {
   const first = report.findings[0];
-  const text = first?.text ?? "The archive does not verify.";
+  const text = first?.text ?? "The archive failed verification.";
   if (from === "upload") return new AppError({ code: "archive_invalid", userMessage: text });
   const appended = first?.code === "APPENDED_TEXT";
   return new AppError({

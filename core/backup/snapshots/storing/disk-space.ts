@@ -49,7 +49,7 @@ export function createDiskSpace({
       if (freeBytes === null || bytes <= freeBytes) return;
       throw new AppError({
         code: "storage_full",
-        userMessage: `The upload has ${bytesText(bytes)}, but the archive disk has only ${bytesText(freeBytes)} left. Nothing was stored. Free up space, then try again.`,
+        userMessage: `The upload is ${bytesText(bytes)}, but the archive disk has only ${bytesText(freeBytes)} left. Nothing was stored. Free up space, then try again.`,
       });
     },
     /** @param sizes the latest archives, as an estimate for the next ones. */

@@ -94,7 +94,7 @@ describe.each([
   it("refuses an upload that announces more than the free space before its first byte", async () => {
     const input = { fileName: "huge.snap", bytes: 2 ** 52 };
     await expect(snapkeep.execute("snapshots.beginUpload", input, snapkeep.user)).rejects.toThrow(
-      /^The upload has .+, but the archive disk has only .+ left\./,
+      /^The upload is .+, but the archive disk has only .+ left\./,
     );
   });
 

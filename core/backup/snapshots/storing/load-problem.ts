@@ -22,7 +22,7 @@ export function toLoadProblem(json: string | null): SnapshotRow["loadProblem"] {
   return storedProblem.readOr(json, {
     isCertain: false,
     title: "Consul may not load this snapshot",
-    detail: "Snapkeep found a problem in it, but can't read the stored description.",
+    detail: "Snapkeep found a problem in the archive, but can't read the stored description.",
     todo: "Run a restore drill.",
   });
 }

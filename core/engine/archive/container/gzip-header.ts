@@ -35,7 +35,7 @@ export function parseGzipHeader(bytes: Buffer): number | null {
   }
   const flags = bytes.readUInt8(3);
   if (flags & flagsReserved) {
-    throw invalidHeader(" It has flags that gzip does not know.");
+    throw invalidHeader(" It has unknown gzip flags.");
   }
   const end = findHeaderEnd(bytes, flags);
   if (end === null && bytes.length > gzipHeaderBytesMax) {

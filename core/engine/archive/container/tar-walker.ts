@@ -126,7 +126,7 @@ class PushTarWalker implements TarWalker {
     }
     if (this.#state === "second-zero-block") {
       const text =
-        "failed reading snapshot: archive/tar: invalid tar header. A single zero block stands in the tar.";
+        "failed reading snapshot: archive/tar: invalid tar header. The tar contains a single zero block.";
       throw new ArchiveFormatError("TAR_HEADER", text, { offset });
     }
     if (offset === 0) {
@@ -213,7 +213,7 @@ function refuseGzip(firstBytes: Buffer): void {
   if (firstBytes[0] === 0x1f && firstBytes[1] === 0x8b) {
     const text =
       "failed reading snapshot: archive/tar: invalid tar header. The archive was gzipped twice: " +
-      "a proxy compressed it again on its way, or it was asked for with Accept-Encoding: gzip.";
+      "a proxy compressed it again, or it was requested with Accept-Encoding: gzip.";
     throw new ArchiveFormatError("DOUBLE_GZIP", text, { offset: 0 });
   }
 }

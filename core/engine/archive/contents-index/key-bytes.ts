@@ -17,7 +17,7 @@ export function toKeyBytes(key: KeyInput): Buffer {
 export function keyBytesOfId(keyId: string): Buffer {
   const bytes = Buffer.from(keyId, "base64url");
   if (bytes.length <= keyBytesMax && bytes.toString("base64url") === keyId) return bytes;
-  throw new ContentsQueryError("key", "This is not the id of a key.");
+  throw new ContentsQueryError("key", "Invalid key ID.");
 }
 
 export function toKeyName(key: Uint8Array): KeyName {

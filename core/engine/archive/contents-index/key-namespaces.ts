@@ -39,7 +39,7 @@ export function parseKeyId(keyId: string): WantedKey {
   if (namespaceId === undefined) return { key, ns: null };
   const [partition, namespace, ...rest] = Buffer.from(namespaceId, "base64url").toString("utf8").split("/");
   if (more.length + rest.length > 0 || partition === undefined || namespace === undefined)
-    throw new ContentsQueryError("key", "This is not the id of a key.");
+    throw new ContentsQueryError("key", "Invalid key ID.");
   return { key, ns: { partition, namespace } };
 }
 

@@ -9,7 +9,7 @@ export type Holding = Pick<Lease, "holder" | "era" | "persist" | "begin" | "give
 /** If a host disappears during a transaction, the next instance must not wait for it. */
 const limitIdle = `set_config('idle_in_transaction_session_timeout', '40000', true)`;
 
-export const replacedWords = "Another instance of Snapkeep has taken over.";
+export const replacedWords = "Another Snapkeep instance has taken over.";
 export const divergedWords = "The database has lost changes, or has saved one that it reported as failed.";
 
 const lockForCommand = `SELECT '', ${limitIdle} FROM (SELECT 1 FROM "Lease" WHERE "name" = 'active' FOR UPDATE) AS "active"`;

@@ -33,7 +33,7 @@ export async function copyToPostgresql(
     else if (await hasRecords(client))
       throw new AppError({
         code: "conflict",
-        userMessage: `${shownAddress(source.url)} already has data of Snapkeep. Create an empty database for the move.`,
+        userMessage: `${shownAddress(source.url)} already contains Snapkeep data. Create an empty database for the move.`,
       });
     const filled = await fillFrom(file, client);
     await client.query(`INSERT INTO "Setting" ("key", "value") VALUES ($1, $2)`, [movingKey, file]);

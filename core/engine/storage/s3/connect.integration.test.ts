@@ -68,7 +68,7 @@ describe.skipIf(!hasOwnS3)("a bucket is reached", () => {
     const keys = { accessKeyId: s3.accessKeyId, secretAccessKey: s3.secretAccessKey };
     expect(await writeAndRead({ endpoint, addressingStyle, ...keys })).toBe("content");
     expect(await s3.versions(bucket)).toEqual(["snapkeep/dc1/one.snap"]);
-    await expect(writeAndRead({ endpoint: proxy.address, ...keys })).rejects.toThrow(/in the host name/);
+    await expect(writeAndRead({ endpoint: proxy.address, ...keys })).rejects.toThrow(/in the hostname/);
   });
 
   it("with a certificate of the company's own CA", async () => {

@@ -4,7 +4,7 @@ import { type Proxies, proxyHelp } from "#core/kernel/proxies.ts";
 import { connectionWords } from "../connection-words.ts";
 
 const needsHost =
-  "The service wants the bucket in the host name. Set the addressing style to virtual-hosted.";
+  "The service requires the bucket in the hostname. Set the addressing style to virtual-hosted.";
 
 const advice: Record<string, string> = {
   AccessDenied:
@@ -12,8 +12,7 @@ const advice: Record<string, string> = {
   InvalidObjectState:
     "The object is in an archive storage class, such as Glacier. Restore it there, and change the bucket's lifecycle rule.",
   "KMS.DisabledException": "The KMS key is disabled.",
-  "KMS.KMSInvalidStateException":
-    "The KMS key is waiting to be deleted, or can't be used for another reason.",
+  "KMS.KMSInvalidStateException": "The KMS key is pending deletion, or can't be used for another reason.",
   "KMS.NotFoundException": "The KMS key doesn't exist.",
   InvalidAccessKeyId: "The access key doesn't exist.",
   SignatureDoesNotMatch: "The secret key is wrong.",

@@ -7,14 +7,14 @@ import { ObjectiveNote, unmetObjective } from "#app/(console)/clusters/index.ts"
 import { runAllowanceMinutes } from "#core/backup/schedules/names.ts";
 import type { Target } from "../../_lib/settings-draft.ts";
 
-/** What a schedule that isn't saved yet means for the objective. */
+/** What a schedule that isn't saved yet means for the RPO. */
 export function DraftObjective({ target, table }: { target: Target; table: Timetable }) {
   const cluster = useQuery(clustersQuery).data?.clusters.find(({ id }) => id === target.clusterId);
   const scheduleGapMinutes = useTimetable(table)?.gapMinutes;
   if (cluster === undefined || scheduleGapMinutes === undefined) return null;
   if (cluster.objectiveFollows) {
     const objective = formatObjective(scheduleGapMinutes + runAllowanceMinutes);
-    return <p className="t3 fs12">The objective follows this schedule: {objective}.</p>;
+    return <p className="t3 fs12">RPO: {objective}, based on this schedule</p>;
   }
   const scheduled = { datacenter: target.datacenter ?? cluster.name, scheduleGapMinutes };
   const unmet = unmetObjective([scheduled], cluster.objectiveMinutes);

@@ -1,5 +1,6 @@
 "use client";
 import type { ReactNode } from "react";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { entryAt, type Target } from "../../_lib/settings-draft.ts";
@@ -21,25 +22,27 @@ const scrollTo = (panel: HTMLElement | null): void => void panel?.scrollIntoView
 /** One part of the form. It says where its values come from, and why they can't be changed. */
 export function PartPanel({ title, whyLocked, dc, target, entries, isWanted, children }: Props) {
   const shown = entryAt(entries, target);
+  const label = dc.datacenter && datacenterLabel({ ...dc, datacenter: dc.datacenter });
   const isInherited = shown !== null && shown.datacenter !== target.datacenter;
   return (
     <Panel aria-label={title} ref={isWanted ? scrollTo : undefined}>
       <PanelHeader
         as="h3"
         title={title}
-        sub={`of ${target.datacenter ?? "all datacenters in the cluster"}`}
+        sub={`for ${target.datacenter === null ? "all datacenters in the cluster" : label}`}
       />
       <PanelBody>
         <fieldset className="stack" style={{ gap: 16 }} disabled={whyLocked !== null}>
           {whyLocked !== null && <Note title={whyLocked} />}
           {isInherited && (
             <p className="t2">
-              These are the settings of {shown.clusterName}. If you change them, {dc.datacenter} gets its own.
+              These settings are inherited from the cluster {shown.clusterName}. Changes apply only to {label}
+              .
             </p>
           )}
           {entryAt(entries, dc) !== shown && (
-            <Note tone="warn" title={`This doesn't apply to ${dc.datacenter}, which has its own settings.`}>
-              To change those, select “Only {dc.datacenter}”.
+            <Note tone="warn" title={`This doesn't apply to ${label}, which has its own settings.`}>
+              To change its settings, select “Only {label}”.
             </Note>
           )}
           {children}

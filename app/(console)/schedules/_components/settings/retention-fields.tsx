@@ -11,20 +11,20 @@ export function RetentionFields({ value, onChange }: Props) {
     <>
       <Switch
         label={<b className="med">Delete old snapshots automatically</b>}
-        description="Pinned snapshots, the latest good snapshot and the latest one proven by a restore or drill are always kept."
+        description="Snapkeep always keeps pinned snapshots, the latest good snapshot, and the latest snapshot proven by a restore or drill."
         checked={value.enabled}
         onChange={(event) => onChange({ ...value, enabled: event.currentTarget.checked })}
       />
       {value.enabled && (
         <>
           <p className="t2">
-            A snapshot is kept if any rule matches. For “Last”, snapshots that scripts take with API tokens in
-            one hour count as one.
+            A snapshot is kept if any rule matches. For the “Last” rule, all snapshots taken with API tokens
+            in one hour count as one.
           </p>
           <RuleFields
             value={value}
             onChange={(changed) => onChange({ ...value, ...changed })}
-            ageHint="Younger snapshots are always kept. For uploads, the time of the upload counts."
+            ageHint="Snapshots are always kept for at least this long. For uploads, this counts from the upload."
           />
         </>
       )}

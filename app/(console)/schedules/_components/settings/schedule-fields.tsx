@@ -41,14 +41,14 @@ export function ScheduleFields({ value, target, onChange }: Props) {
             />
             <Switch
               label={<b className="med">Always use stale mode</b>}
-              description="Any server can respond, which reduces load on the leader. Data may lag slightly behind it."
+              description="Any server can respond, which reduces load on the leader. The data may lag slightly behind the leader."
               checked={mode === "stale"}
               onChange={(event) => set({ mode: event.currentTarget.checked ? "stale" : "consistent" })}
             />
             {isWhole && (
               <WholeNumber
                 label="Stagger over"
-                description="Starts each datacenter with a fixed delay of up to this time, so they don't all run at once."
+                description="Delays each datacenter's snapshot by a fixed time within this window, so they don't all run at once."
                 value={spreadSeconds / 60}
                 min={0}
                 max={spreadSecondsMax / 60}

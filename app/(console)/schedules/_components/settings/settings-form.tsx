@@ -86,7 +86,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
     draft[one].timeZone !== zone && (
       <TimeZoneField
         value={draft[one].timeZone}
-        description="It applies only to this part of the form."
+        description="Applies only to this section."
         onChange={(timeZone) => setTyped({ ...typed, [one]: { ...draft[one], timeZone } })}
       />
     );
@@ -97,7 +97,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       onClose={onClose}
       verb="Save"
       failed="Could not save all settings."
-      blocked={hasNewRules && !preview.isCurrent ? "Waiting for the preview of retention" : null}
+      blocked={hasNewRules && !preview.isCurrent ? "Waiting for the retention preview" : null}
       hint={deleted > 0 && `Retention will delete ${countOf(deleted, "snapshot")}.`}
     >
       <TargetFields
@@ -109,7 +109,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       {zone !== null && (
         <TimeZoneField
           value={zone}
-          description="It applies to the times that you enter below, and to the days that retention counts."
+          description="Used for the times below, and for the start of a day in retention rules."
           onChange={setTypedZone}
         />
       )}

@@ -2,6 +2,7 @@
 import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
@@ -35,11 +36,13 @@ export function TargetFields({ dc: { clusterId, datacenter }, isWhole, onWhole, 
         onChange={(value) => onWhole(value === "cluster")}
       >
         <div className="stack" style={{ gap: 8, marginTop: 4 }}>
-          {datacenter !== null && <Radio value="datacenter" label={`Only ${datacenter}`} />}
+          {datacenter !== null && (
+            <Radio value="datacenter" label={`Only ${datacenterLabel({ clusterId, datacenter })}`} />
+          )}
           <Radio
             value="cluster"
             label={`All datacenters in ${clusterName ?? "the cluster"}`}
-            description={`${coveredWords(data, clusterId)} Those with their own settings keep them.`}
+            description={`${coveredWords(data, clusterId)} Datacenters with their own settings keep them.`}
           />
         </div>
       </Radio.Group>
@@ -49,13 +52,13 @@ export function TargetFields({ dc: { clusterId, datacenter }, isWhole, onWhole, 
 
 const namesMost = 4;
 
-/** `dc1, dc2, 3 more, and new ones.` */
+/** `Covers dc1, dc2, 3 more, and future datacenters.` */
 function coveredWords(list: ScheduleList | undefined, clusterId: string): string {
   const names = (list?.places ?? [])
     .filter((one) => one.clusterId === clusterId)
     .map((one) => one.datacenter);
   const more = names.length - namesMost;
-  if (names.length === 0) return "New ones are included.";
+  if (names.length === 0) return "Covers future datacenters.";
   const shown = names.slice(0, namesMost).join(", ");
-  return `${shown}${more > 0 ? `, ${more} more` : ""}, and new ones.`;
+  return `Covers ${shown}${more > 0 ? `, ${more} more,` : ""} and future datacenters.`;
 }
