@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
 import { changesNothing } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import {
   assertTimetable,
   assertUnambiguousZone,
@@ -70,7 +71,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       const named = schedules.flatMap((one) =>
         one.clusterId === clusterId && one.datacenter !== null ? [one.datacenter] : [],
       );
-      return [...new Set([...health.seen(clusterId), ...named])].sort().map((datacenter) => {
+      return [...new Set([...health.seen(clusterId), ...named])].sort(compareNames).map((datacenter) => {
         const schedule = holdsFor(schedules, { clusterId, datacenter });
         return { clusterId, clusterName, datacenter, schedule };
       });

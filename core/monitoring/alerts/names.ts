@@ -1,5 +1,6 @@
 // Without zod, because the browser imports this file.
 
+import { compareNames } from "#core/kernel/compare-names.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { type Severity, worstFirst } from "#core/monitoring/channels/names.ts";
 
@@ -33,7 +34,7 @@ type Worded = { severity: Severity; title: string; detail: string };
 
 /** Words the alerts of one cause as one: the worst, followed by what else fails. */
 export function asOne<Alert extends Worded>(alerts: readonly Alert[]): Alert | undefined {
-  const [first, ...others] = alerts.toSorted((a, b) => worstFirst(a, b) || a.title.localeCompare(b.title));
+  const [first, ...others] = alerts.toSorted((a, b) => worstFirst(a, b) || compareNames(a.title, b.title));
   const titles = others.filter(({ severity }) => severity !== "notice").map(({ title }) => title);
   return first && { ...first, detail: [first.detail, ...titles].join(" ") };
 }

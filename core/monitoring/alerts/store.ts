@@ -1,5 +1,6 @@
 import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { sortedByName } from "#core/kernel/compare-names.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Silence, type SilenceScope, storedSilences } from "./silence.ts";
 
@@ -80,7 +81,7 @@ export function createAlertStore({ prisma, transaction }: Database) {
       if (text !== JSON.stringify(await readSilences(tx))) await writeSetting(tx, silencesKey, text);
     },
 
-    channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }),
+    channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }).then(sortedByName),
     findChannel: (id: string, tx: Tx = prisma) => tx.channel.findUnique({ where: { id } }),
     putChannel: (row: ChannelRecord, tx: Tx) =>
       tx.channel.upsert({ where: { id: row.id }, create: row, update: row }),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type ConsulClient, parseAs } from "#core/engine/consul/index.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { askServers } from "#core/platform/clusters/index.ts";
 import { type Member, readMembers } from "#core/restore/new-servers/index.ts";
@@ -61,7 +62,7 @@ export function peersOf(
       ? { ...base, state: "responds", answerText: "alive in gossip" }
       : { ...base, state: "unknown", answerText: "no HTTP response, but alive in gossip" };
   });
-  return peers.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
+  return peers.sort((a, b) => compareNames(a.name, b.name));
 }
 
 const unasked = {

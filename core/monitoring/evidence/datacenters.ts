@@ -1,5 +1,6 @@
 import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { objectiveOf } from "#core/backup/schedules/index.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import { cronWords } from "#core/kernel/cron.ts";
 import type { Datacenter as Known } from "#core/kernel/permission.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
@@ -67,7 +68,7 @@ export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope
   });
   found.sort(
     ({ figures: a }, { figures: b }) =>
-      byName(a.clusterName, b.clusterName) || byName(a.datacenter, b.datacenter),
+      compareNames(a.clusterName, b.clusterName) || compareNames(a.datacenter, b.datacenter),
   );
   return {
     datacenters: found.map(({ figures }) => figures),
@@ -75,8 +76,6 @@ export async function gatherDatacenters(store: EvidenceStore, asked: ReportScope
     deletedOthers,
   };
 }
-
-const byName = new Intl.Collator("en", { numeric: true }).compare;
 
 const isSame = (one: { clusterId: string; datacenter: string | null }, other: Known): boolean =>
   one.clusterId === other.clusterId && one.datacenter === other.datacenter;

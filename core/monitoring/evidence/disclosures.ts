@@ -1,3 +1,4 @@
+import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditCluster } from "#core/platform/audit/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { type ScopeFilter, type Span, slicesOf } from "./slices.ts";
@@ -39,6 +40,6 @@ export async function gatherDisclosures(
     }
   }
   return [...found.values()].sort(
-    (a, b) => a.byName.localeCompare(b.byName) || a.firstAt.localeCompare(b.firstAt),
+    (a, b) => compareNames(a.byName, b.byName) || a.firstAt.localeCompare(b.firstAt),
   );
 }

@@ -1,3 +1,4 @@
+import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditCluster, AuditEntry } from "./contract.ts";
 import { sql } from "./filter-sql.ts";
 import { ownOrIntentSql } from "./row-sql.ts";
@@ -16,7 +17,7 @@ export async function knownClusters({ queryJson, dialect }: Store): Promise<Audi
   );
   return [...new Map(found)]
     .map(([id, name]) => ({ id, name }))
-    .sort((one, other) => one.name.localeCompare(other.name));
+    .sort((one, other) => compareNames(one.name, other.name));
 }
 
 /** @returns a function that gives the cluster of each of these entries. */

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
+import { compareDatacenters } from "#core/kernel/compare-names.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
@@ -53,9 +54,7 @@ export function createHealthMonitor(deps: HealthDeps) {
           const clusterName = names.get(one.clusterId);
           return clusterName === undefined ? [] : [{ ...one, clusterName }];
         })
-        .sort(
-          (a, b) => a.clusterName.localeCompare(b.clusterName) || a.datacenter.localeCompare(b.datacenter),
-        );
+        .sort(compareDatacenters);
       const checkedAt = lastRoundMs() === 0 ? null : new Date(lastRoundMs()).toISOString();
       return {
         datacenters: await deps.withObjectives(datacenters, current),

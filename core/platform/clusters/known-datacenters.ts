@@ -1,4 +1,5 @@
 import type { Clock } from "#core/kernel/clock.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import type { Needed } from "./needed.ts";
@@ -119,6 +120,6 @@ export function createKnownDatacenters(clock: Clock) {
     toSeen: (): SeenDatacenter[] =>
       all()
         .map(({ stateBefore, lastContactMs: _, ...one }) => ({ ...one, state: stateBefore }))
-        .sort((a, b) => a.clusterId.localeCompare(b.clusterId) || a.datacenter.localeCompare(b.datacenter)),
+        .sort((a, b) => compareNames(a.clusterId, b.clusterId) || compareNames(a.datacenter, b.datacenter)),
   };
 }

@@ -6,6 +6,7 @@ import {
   readAutopilot,
   readLeader,
 } from "#core/engine/consul/index.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
@@ -62,7 +63,7 @@ export async function readHealth(
               name: Name,
               isLeader: Leader,
               isHealthy: Healthy,
-            })).sort((a, b) => a.name.localeCompare(b.name)),
+            })).sort((a, b) => compareNames(a.name, b.name)),
             lastContactMs: Math.round(Math.max(0, ...contacts)),
             consulVersion: oldestOf(health.Servers.map((server) => server.Version)),
           }),
@@ -81,6 +82,6 @@ export async function readHealth(
 
 /** During an upgrade, the oldest version decides which features all servers support. */
 function oldestOf(versions: readonly string[]): string | null {
-  const sorted = [...versions].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  const sorted = [...versions].sort(compareNames);
   return sorted[0] ?? null;
 }

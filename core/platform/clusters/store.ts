@@ -1,5 +1,6 @@
 import type { Cluster } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
+import { sortedByName } from "#core/kernel/compare-names.ts";
 
 export type ClusterRow = Cluster;
 
@@ -12,7 +13,7 @@ export function createClusterStore(db: Database) {
   }
 
   return {
-    list: () => db.prisma.cluster.findMany({ orderBy: { name: "asc" } }),
+    list: () => db.prisma.cluster.findMany({ orderBy: { name: "asc" } }).then(sortedByName),
     find: (id: string) => db.prisma.cluster.findUnique({ where: { id } }),
     findByName: (name: string) => db.prisma.cluster.findUnique({ where: { name } }),
     async create(row: ClusterRow, tx: Tx): Promise<void> {

@@ -1,6 +1,7 @@
 import type { Drill, DrillSchedule, Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
@@ -45,10 +46,12 @@ export function createDrillStore(db: Database) {
       }),
 
     schedules: (reach: Reach) =>
-      prisma.drillSchedule.findMany({
-        where: withinReach(reach),
-        orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
-      }),
+      prisma.drillSchedule
+        .findMany({
+          where: withinReach(reach),
+          orderBy: { clusterId: "asc" },
+        })
+        .then((rows) => rows.sort((a, b) => compareNames(a.datacenter, b.datacenter))),
     isScheduled: async ({ clusterId, datacenter }: Datacenter): Promise<boolean> =>
       (await prisma.drillSchedule.count({ where: { clusterId, datacenter, enabled: true } })) > 0,
     findSchedule: (id: string, tx: Tx = prisma) => tx.drillSchedule.findUnique({ where: { id } }),

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import type { Archived } from "./archived.ts";
 import { type LiveNode, readCatalog, readMembers, type Where } from "./consul-nodes.ts";
 
@@ -33,5 +34,5 @@ export function replacedAmong(live: readonly LiveNode[], { nodes }: Pick<Archive
       { name, oldId: old.id, oldAddress: old.address, id, address, hasServiceAddress: old.hasServiceAddress },
     ];
   });
-  return replaced.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
+  return replaced.sort((a, b) => compareNames(a.name, b.name));
 }

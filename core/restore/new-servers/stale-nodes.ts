@@ -1,4 +1,5 @@
 import { readAgentNodes } from "#core/engine/consul/index.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import {
   type CatalogNode,
   type LiveNode,
@@ -90,5 +91,5 @@ export function staleAmong(
     if (listed === undefined || listed.ID === "" || live.id === "") return [];
     return listed.ID === live.id && listed.Address === live.address ? [] : [{ listed, live }];
   });
-  return stale.sort((a, b) => a.live.name.localeCompare(b.live.name, "en", { numeric: true }));
+  return stale.sort((a, b) => compareNames(a.live.name, b.live.name));
 }

@@ -19,6 +19,7 @@ import {
   upgradeLosses,
 } from "#core/inspect/changes/index.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
@@ -151,7 +152,7 @@ export async function openLocal({
         all.filter((one) => one.clusterId === (clusterId ?? one.clusterId)).map((one) => one.datacenter),
       );
       if (known.has(name.trim())) return;
-      const userMessage = `No datacenter named ${name}. Datacenters: ${[...known].sort().join(", ") || "none yet"}.`;
+      const userMessage = `No datacenter named ${name}. Datacenters: ${[...known].sort(compareNames).join(", ") || "none yet"}.`;
       throw new AppError({ code: "not_found", userMessage });
     },
     /** Clusters, schedules, retention and destinations. */

@@ -7,6 +7,7 @@ import bar from "#app/_ui/controls/filter-bar.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { restoreActions } from "#core/platform/audit/names.ts";
 import { filterOutcomes, noFilters } from "../_lib/filters.ts";
@@ -99,4 +100,4 @@ function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" |
 }
 
 const toOption = (value: string): ChipOption => ({ value, label: value });
-const sorted = (names: readonly string[]): string[] => [...new Set(names)].sort();
+const sorted = (names: readonly string[]): string[] => [...new Set(names)].sort(compareNames);

@@ -1,4 +1,5 @@
 import type { Database, SqlDialect, Tx } from "#core/engine/db/index.ts";
+import { compareDatacenters } from "#core/kernel/compare-names.ts";
 import { badCopyStates, type CopyState } from "../names.ts";
 
 type Destination = Scope & { id: string; since: Date; createdAt: Date };
@@ -44,16 +45,23 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
   return {
     /** Good snapshots by datacenter. @param offHostIds the destinations that outlive this host. */
     datacenters: (offHostIds: readonly string[], now: Date) =>
-      prisma.$queryRawUnsafe<DatacenterRow[]>(
-        `SELECT "clusterId", "datacenter", MAX("clusterName") AS "clusterName", COUNT(*) AS "snapshots",
+      prisma
+        .$queryRawUnsafe<DatacenterRow[]>(
+          `SELECT "clusterId", "datacenter", MAX("clusterName") AS "clusterName", COUNT(*) AS "snapshots",
           MAX(CASE WHEN "state" = 'verified' AND "takenAt" <= ? THEN "takenAt" END) AS "latestAt",
           COUNT(*) FILTER (WHERE NOT EXISTS (SELECT 1 FROM "Copy" AS "c" WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good'
             AND "c"."destinationId" IN (${dialect.texts("?")}))) AS "onlyHere"
         FROM "Snapshot" AS "s" WHERE "state" IN ('verified', 'stale')
-        GROUP BY "clusterId", "datacenter" ORDER BY "datacenter" IS NULL, MAX("clusterName"), "datacenter"`,
-        now,
-        JSON.stringify(offHostIds),
-      ),
+        GROUP BY "clusterId", "datacenter"`,
+          now,
+          JSON.stringify(offHostIds),
+        )
+        .then((rows) =>
+          rows.sort(
+            (a, b) =>
+              Number(a.datacenter === null) - Number(b.datacenter === null) || compareDatacenters(a, b),
+          ),
+        ),
     /** The latest good copy of each datacenter in each destination. */
     latest: (now: Date) =>
       prisma.$queryRaw<LatestRow[]>`

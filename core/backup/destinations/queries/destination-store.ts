@@ -1,5 +1,6 @@
 import { archivesLostKey } from "#core/backup/snapshots/names.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { sortedByName } from "#core/kernel/compare-names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "../encryption/unencrypted.ts";
@@ -15,7 +16,7 @@ const unencryptedKey = (id: string): string => `unencrypted:${id}`;
 /** The rows of destinations, with their markers and holds. */
 export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
   return {
-    destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }),
+    destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }).then(sortedByName),
     findDestination: (id: string, tx: Tx = prisma) => tx.destination.findUnique({ where: { id } }),
     putDestination: (row: DestinationRecord, tx: Tx) =>
       tx.destination.upsert({ where: { id: row.id }, create: row, update: row }),

@@ -1,3 +1,4 @@
+import { compareDatacenters } from "#core/kernel/compare-names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
@@ -14,10 +15,6 @@ const slackMs = 60_000;
 const sizesMax = 400;
 /** More lanes would be too flat, and there are only three colors. */
 const chartedMax = 3;
-
-type Named = Pick<DatacenterSummary, "clusterName" | "datacenter">;
-const byName = (a: Named, b: Named): number =>
-  a.datacenter.localeCompare(b.datacenter) || a.clusterName.localeCompare(b.clusterName);
 
 /** The last days, including today. */
 function historySpan(nowMs: number): Span {
@@ -82,7 +79,7 @@ export async function summarize(
   );
   return {
     ...stored,
-    datacenters: datacenters.filter((one) => one !== null).sort(byName),
+    datacenters: datacenters.filter((one) => one !== null).sort(compareDatacenters),
   };
 }
 

@@ -1,3 +1,4 @@
+import { compareNames } from "#core/kernel/compare-names.ts";
 import type { SnapshotMeta } from "../contract.ts";
 import { fieldsOf, textOf } from "../records/identity.ts";
 import type { OtherRecord } from "../records/visitor.ts";
@@ -18,7 +19,7 @@ export function createServerVersions() {
     /** The latest version among the servers of the raft configuration, or null if the catalog doesn't contain it. */
     of(meta: SnapshotMeta | null): string | null {
       const found = (meta?.servers ?? []).flatMap(({ id }) => versions.get(id) ?? []);
-      return found.sort((a, b) => a.localeCompare(b, "en", { numeric: true })).at(-1) ?? null;
+      return found.sort(compareNames).at(-1) ?? null;
     },
   };
 }

@@ -7,6 +7,7 @@ import {
   zeroTime,
 } from "#core/engine/archive/contract.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 
 /** A token in a snapshot with full access to Consul. */
 export type AdministratorToken = {
@@ -84,7 +85,7 @@ async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
     const owner = isMap(check) ? check : fields;
     if (text(owner.CheckID) === "serfHealth") nodes.add(text(owner.Node));
   }
-  return [...nodes].sort();
+  return [...nodes].sort(compareNames);
 }
 
 export function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: number): boolean {

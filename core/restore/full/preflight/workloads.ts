@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { RecordFields } from "#core/engine/archive/contract.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { hasExpired, isMap, text } from "./snapshot-facts.ts";
 
@@ -62,7 +63,7 @@ export function findWorkloadImpact(
 }
 
 const byName = (all: readonly Named[]) => groupBy(all, ({ name }) => name);
-const namesOf = (all: readonly Named[]): string[] => [...byName(all).keys()].sort();
+const namesOf = (all: readonly Named[]): string[] => [...byName(all).keys()].sort(compareNames);
 const onlyIn = <One>(these: ReadonlyMap<string, One>, others: ReadonlyMap<string, One>): One[] =>
   [...these].filter(([id]) => !others.has(id)).map(([, one]) => one);
 

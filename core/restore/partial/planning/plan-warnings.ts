@@ -1,6 +1,7 @@
 import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
 import { shortDescription, tokenLabel } from "#core/engine/archive/names.ts";
 import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
@@ -144,7 +145,7 @@ function deletedTokens({ records }: PlanFacts): Words {
       accessorId: identity,
       description: shortDescription(textIn(wanted.body, "Description")),
     }))
-    .sort((a, b) => a.description.localeCompare(b.description, "en", { numeric: true }));
+    .sort((a, b) => compareNames(a.description, b.description));
   if (tokens.length === 0) return null;
   const labels = tokens.map(({ accessorId, description }) => tokenLabel(accessorId, description));
   return {

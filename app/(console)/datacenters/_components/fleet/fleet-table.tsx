@@ -8,6 +8,7 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
+import { compareNames } from "#core/kernel/compare-names.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
@@ -50,7 +51,7 @@ export function FleetTable({ rows: all }: { rows: readonly FleetRow[] }) {
   );
   const clusters = [...new Map(all.map((row) => [row.clusterId, row.clusterName]))]
     .map(([value, label]) => ({ value, label }))
-    .sort((a, b) => a.label.localeCompare(b.label, "en"));
+    .sort((a, b) => compareNames(a.label, b.label));
   const toolbar = (
     <>
       <Standings
