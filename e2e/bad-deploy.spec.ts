@@ -65,9 +65,7 @@ test("a bad deploy is undone with five clicks and a reason, and other writes sta
     /web.config.1 changed/,
     /orders.1 added/,
   ]);
-  await expect(parts.picked).toContainText(
-    "leaves out locks, Vault's storage, the catalog and issued tokens",
-  );
+  await expect(parts.picked).toContainText("excludes locks, Vault's storage, the catalog and issued tokens");
   await expectGoodLooks(page, "the list of what differs");
   await parts.picked.getByRole("button", { name: "Review 279 changes" }).click();
   await page.getByLabel("Reason").click();

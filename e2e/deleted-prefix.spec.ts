@@ -31,14 +31,14 @@ test("a snapshot lists the keys removed since the previous one, and so does the 
 }) => {
   await page.goto("/snapshots");
   const row = page.getByRole("row").filter({ hasText: "after it" });
-  await expect(row).toContainText("3 removed since the snapshot before");
+  await expect(row).toContainText("3 removed since the previous snapshot");
   await row.getByRole("link").first().click();
   const panel = page.getByRole("region", { name: "What changed" });
   await expect(panel.getByRole("row", { name: "Keys 0 0 3" })).toBeVisible();
   await expect(panel).toContainText(`${prefix}url`);
   await expectGoodLooks(page, "a snapshot with changes");
   await page.goto("/snapshots");
-  await expect(page.getByText("3 removed since the snapshot before")).toBeAttached();
+  await expect(page.getByText("3 removed since the previous snapshot")).toBeAttached();
   await expectGoodLooks(page, "the history with changes");
 });
 

@@ -159,7 +159,7 @@ test("after an upgrade, a form offers a reload and keeps its input, but stores n
     window.name = JSON.stringify([sessionStorage, localStorage]);
   });
   await dialog.getByRole("button", { name: "Reload" }).click();
-  await expect(page.getByText("Enter again: Secret key.")).toBeVisible();
+  await expect(page.getByText("Re-enter these fields: Secret key.")).toBeVisible();
   await expect(dialog.getByLabel("Name")).toHaveValue("off site");
   await expect(dialog.getByLabel("Bucket", { exact: true })).toHaveValue("acme");
   await expect(dialog.getByRole("button", { name: "Datacenter" })).toContainText("dc1");

@@ -40,13 +40,13 @@ async function followsAWeeklySchedule(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Clusters" }).first().click();
   await page.getByRole("row").filter({ hasText: "follows schedule" }).getByRole("button").last().click();
   await page.getByRole("menuitem", { name: /^Edit/ }).click();
-  await dialog.getByRole("switch", { name: /^The objective follows/ }).uncheck();
-  const warning = page.getByText("can't meet the objective of 24 h");
+  await dialog.getByRole("switch", { name: /^RPO follows/ }).uncheck();
+  const warning = page.getByText("can't meet the RPO of 24 h");
   await expect(warning).toBeVisible();
   await save();
 
   await page.goto(scheduleForm);
-  await expect(dialog).toContainText("can't meet the objective of 24 h");
+  await expect(dialog).toContainText("can't meet the RPO of 24 h");
   await page.goto(datacenterPage);
   await expect(warning).toBeVisible();
   await page.getByRole("button", { name: "Follow the schedule" }).click();

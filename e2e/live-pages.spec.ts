@@ -86,7 +86,7 @@ test("a page says once that it is out of date while it is offline or Snapkeep ha
   await page.route("**/api/v1/**", () => undefined);
   await expect(async () => {
     await page.clock.fastForward(31_000);
-    await expect(banner).toContainText("Snapkeep doesn't respond.", { timeout: 500 });
+    await expect(banner).toContainText("Snapkeep isn't responding.", { timeout: 500 });
   }).toPass();
   await page.unrouteAll();
   await expect(banner).toHaveCount(0);

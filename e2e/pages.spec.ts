@@ -57,7 +57,7 @@ const pages: Record<string, Row> = {
   "snapshots/[id]": { address: ({ snapshot }) => `snapshots/${snapshot}`, says: "Taken by" },
   "snapshots/[id]/restore": {
     address: ({ snapshot }) => `snapshots/${snapshot}/restore`,
-    says: "Single keys",
+    says: "Individual keys",
   },
 };
 

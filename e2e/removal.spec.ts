@@ -73,7 +73,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
 
     await page.goto(`/snapshots/${full}`);
     // With its capital letter, because the snapshot's history will quote the same words from the refused deletion.
-    const note = page.getByText(/This is the last snapshot that has them\./);
+    const note = page.getByText(/This is the last snapshot that contains those records\./);
     await expect(note).toBeVisible();
     const refused = await page.request.delete(`/api/v1/snapshots/${full}`, {
       headers: { origin: snapkeep.baseUrl },

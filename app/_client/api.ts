@@ -88,7 +88,7 @@ const addressCharsMax = 4_000;
 function unreachable(): ApiError {
   return new ApiError({
     code: "internal",
-    message: navigator.onLine ? "Snapkeep doesn't respond." : "This device is offline.",
+    message: navigator.onLine ? "Snapkeep isn't responding." : "This device is offline.",
     retryable: true,
     requestId: "",
   });

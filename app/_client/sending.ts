@@ -30,7 +30,7 @@ export async function answerOf<T>(action: Promise<T>): Promise<T> {
     // With any other code, the server has refused the request before the action began.
     if (refusal !== null && refusal.code !== "internal" && refusal.code !== "outcome_unknown") throw refusal;
     const words = isNetwork || !(error instanceof Error) ? "" : ` (${(refusal ?? error).message})`;
-    throw new AnswerLost(`The action may have started. Check that before you try again.${words}`);
+    throw new AnswerLost(`The action may have started. Check its result before you try again.${words}`);
   } finally {
     unanswered.delete(action);
   }
@@ -48,7 +48,7 @@ export async function inTurn<T>(send: () => Promise<T>): Promise<T> {
     const ended = await Promise.race([Promise.allSettled(earlier()), late]);
     if (ended === "late" || location.pathname !== page)
       throw new Error(
-        "An earlier action has no response yet, so this one wasn't sent. Try again, or reload the page.",
+        "This action wasn't sent, because an earlier action is still waiting for a response. Try again, or reload the page.",
       );
   }
   return send();

@@ -11,6 +11,8 @@ it.each([
   ["a cluster given by its name", [prod, stage], { clusterName: "stage" }, "stage/dc1"],
   ["a renamed cluster", [prod, stage], { ...prod, clusterName: "default" }, "prod/dc1"],
   ["a removed cluster", [prod], stage, "stage/dc1"],
+  ["the only cluster, given by its name", [prod], { clusterName: "prod" }, "dc1"],
+  ["a removed cluster, given by its name", [prod], { clusterName: "stage" }, "stage/dc1"],
   ["no cluster", [prod, stage], { clusterId: null, clusterName: "" }, "dc1"],
   ["the only cluster beside uploads", [prod, { clusterId: null }], prod, "dc1"],
 ])("labels a datacenter of %s", (_, clusters, cluster, label) => {

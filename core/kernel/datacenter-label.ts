@@ -16,9 +16,11 @@ export function labelsAmong(clusters: readonly Cluster[]): LabelOf {
   const names = new Map<string, string | undefined>();
   for (const { clusterId, clusterName } of clusters)
     if (clusterId !== null) names.set(clusterId, clusterName);
+  const currentNames = new Set(names.values());
   return ({ clusterId, clusterName, datacenter }) => {
     const name = names.get(clusterId ?? "") || clusterName;
-    const clusterCount = names.size + (clusterId && !names.has(clusterId) ? 1 : 0);
+    const isListed = clusterId ? names.has(clusterId) : currentNames.has(clusterName);
+    const clusterCount = names.size + (isListed ? 0 : 1);
     return name && clusterCount > 1 ? `${name}/${datacenter}` : datacenter;
   };
 }

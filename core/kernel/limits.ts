@@ -9,12 +9,12 @@ type Limit = { each: number; all: number; words: string };
  */
 export const limits = {
   /** Reads the contents of a snapshot. If its index is missing, this reads the whole archive. */
-  contents: { each: 20, all: 100, words: "requests for the contents of snapshots" },
+  contents: { each: 20, all: 100, words: "requests for snapshot contents" },
   /** Reads two whole archives. */
   comparison: { each: 3, all: 6, words: "comparisons" },
   preview: { each: 3, all: 12, words: "previews" },
   /** Applies the retention rules of all datacenters to the next day. */
-  outlook: { each: 10, all: 40, words: "forecasts of retention" },
+  outlook: { each: 10, all: 40, words: "retention forecasts" },
   snapshot: { each: 200, all: 500, words: "snapshots" },
   /** Reads an archive to write all or parts of it into a datacenter. */
   restore: { each: 10, all: 20, words: "restores, preflights and plans" },
@@ -26,7 +26,7 @@ export const limits = {
   events: { each: 10, all: 500, words: "browsers with open pages" },
   /** Waits for another server's response. */
   answer: { each: 10, all: 40, words: "requests that wait for another server" },
-  auditLog: { each: 2, all: 4, words: "checks of the audit log" },
+  auditLog: { each: 2, all: 4, words: "audit log checks" },
 } satisfies Record<string, Limit>;
 export type Load = keyof typeof limits;
 

@@ -58,7 +58,7 @@ export function mayBeFirewall(error: unknown): boolean {
 export function faultWords(error: unknown): string {
   const fault = innermostFault(error);
   const message = textOf(fault.message);
-  return knownWords(fault) ?? (message === "" ? "unknown fault" : cleanText(message));
+  return knownWords(fault) ?? (message === "" ? "unknown error" : cleanText(message));
 }
 
 const caHelp = "Set its CA file to the CA certificate";

@@ -66,7 +66,7 @@ describe("search results", () => {
       "Take snapshot of eu-west…",
       "History of eu in dc1",
       "History of eu in eu-west",
-      "Snapshots with eu",
+      "Snapshots matching eu",
     ]);
     expect(found("audit")[0]).toBe("Audit log");
     expect(found("take")).toContain("Take snapshot of dc1…");

@@ -65,7 +65,7 @@ export function findsOf(
   if (ids.length > 0) return ids;
   const near = nearOf(lower, datacenters);
   const acts = "take snapshot".includes(lower) ? datacenters : near;
-  const held = [...keys.map((key) => keyFind(key, datacenters, times)), ...snapshots];
+  const held = [...keys.map((key) => keyFind(key, times)), ...snapshots];
   const named = [
     ...pages
       .filter(({ name }) => name.toLowerCase().includes(lower))
@@ -91,7 +91,7 @@ export function findsOf(
     ...historyFinds(keySearchOf(words, datacenters)),
     {
       id: "history",
-      label: `Snapshots with ${words}`,
+      label: `Snapshots matching ${words}`,
       hint: "note, index or user",
       href: `/snapshots?${new URLSearchParams({ q: words })}`,
     },
@@ -120,7 +120,7 @@ function nearOf(lower: string, datacenters: readonly DatacenterHealth[]): Datace
 
 const allNear = (words: string, count: number): Find => ({
   id: "datacenters",
-  label: `All ${countOf(count, "datacenter")} with ${words}`,
+  label: `All ${countOf(count, "datacenter")} matching ${words}`,
   hint: "overview",
   href: withQuery("/", { filter: words }),
 });
@@ -158,13 +158,11 @@ function historyFinds({ q, among }: KeySearch): Find[] {
   }));
 }
 
-function keyFind(key: FoundKey, datacenters: readonly DatacenterHealth[], times: Times): Find {
+function keyFind(key: FoundKey, times: Times): Find {
   const { clusterId, datacenter, text, isFolder } = key;
-  const health = datacenters.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
-  const label = health === undefined ? datacenter : datacenterLabel(health);
   return {
     id: `found ${keyOf({ clusterId, datacenter })}/${key.keyId}`,
-    label: `${keyWords(text, 60)} in ${label}`,
+    label: `${keyWords(text, 60)} in ${datacenterLabel({ clusterId, datacenter })}`,
     hint: missingHint(key, times) ?? (isFolder ? "folder" : "key"),
     href: timelineHref(key, { key: text }),
   };

@@ -1,5 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
@@ -9,7 +10,7 @@ import { troubleListed } from "#core/monitoring/datacenters/names.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./shell.module.css";
 
-type Line = { id: string; href: string; name: string; cluster: string; label: string };
+type Line = { id: string; href: string; name: string; label: string };
 
 /** The datacenters in trouble, worst first. The overview has all others. */
 export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => void }) {
@@ -22,13 +23,13 @@ export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => voi
       <ul aria-label="In trouble">
         {linesOf(data)
           .slice(0, troubleListed)
-          .map(({ id, href, name, cluster, label }) => (
+          .map(({ id, href, name, label }) => (
             <li key={id}>
-              <Link href={href} className={css.dc} title={`${name} ${cluster}: ${label}`} onClick={onChoose}>
+              <Link href={href} className={css.dc} title={`${name}: ${label}`} onClick={onChoose}>
                 <StateIcon state="failed" size={15} />
-                <span className="trunc">
-                  <b>{name}</b> {cluster}
-                </span>
+                <b className="trunc-start">
+                  <bdi>{name}</bdi>
+                </b>
                 <small>{label}</small>
               </Link>
             </li>
@@ -54,15 +55,13 @@ const linesOf = ({ datacenters, unreached }: VerdictList): Line[] => [
     .map((row) => ({
       id: keyOf(row),
       href: datacenterHref(row),
-      name: row.datacenter,
-      cluster: row.clusterName,
+      name: datacenterLabel(row),
       label: row.verdict.label,
     })),
   ...unreached.map(({ clusterId, clusterName }) => ({
     id: clusterId,
     href: "/clusters",
     name: clusterName,
-    cluster: "",
     label: "Never connected",
   })),
 ];

@@ -46,7 +46,7 @@ function endOf(row: SnapshotRow): End | null {
     case "verified":
       return { tone: "good", title: `Snapshot of ${what} verified and stored.`, message: facts };
     case "stale":
-      return { tone: "warn", title: `Snapshot of ${what} stored, but it is stale.`, message: facts };
+      return { tone: "warn", title: `Snapshot of ${what} stored and marked Stale.`, message: facts };
     case "failed":
       return {
         tone: "bad",

@@ -37,7 +37,7 @@ export function MoreSheet({ opened, onClose }: Props) {
           ))}
           <a href="/manual" className={css.line}>
             <IconBook aria-hidden />
-            Manual
+            Docs
           </a>
         </nav>
         <ThemeChoice />

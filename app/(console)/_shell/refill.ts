@@ -81,5 +81,12 @@ export async function refill({ href, page, dialog }: KeptInput): Promise<void> {
   );
   const title = "Check your input, then try again";
   if (open.length === 0) toast({ id, tone: "good", title });
-  else toast({ id, tone: "warn", autoClose: false, title, message: `Enter again: ${open.join(", ")}.` });
+  else
+    toast({
+      id,
+      tone: "warn",
+      autoClose: false,
+      title,
+      message: `Re-enter these fields: ${open.join(", ")}.`,
+    });
 }

@@ -15,7 +15,7 @@ export function StaleBanner() {
   return (
     <div className={css.banner}>
       <Note tone="warn" role="status" title="This page may be out of date.">
-        {staleness.reason} The data is from <Time at={staleness.sinceMs} />. The page keeps trying.
+        {staleness.reason} The data is from <Time at={staleness.sinceMs} />. Retrying automatically.
       </Note>
     </div>
   );

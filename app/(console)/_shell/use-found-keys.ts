@@ -34,7 +34,7 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   const hasMore = all.length > limit || data?.pages.some((page) => page.hasMore);
   const notes = [
     isError && "Could not search the keys of all datacenters.",
-    goesOn && "Searching the keys of further datacenters…",
+    goesOn && "Searching keys in more datacenters…",
     hasMore &&
       !isNarrowed &&
       `More keys match. To search one datacenter, type its name first: ${among.at(-1)?.datacenter} ${q}`,

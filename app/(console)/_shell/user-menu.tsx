@@ -76,7 +76,7 @@ function Items({ close }: { close: () => void }) {
         onClick={close}
       >
         <IconBook aria-hidden />
-        Manual
+        Docs
       </a>
       <Item icon={IconKeyboard} onSelect={shortcuts} end={<kbd className={popup.end}>?</kbd>}>
         Keyboard shortcuts

@@ -28,7 +28,7 @@ async function queriesOf(params: CompareParams) {
   const sides = [a, b].flatMap((side) => (side === null || side === live ? [] : [snapshotDetailQuery(side)]));
   const [first] = sides;
   if (first === undefined) return [];
-  if (a === null || b === null) return [first, othersQuery((await prefetched(first))?.datacenter ?? null)];
+  if (a === null || b === null) return [first, othersQuery((await prefetched(first)) ?? null)];
   if (id === null) return sides;
   const comparison = await prefetched(comparisonQuery(id));
   const shown = comparison === undefined ? [] : pageQueries(comparison, params);

@@ -16,8 +16,7 @@ const pollMs = { running: 500, ready: 5 * 60_000, failed: false } as const;
 const pageRows = 200;
 
 /** Suggestions for the other side of a comparison. */
-export const othersQuery = (datacenter: string | null) =>
-  snapshotListQuery({ ...(datacenter === null ? {} : { datacenter }), limit: 12 });
+export const othersQuery = (side: Origin | null) => snapshotListQuery({ ...sameDatacenter(side), limit: 12 });
 
 /**
  * Polled often while it runs. A finished comparison never changes, but the server keeps it only while it is requested.
@@ -62,3 +61,11 @@ export const recordQuery = (id: string, kind: string, identity: string) => ({
   }),
   ...neverRefetch,
 });
+
+/** The filter for the snapshots of a side's datacenter. Another cluster can have one with the same name. */
+export const sameDatacenter = (side: Origin | null) => ({
+  ...(side?.datacenter ? { datacenter: side.datacenter } : {}),
+  ...(side?.datacenter && side.clusterId ? { clusterId: side.clusterId } : {}),
+});
+
+type Origin = { clusterId: string | null; datacenter: string | null };

@@ -16,7 +16,7 @@ export function ManualLink({ href, about }: Props) {
       rel="noopener"
       title={about === undefined ? "Opens in a new tab" : `About “${about}”, in a new tab`}
     >
-      Manual
+      Docs
     </a>
   );
 }

@@ -29,7 +29,7 @@ export function RemoveDialog({ what, remove, onRemoved, children, ...common }: P
       title={`Remove ${what}`}
       act={removal}
       verb={`Remove ${what}`}
-      failed="Could not remove it."
+      failed={`Could not remove ${what}.`}
       onAct={removal.mutate}
     >
       <p>{children}</p>

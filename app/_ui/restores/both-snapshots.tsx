@@ -13,16 +13,19 @@ type Props = { choice: SnapshotChoice; hrefOf: (snapshotId: string) => string };
 export function BothSnapshots({ choice: { latest, complete, reason }, hrefOf }: Props) {
   const times = useTimes();
   const way = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (
-    <Way title={`The ${name} one, of ${pointInTime(takenAt, times)}`} text={`It has ${countsText}. ${loses}`}>
-      <Button w={176} component={Link} href={hrefOf(id)}>
-        Use the {name} one
+    <Way
+      title={`The ${name} snapshot (${pointInTime(takenAt, times)})`}
+      text={`Contains ${countsText}. ${loses}`}
+    >
+      <Button w={190} component={Link} href={hrefOf(id)}>
+        Use {name} snapshot
       </Button>
     </Way>
   );
   return (
-    <Ways reason={`${reason} Snapkeep can't know whether that was intended.`}>
+    <Ways reason={`${reason} Snapkeep can't tell whether that was intended.`}>
       {way("latest", latest, "A partial restore can add the missing records afterwards.")}
-      {complete !== null && way("complete", complete, "It lacks everything that was written later.")}
+      {complete !== null && way("complete", complete, "Anything written later isn't included.")}
     </Ways>
   );
 }

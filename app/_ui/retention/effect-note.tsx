@@ -24,7 +24,11 @@ export function EffectNote({ effect: { deleted, freedBytes, kept }, isChanged, w
   return (
     <Note
       tone="warn"
-      title={isChanged ? `Will delete ${what} one hour after you save.` : `Will soon delete ${what}.`}
+      title={
+        isChanged
+          ? `Retention will delete ${what} one hour after you save.`
+          : `Retention will soon delete ${what}.`
+      }
     >
       {formatNumber(kept)} will be kept.{isChanged && " You can change the rules until then."}
     </Note>

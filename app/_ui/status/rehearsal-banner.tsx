@@ -5,7 +5,7 @@ export function RehearsalBanner() {
   return (
     <aside className={css.banner} aria-label="Rehearsal">
       <b>This is a rehearsal.</b> No schedules run. Nothing is sent.
-      <span className={css.more}> Destinations and Consul are only read.</span>
+      <span className={css.more}> Destinations and Consul are read-only.</span>
     </aside>
   );
 }

@@ -33,7 +33,7 @@ it.each([
   ["", "", "One field is enough"],
   ["soon", "today", "Enter a time like"],
   ["today", "yesterday", "From must be before To"],
-  ["", "2026-03-29 02:30", "The clocks skip"],
+  ["", "2026-03-29 02:30", "2026-03-29 02:30 doesn't exist"],
 ])("from %j to %j is refused: %s", (from, to, why) => {
   expect(parseTypedRange({ from, to }, berlin)).toEqual({ range: null, hint: expect.stringContaining(why) });
 });

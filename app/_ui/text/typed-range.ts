@@ -29,12 +29,15 @@ export function parseTypedRange(texts: RangeTexts, times: Times): { range: TimeR
     const read = parseTypedTime(text, times, "past");
     if (read.kind === "invalid")
       return refused(`Enter a time like Tuesday 14:00 or ${times.dayKey(times.now)} 14:00.`);
-    if (read.kind === "skipped") return refused(`The clocks skip ${text}. Enter an earlier or later time.`);
+    if (read.kind === "skipped")
+      return refused(`${text} doesn't exist because of a clock change. Enter an earlier or later time.`);
     const atMs = end === "to" && read.kind === "day" ? read.endMs : read.atMs;
     range[`${end}Ms`] = atMs;
     hints.push(`${end === "from" ? "Since" : "Before"} ${times.title(atMs)}.`);
     if (read.kind === "time" && read.againMs !== null)
-      hints.push(`The clocks show this time twice. Add ${times.zoneName(read.againMs)} for the second.`);
+      hints.push(
+        `This time occurs twice because of a clock change. Add ${times.zoneName(read.againMs)} for the second occurrence.`,
+      );
   }
   if (hints.length === 0) return refused("Enter a day or a time. One field is enough.");
   if (range.toMs !== null && (range.fromMs ?? 0) >= range.toMs) return refused("From must be before To.");

@@ -41,7 +41,8 @@ export function RevealForm({ title, what, scopes, pending, error, onReveal }: Pr
       <div>
         <b className="med">{title}</b>
         <p className="fs12 t2">
-          Shows {what} for 60 seconds. Logged in the audit log as <span className="mono">secret.reveal</span>.
+          Shows {what} for 60 seconds. Recorded in the audit log as{" "}
+          <span className="mono">secret.reveal</span>.
         </p>
         <div className={css.line}>
           <TextInput

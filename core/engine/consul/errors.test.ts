@@ -254,7 +254,7 @@ describe("a connection's fault names the address and the reason", () => {
 
   it("a fault without a code speaks by its message", () => {
     expect(faultWords(new Error("strange\nthing"))).toBe("strange thing");
-    expect(faultWords("text")).toBe("unknown fault");
+    expect(faultWords("text")).toBe("unknown error");
   });
 
   it("a port of Consul's that isn't its HTTP API is named", () => {

@@ -150,7 +150,7 @@ const alreadyThere = (name: string): ConnectionCheck =>
   block(
     "known",
     `Already connected as ${name}`,
-    `These are the servers of ${name}. If this address is new, edit ${name} to add it. As a second cluster, it has its own history, schedules and alerts.`,
+    `These are the servers of ${name}. If this address is new, edit ${name} to add it. A second cluster would have its own history, schedules and alerts.`,
   );
 
 /** Whether the token can take and restore snapshots. Consul says so without writing an archive. */

@@ -75,7 +75,7 @@ export function KeySearch({ id, pattern, keys, selected, onSelect }: Props) {
         <div className={css.message}>
           {!hasNextPage && (
             <p className="t3">
-              No key starts with this. <span className="mono">*</span> matches any characters,{" "}
+              No keys match. <span className="mono">*</span> matches any characters,{" "}
               <span className="mono">?</span> matches one character.
             </p>
           )}

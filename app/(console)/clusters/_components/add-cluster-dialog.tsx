@@ -42,7 +42,7 @@ function Plan({ cluster, onClose }: Closable & { cluster: ClusterView }) {
       verb="Finish"
       failed="Could not apply the whole plan."
       blocked={plan.isReady ? null : "Waiting for the plan"}
-      hint="The cluster is saved, and stays if you cancel."
+      hint="The cluster is already saved. Cancelling doesn't remove it."
       onAct={plan.finish.mutate}
       onClose={onClose}
     >

@@ -10,7 +10,7 @@ export function ApprovalField({ value, onChange }: Props) {
   return (
     <Switch
       label="Require approval for restores"
-      description="Someone else must approve a restore within one hour before anything is sent to Consul. Changes that weaken its protection need approval, too, and so does turning this off."
+      description="Someone else must approve a restore within one hour before anything is sent to Consul. Turning this off or weakening the cluster's protection also needs approval."
       checked={value === "second-person"}
       onChange={(event) => onChange(event.currentTarget.checked ? "second-person" : "none")}
     />

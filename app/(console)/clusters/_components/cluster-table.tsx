@@ -33,7 +33,7 @@ const columns: readonly Column<Row>[] = [
   { head: "TLS", cell: (row) => <TlsText cluster={row} /> },
   { head: "Token", className: "t2", cell: ({ hasToken }) => (hasToken ? "stored" : "none") },
   {
-    head: "Objective",
+    head: "RPO",
     numeric: true,
     cell: (row) => (row.objectiveFollows ? "follows schedule" : formatObjective(row.objectiveMinutes)),
     sortBy: (row) => (row.objectiveFollows ? null : row.objectiveMinutes),
@@ -139,5 +139,5 @@ function TlsText({ cluster }: { cluster: ClusterView }) {
   if (!cluster.addresses.some((address) => address.startsWith("https://")))
     return <span className="t3">off</span>;
   if (!cluster.tlsVerify) return <StateText state="warning" word="not verified" />;
-  return <span className="t2">{cluster.caPem === "" ? "verified" : "verified, own CA"}</span>;
+  return <span className="t2">{cluster.caPem === "" ? "verified" : "verified, custom CA"}</span>;
 }

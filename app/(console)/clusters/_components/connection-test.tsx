@@ -50,7 +50,7 @@ export function ConnectionTest({ report, pending, error, onTest, outdated = fals
 function headText(report: ConnectionReport | undefined, pending: boolean, outdated: boolean): ReactNode {
   if (pending) return "connecting to Consul";
   if (report === undefined) return null;
-  return outdated ? "before your last change" : formatDuration(report.durationMs);
+  return outdated ? "ran before your last change" : formatDuration(report.durationMs);
 }
 
 function Checks({ report }: { report: ConnectionReport }) {

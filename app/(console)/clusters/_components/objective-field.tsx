@@ -28,15 +28,15 @@ export function ObjectiveField(props: Props) {
   return (
     <>
       <Switch
-        label={<b className="med">The objective follows the schedule</b>}
-        description="For each datacenter, it is the longest time between two scheduled snapshots, plus an hour."
+        label={<b className="med">RPO follows the schedule</b>}
+        description="Each datacenter's RPO is the longest interval between its scheduled snapshots, plus one hour."
         checked={draft.objectiveFollows}
         onChange={(event) => onChange({ ...draft, objectiveFollows: event.currentTarget.checked })}
       />
       <Minutes {...props} />
       {unmet !== null && (
         <Note tone="warn" role="status" title={unmet.title}>
-          {unmet.text} Let the objective follow the schedule, or raise it.
+          {unmet.text} Raise the RPO, or let it follow the schedule.
         </Note>
       )}
     </>
@@ -52,11 +52,11 @@ function Minutes({ draft, onChange, error }: Props) {
   const preset = presets.find((minutes) => minutes === value);
   return (
     <Input.Wrapper
-      label={`Recovery point objective${which}`}
+      label={`Recovery point objective (RPO)${which}`}
       labelElement="div"
       labelProps={{ id }}
       error={error}
-      description={`A datacenter${which} is overdue when its latest good snapshot is older than ${formatObjective(value)}, plus a short margin.`}
+      description={`A datacenter${which} is overdue when its latest good snapshot is older than ${formatObjective(value)}, plus a short grace period.`}
     >
       <fieldset className="row" style={{ flexWrap: "wrap" }} aria-labelledby={id}>
         <SegmentedControl

@@ -53,9 +53,10 @@ export function ObjectiveNote({ id, name, unmet }: { id: string; name: string; u
   return (
     <>
       <Note tone="warn" title={unmet.title} action={action}>
-        {unmet.text} Take snapshots more often, or let the objective follow the schedule in all of {name}.
+        {unmet.text} Take snapshots more often, or let the RPO follow the schedule for the whole {name}{" "}
+        cluster.
       </Note>
-      {follow.error !== null && <ErrorNote title="Could not change the objective." error={follow.error} />}
+      {follow.error !== null && <ErrorNote title="Could not change the RPO." error={follow.error} />}
     </>
   );
 }

@@ -26,7 +26,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
         description={
           removalPercent === 0
             ? "Off. Enter a percentage to turn it on."
-            : `A loss is critical when less than ${removalPercent}% of the usual keys, nodes, services, ACL records or config entries are left. 0 turns it off.`
+            : `A loss is critical when the number of keys, nodes, services, ACL records or config entries drops below ${removalPercent}% of normal. Enter 0 to turn this off.`
         }
         w="100%"
         value={removalPercent}
@@ -40,7 +40,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
       <Textarea
         ref={folders}
         label="Watched folders"
-        description="The loss of any key in these folders is critical. One per line, at most 20."
+        description="Losing any key in these folders raises a critical alert. One folder per line, up to 20."
         value={watchedFolders}
         error={errors.watchedFolders}
         rows={Math.min(6, Math.max(1, watchedFolders.split("\n").length))}
@@ -59,8 +59,8 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
         />
       )}
       <Switch
-        label="Live check"
-        description="Reads the names of keys and records about once a minute, so that a loss shows before the next snapshot."
+        label="Check for deletions between snapshots"
+        description="Reads key and record names from Consul about once a minute."
         checked={draft.liveCheck}
         onChange={(event) => onChange({ ...draft, liveCheck: event.currentTarget.checked })}
       />

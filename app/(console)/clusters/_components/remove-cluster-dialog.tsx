@@ -8,7 +8,7 @@ type Props = { cluster: ClusterView; opened: boolean; onClose: () => void };
 export function RemoveClusterDialog({ cluster, ...common }: Props) {
   return (
     <RemoveDialog what={cluster.name} remove={() => removeCluster({ id: cluster.id })} {...common}>
-      Deletes {forgotten(cluster)} from Snapkeep and stops its snapshots. Nothing changes in Consul. Existing
+      Deletes {forgotten(cluster)} from Snapkeep and stops backing it up. Nothing changes in Consul. Existing
       snapshots are kept and can still be downloaded.
     </RemoveDialog>
   );

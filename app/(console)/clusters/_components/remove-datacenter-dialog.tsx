@@ -1,4 +1,5 @@
 "use client";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { removeDatacenter } from "../actions.ts";
@@ -7,14 +8,11 @@ type Props = { cluster: ClusterView; datacenter: string; opened: boolean; onClos
 
 /** For a datacenter that was permanently shut down. Until it is removed, it counts as an outage. */
 export function RemoveDatacenterDialog({ cluster, datacenter, ...common }: Props) {
+  const dc = { clusterId: cluster.id, datacenter };
   return (
-    <RemoveDialog
-      what={`datacenter ${datacenter}`}
-      remove={() => removeDatacenter({ clusterId: cluster.id, datacenter })}
-      {...common}
-    >
-      Consul doesn't list {datacenter}. Snapkeep stops its scheduled snapshots and its alerts. If Consul lists
-      it again, it comes back. Existing snapshots are kept and can still be downloaded.
+    <RemoveDialog what={`datacenter ${datacenterLabel(dc)}`} remove={() => removeDatacenter(dc)} {...common}>
+      Consul no longer lists this datacenter. Removing it stops its scheduled snapshots and alerts until
+      Consul lists it again. Existing snapshots are kept and can still be downloaded.
     </RemoveDialog>
   );
 }

@@ -27,7 +27,7 @@ export function SuggestedFolders({ clusterId, watched, onChange, field }: Props)
   return (
     <div>
       <Input.Description mb={6} style={{ overflowWrap: "anywhere" }}>
-        Most keys are in <code>{open[0].hiddenBy}</code>, so deleting these folders would raise no critical
+        Most keys are in <code>{open[0].hiddenBy}</code>, so deleting these folders wouldn't raise a critical
         alert.
       </Input.Description>
       <Group gap={6}>

@@ -1,8 +1,9 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatObjective } from "#app/_ui/text/format.ts";
 import { someOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
-type Scheduled = Pick<DatacenterHealth, "datacenter" | "scheduleGapMinutes">;
+type Scheduled = Pick<DatacenterHealth, "datacenter" | "scheduleGapMinutes"> & { clusterId: string | null };
 export type UnmetObjective = { title: string; text: string };
 
 /** Says which of these datacenters get snapshots too rarely for an objective, or returns null. */
@@ -10,9 +11,9 @@ export function unmetObjective(all: readonly Scheduled[], objectiveMinutes: numb
   const gapOf = ({ scheduleGapMinutes = 0 }: Scheduled) => scheduleGapMinutes;
   const late = all.filter((dc) => gapOf(dc) > objectiveMinutes);
   if (late.length === 0) return null;
-  const names = someOf(late.map(({ datacenter }) => datacenter));
+  const names = someOf(late.map(datacenterLabel));
   return {
-    title: `The schedule of ${names} can't meet the objective of ${formatObjective(objectiveMinutes)}.`,
-    text: `Up to ${formatObjective(Math.max(...late.map(gapOf)))} pass between two runs.`,
+    title: `The schedule of ${names} can't meet the RPO of ${formatObjective(objectiveMinutes)}.`,
+    text: `Runs are up to ${formatObjective(Math.max(...late.map(gapOf)))} apart.`,
   };
 }

@@ -7,6 +7,7 @@ import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { type ChangeParams, type CompareParams, compareParams, live, pairOf } from "../_lib/params.ts";
 import { CompareHead } from "./compare-head.tsx";
@@ -29,11 +30,14 @@ export function Compare() {
   const shown = state.a.side?.snapshotId === null ? pairOf(live, params.a) : params;
   const pick = (a: string | null, b: string | null) =>
     change(a === live ? pairOf(b, a) : pairOf(a, b), "push");
-  const datacenter = state.a.side?.datacenter ?? state.b.side?.datacenter ?? "";
+  const named = [state.a.side, state.b.side].find((side) => side?.datacenter);
   return (
     <>
       <Crumbs
-        items={[{ label: "Snapshots", href: "/snapshots" }, { label: `Compare ${datacenter}`.trim() }]}
+        items={[
+          { label: "Snapshots", href: "/snapshots" },
+          { label: named ? `Compare ${datacenterOf(named)}` : "Compare" },
+        ]}
       />
       <CompareHead state={state} />
       <SideCards params={shown} state={state} onPick={pick} />
@@ -109,7 +113,7 @@ function NotYet({ params, state, onAgain }: NotYetProps) {
         onRetry={onAgain}
       >
         {wasLive
-          ? "It compared with the live cluster at that time. Try again to compare with the current state."
+          ? "It used the live data of that time. Try again to compare with the current data."
           : "No Consul data or archives were changed."}
       </ErrorPanel>
     );

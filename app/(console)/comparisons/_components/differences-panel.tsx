@@ -169,7 +169,7 @@ function Hidden({ kind, onChange }: HiddenProps) {
           <p className="t3 fs12">
             {isOftenChurn(kind.kind)
               ? "Sessions change constantly."
-              : "Consul updates these automatically or rewrote them unchanged."}
+              : "These records were updated automatically by Consul, or rewritten unchanged."}
           </p>
           <Button size="xs" onClick={() => onChange({ churn: true, kind: kind.kind }, "push")}>
             Show churn

@@ -33,7 +33,7 @@ export function OtherSide({ a, b, known, onPick }: Props) {
   const times = useTimes();
   const chosen = a ?? b;
   const list = useQuery({
-    ...othersQuery(known?.datacenter ?? null),
+    ...othersQuery(known),
     enabled: known !== null,
   });
   const rows = (list.data?.rows ?? []).filter((row) => row.id !== chosen && isRestorable(row));

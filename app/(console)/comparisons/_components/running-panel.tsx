@@ -4,6 +4,7 @@ import { IconCamera, IconGitCompare } from "@tabler/icons-react";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { type Phase, Phases, ProgressBar } from "#app/_ui/status/phases.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import classes from "./compare.module.css";
@@ -32,7 +33,7 @@ function phasesOf(comparison: Comparison): Phase[] {
   if (comparison.b.snapshotId === null) {
     phases.push({
       key: "taking",
-      what: `Taking a snapshot of ${comparison.b.datacenter ?? "the cluster"}`,
+      what: `Taking a snapshot of ${datacenterOf(comparison.b)}`,
       state: taking ? "run" : "done",
       icon: IconCamera,
       ...(taking ? progressOf(comparison, "Taking") : {}),

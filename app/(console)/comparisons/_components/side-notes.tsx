@@ -1,4 +1,5 @@
 import { Note } from "#app/_ui/status/note.tsx";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { Side } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
@@ -11,9 +12,10 @@ export function SideNotes({ state }: { state: ComparisonState }) {
     <>
       <Unsound name="A" side={a} />
       <Unsound name="B" side={b} />
-      {a.datacenter !== b.datacenter && (
+      {(a.datacenter !== b.datacenter || a.clusterId !== b.clusterId) && (
         <Note tone="warn" title="Different datacenters.">
-          Most differences are normal between {a.datacenter ?? "A"} and {b.datacenter ?? "B"}.
+          Expect many differences between {a.datacenter === null ? "A" : datacenterOf(a)} and{" "}
+          {b.datacenter === null ? "B" : datacenterOf(b)}.
         </Note>
       )}
     </>
@@ -31,7 +33,7 @@ function Unsound({ name, side }: { name: string; side: Side }) {
   if (side.state === "archiveMissing") {
     return (
       <Note tone="bad" title={`The archive of ${name} is missing.`}>
-        These differences were recorded while it was there.
+        These differences were recorded before it went missing.
       </Note>
     );
   }

@@ -4,6 +4,7 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { IconBroadcast, IconCheck } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isKept, isRestorable } from "#app/_client/snapshot-facts.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
@@ -16,6 +17,7 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { live as liveChoice } from "../_lib/params.ts";
 import { type Side, sideFacts, sideName, toSide } from "../_lib/side-words.ts";
+import { sameDatacenter } from "../queries.ts";
 import classes from "./side-picker.module.css";
 
 type Props = {
@@ -35,13 +37,13 @@ export function SidePicker({ name, chosen, other, live, onPick }: Props) {
   const [text, setText] = useState("");
   const [all, setAll] = useState(false);
   const [q] = useDebouncedValue(text.trim(), pauseMs);
-  const datacenter = all ? undefined : (other?.datacenter ?? undefined);
+  const within = sameDatacenter(all ? null : other);
   // Times are searched among the latest snapshots, because the server only searches notes, IDs and indexes.
   const isTime = /^\d{1,2}:\d{0,2}|^\d{1,2} [A-Za-z]{3}/.test(q);
   const list = useQuery({
     ...snapshotListQuery({
       ...(q === "" || isTime ? {} : { q }),
-      ...(datacenter === undefined ? {} : { datacenter }),
+      ...within,
       limit: isTime ? 200 : 50,
     }),
     placeholderData: keepPreviousData,
@@ -60,7 +62,7 @@ export function SidePicker({ name, chosen, other, live, onPick }: Props) {
         ref={field}
         className={popup.search}
         value={text}
-        placeholder="Note, time, index, id…"
+        placeholder="Note, time, index, ID…"
         aria-label={label}
         data-autofocus
         autoComplete="off"
@@ -81,7 +83,7 @@ export function SidePicker({ name, chosen, other, live, onPick }: Props) {
             onPick={onPick}
           />
         ))}
-        {datacenter !== undefined && (
+        {within.datacenter !== undefined && (
           <button
             type="button"
             role="menuitem"
@@ -152,7 +154,7 @@ function LiveChoice(props: LiveProps) {
     >
       <IconBroadcast aria-hidden />
       <span className="stack grow">
-        <span className="med">Live cluster {props.dc.datacenter}, now</span>
+        <span className="med">Live cluster {datacenterLabel(props.dc)}, now</span>
         <span className="fs12 t3">
           {take.allowed ? "Takes a temporary snapshot for this comparison" : take.reason}
         </span>

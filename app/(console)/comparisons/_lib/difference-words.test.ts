@@ -22,8 +22,8 @@ const group = (kind: DifferenceGroup["kind"], isPreselected: boolean): Differenc
 it.each([
   ["", [group("kv", false)], /^No keys are selected/],
   ["kind:config-entry", [group("config-entry", true), group("kv", false)], /^No keys are selected/],
-  ["prefix:YS8", [group("kv", true), group("kv", false)], /^Keys outside the folders/],
-  ["prefix:YS8", [group("kv", false)], /^Nothing is selected/],
+  ["prefix:YS8", [group("kv", true), group("kv", false)], /^Keys outside this change's folders/],
+  ["prefix:YS8", [group("kv", false)], /^Nothing is preselected/],
   ["prefix:YS8", [group("kv", true)], /^$/],
 ])("the list of a change within %j says which keys aren't selected (%#)", (within, groups, hint) => {
   expect(toSections(groups, { within, changedIn: "s-2" }).hint).toMatch(hint);

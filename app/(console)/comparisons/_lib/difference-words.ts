@@ -9,18 +9,18 @@ import type {
 
 const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> = {
   locks: ["lock or session", "locks and sessions"],
-  vault: ["key of Vault", "keys of Vault"],
+  vault: ["Vault key", "Vault keys"],
   catalog: ["catalog record", "catalog records"],
   issuedTokens: ["issued token", "issued tokens"],
-  replicated: ["record of the primary datacenter", "records of the primary datacenter"],
+  replicated: ["record from the primary datacenter", "records from the primary datacenter"],
   added: ["added ACL record, query or intention", "added ACL records, queries or intentions"],
-  unsupported: ["record that only a full restore writes", "records that only a full restore writes"],
+  unsupported: ["record that needs a full restore", "records that need a full restore"],
 };
 
 export function leftOutWords({ leftOut }: DifferenceList): string {
-  const rule = "The list leaves out locks, Vault's storage, the catalog and issued tokens.";
+  const rule = "This list excludes locks, Vault's storage, the catalog and issued tokens.";
   const counts = leftOut.map(({ reason, count }) => countOf(count, ...leftOutNouns[reason]));
-  return counts.length === 0 ? rule : `${rule} These differences stay: ${allOf(counts)}.`;
+  return counts.length === 0 ? rule : `${rule} These won't be restored: ${allOf(counts)}.`;
 }
 
 /** `3 removed, 260 changed` */
@@ -37,20 +37,20 @@ export function reviewWords(
 ): string {
   const first =
     changedIn !== undefined && groups.some(({ isPreselected }) => isPreselected)
-      ? "This change can include other teams' writes. Clear what should stay as it is."
-      : "What you don't select stays as it is.";
-  return `${first} You see a plan first, and can undo it.`;
+      ? "This change may include other teams' writes. Deselect anything you want to keep as it is."
+      : "Unselected items aren't changed.";
+  return `${first} You review a plan first, and can undo the restore.`;
 }
 
 const focusWords = {
   change: {
-    title: "Undo what this change names, except what has changed again",
+    title: "Undo this change, except records that changed again later",
     emptyText:
-      "Nothing is selected. Only you can select deletions, ACL records and what has changed again since.",
+      "Nothing is preselected. Select deletions, ACL records and records that changed again later yourself.",
   },
   search: {
     title: "Restore what you searched for",
-    emptyText: "Nothing that this list covers was removed or changed in what you searched for.",
+    emptyText: "No removed or changed records in this list match your search.",
   },
   none: { title: "", emptyText: "" },
 };
@@ -62,8 +62,8 @@ function unnamedKeysWords(
 ): string {
   if (changedIn === undefined || !unselected.some(({ kind }) => kind === "kv")) return "";
   return /(?:^|,)(?:prefix|key):/.test(within)
-    ? "Keys outside the folders that this change names aren't selected. Check below whether any belong to the accident."
-    : "No keys are selected, because this change names no folder, and other teams may have written some of them. Select the folders that you want to restore.";
+    ? "Keys outside this change's folders aren't selected. Check below whether you need any of them too."
+    : "No keys are selected, because this change isn't limited to a folder, and other teams may have written some of them. Select the folders that you want to restore.";
 }
 
 /** The parts of the list, each with one checkbox for all its groups, and a hint about what isn't selected. */
@@ -74,11 +74,14 @@ export function toSections(groups: readonly DifferenceGroup[], focus: Difference
   const others = groups.filter(({ action, isPreselected }) => action === "restore" && !isPreselected);
   const sections = [
     { title: words.title, groups: meant },
-    { title: `Select all ${meant.length > 0 ? "else " : ""}that was removed or changed`, groups: others },
-    { title: "Delete all that was added", groups: groups.filter(({ action }) => action === "delete") },
+    {
+      title: `Select everything ${meant.length > 0 ? "else " : ""}that was removed or changed`,
+      groups: others,
+    },
+    { title: "Delete everything that was added", groups: groups.filter(({ action }) => action === "delete") },
   ];
   if (meant.length + others.length === 0)
-    return { sections, hint: "Nothing that this list covers was removed or changed." };
+    return { sections, hint: "No records covered by this list were removed or changed." };
   const keysHint = unnamedKeysWords(others, focus);
   const namesNothing = !focus.within && keysHint !== "";
   return { sections, hint: meant.length > 0 || namesNothing ? keysHint : words.emptyText };

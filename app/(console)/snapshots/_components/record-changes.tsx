@@ -6,7 +6,7 @@ import { changeWords } from "#core/inspect/changes/names.ts";
 export function RecordChanges({ changes }: { changes: SnapshotRow["recordChanges"] }) {
   if (changes === null) return null;
   const { added, changed, removed } = changes;
-  const words = `${formatNumber(added)} added, ${formatNumber(changed)} changed, ${formatNumber(removed)} removed since the snapshot before`;
+  const words = `${formatNumber(added)} added, ${formatNumber(changed)} changed, ${formatNumber(removed)} removed since the previous snapshot`;
   return (
     <span className="tn nowrap" title={words}>
       <span aria-hidden>{changeWords(changes)}</span>

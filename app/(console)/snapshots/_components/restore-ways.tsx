@@ -40,7 +40,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
   const href = `/snapshots/${row.id}`;
   const button = { permission: "restore.run", scopes: [row], reason: whyNotRestorable(row), w: 176 } as const;
   const noDatacenter =
-    row.clusterId === null || row.datacenter === null ? "This snapshot belongs to no datacenter" : null;
+    row.clusterId === null || row.datacenter === null ? "This snapshot isn't assigned to a datacenter" : null;
   return (
     <>
       <Crumbs
@@ -55,16 +55,16 @@ function Choices({ row }: { row: SnapshotDetail }) {
         <Panel aria-label="Ways to restore">
           <Ways>
             <Way
-              title="Single keys, folders or records"
-              text="You select them in the snapshot. Everything else stays as it is."
+              title="Individual keys, folders or records"
+              text="Select items in the snapshot. Nothing else is changed."
             >
               <GuardedButton {...button} href={href}>
                 Browse the snapshot
               </GuardedButton>
             </Way>
             <Way
-              title="What was removed or changed since"
-              text="You select it from a list of the differences. Everything else stays as it is."
+              title="Data removed or changed since the snapshot"
+              text="Select items from a list of differences. Nothing else is changed."
             >
               <GuardedButton
                 {...button}
@@ -76,7 +76,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
             </Way>
             <Way
               title="Everything"
-              text="This replaces all data of the datacenter. What was written after the snapshot is lost."
+              text="Replaces all data in the datacenter. Anything written after the snapshot is lost."
             >
               <GuardedButton {...button} href={newRestoreHref(row.id)}>
                 Restore everything…

@@ -78,5 +78,5 @@ export function dayWords(group: DayGroup): string {
   const quiet = group.taken > 1 && group.stale + group.failed + group.lost + group.running === 0;
   if (quiet) parts.push("all verified");
   const words = parts.length === 0 ? "none stored" : parts.join(", ");
-  return group.cut ? `${words}, on this page` : words;
+  return group.cut ? `${words} (on this page)` : words;
 }

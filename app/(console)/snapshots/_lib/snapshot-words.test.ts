@@ -49,7 +49,7 @@ describe("the selection", () => {
     const other = row("2026-07-22T23:22:06Z", { datacenter: "eu-west" });
     expect(selectionWords([first], times)).toBe("dc1 00:02 UTC, 200.0 MB");
     expect(selectionWords([second, first], times)).toBe("dc1 00:02 UTC and dc1 02:32 UTC, 2 h 29 min apart");
-    expect(selectionWords([first, second, other], times)).toBe("2 of dc1, 1 of eu-west, 600.0 MB");
+    expect(selectionWords([first, second, other], times)).toBe("2 from dc1, 1 from eu-west, 600.0 MB");
     expect(selectionWords([first, other], times)).toContain("eu-west 22 Jul 23:22 UTC");
   });
 });
@@ -68,7 +68,7 @@ describe("the day's heading", () => {
   });
   it("says that it counts only one page if the day continues on another", () => {
     const [group] = groupByDay([row("2026-07-23T02:00:00Z")], { newer: false, older: true }, times);
-    expect(group && dayWords(group)).toBe("1 taken, on this page");
+    expect(group && dayWords(group)).toBe("1 taken (on this page)");
   });
 });
 

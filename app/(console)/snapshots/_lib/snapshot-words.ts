@@ -16,7 +16,7 @@ export function selectionWords(rows: readonly SnapshotRow[], times: Times): stri
   }
   const counts = new Map<string, number>();
   for (const row of rows) counts.set(datacenterOf(row), (counts.get(datacenterOf(row)) ?? 0) + 1);
-  const parts = [...counts].map(([datacenter, count]) => `${count} of ${datacenter}`);
+  const parts = [...counts].map(([datacenter, count]) => `${count} from ${datacenter}`);
   return `${parts.join(", ")}, ${formatBytes(totalBytes(rows))}`;
 }
 

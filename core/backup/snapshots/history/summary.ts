@@ -35,7 +35,7 @@ export async function chartsOf(
     from === undefined ? nowMs - chartDays * dayMs : Date.parse(from),
   );
   const datacenters = (await store.namedDatacenters(reach, [new Date(fromMs), new Date(to ?? all[1])])).sort(
-    byName,
+    compareDatacenters,
   );
   const matching = datacenters.filter(
     (one) =>

@@ -1,6 +1,8 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
+import { isGone } from "#app/_client/api.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -21,23 +23,28 @@ export function DifferencesFromNow({
   focus: DifferenceFocus;
 }) {
   const { data, error } = useQuery(comparisonQuery(id));
-  const failure = error ?? (data?.state === "failed" ? new Error(data.failureText ?? "") : null);
+  const failure =
+    data?.state === "failed"
+      ? new Error(data.failureText ?? "")
+      : data?.state === "ready" && !isGone(error)
+        ? null
+        : error;
   if (failure !== null)
     return (
       <div className={css.part}>
-        <ErrorNote title="Could not compare." error={failure} />
+        <ErrorNote title="Could not run the comparison." error={failure} />
       </div>
     );
   if (data?.state !== "ready")
     return (
       <p className={css.note} role="status">
-        Comparing the snapshot with {dc.datacenter}…
+        Comparing the snapshot with {datacenterLabel(dc)}…
       </p>
     );
   return (
     <>
       <p className={css.note}>
-        Compared with {dc.datacenter} at <Time at={data.startedAt} />.{" "}
+        Compared with {datacenterLabel(dc)} at <Time at={data.startedAt} />.{" "}
         <Link className={css.link} href={`/comparisons?a=${data.a.snapshotId}&b=live&id=${id}`}>
           Show the values
         </Link>

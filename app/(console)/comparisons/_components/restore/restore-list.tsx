@@ -78,7 +78,9 @@ function Choices({
           <GuardedButton
             permission="restore.run"
             scopes={target === null ? [a, b] : [a, b, target]}
-            reason={target === null ? "Choose a datacenter" : count === 0 ? "Select something above" : null}
+            reason={
+              target === null ? "Choose a datacenter" : count === 0 ? "Select at least one item above" : null
+            }
             variant="primary"
             leftSection={<IconArrowBackUp aria-hidden />}
             loading={plan.isPending}

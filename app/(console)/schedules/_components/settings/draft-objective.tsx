@@ -16,7 +16,11 @@ export function DraftObjective({ target, table }: { target: Target; table: Timet
     const objective = formatObjective(scheduleGapMinutes + runAllowanceMinutes);
     return <p className="t3 fs12">RPO: {objective}, based on this schedule</p>;
   }
-  const scheduled = { datacenter: target.datacenter ?? cluster.name, scheduleGapMinutes };
-  const unmet = unmetObjective([scheduled], cluster.objectiveMinutes);
+  // A schedule for the whole cluster goes by the name of the cluster.
+  const named =
+    target.datacenter === null
+      ? { clusterId: null, datacenter: cluster.name }
+      : { clusterId: cluster.id, datacenter: target.datacenter };
+  const unmet = unmetObjective([{ ...named, scheduleGapMinutes }], cluster.objectiveMinutes);
   return unmet && <ObjectiveNote id={cluster.id} name={cluster.name} unmet={unmet} />;
 }

@@ -1,3 +1,4 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Point } from "#app/_ui/text/chart-math.ts";
 import type { SnapshotCharts } from "#core/backup/snapshots/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
@@ -26,7 +27,7 @@ export function toLanes(datacenters: SnapshotCharts["charted"], span: Span): Lan
         one.days.flatMap((day) => (day[of] === null ? [] : [Date.parse(day[of])])).filter(inside);
       return {
         key: keyOf(one),
-        name: one.datacenter,
+        name: datacenterLabel(one),
         points: sizes.map((size) => ({ atMs: size.atMs, value: size.archiveBytes })),
         staleAt: times("staleAt"),
         failedAt: times("failedAt"),

@@ -22,7 +22,7 @@ const lanesHeight = 45;
 /** Fits `27 Dec 12:00 CEST`. */
 const tickWidth = 124;
 const top = 3;
-const left = 84;
+const left = 116;
 const right = 132;
 const seriesClasses = [classes.s0, classes.s1, classes.s2];
 
@@ -173,7 +173,7 @@ function laneDomain(lane: Lane): [number, number] {
   return missing > 0 ? [low - missing / 2, high + missing / 2] : [low, high];
 }
 
-const shorten = (name: string): string => (name.length > 9 ? `${name.slice(0, 8)}…` : name);
+const shorten = (name: string): string => (name.length > 16 ? `…${name.slice(-15)}` : name);
 
 function describeLanes(lanes: readonly Lane[]): string {
   const words = lanes.map((lane) => {

@@ -23,18 +23,14 @@ export function ActivityPanel({ id }: { id: string }) {
   const events = query.data?.events ?? [];
   return (
     <Panel aria-label="Activity" aria-busy={query.isPending}>
-      <PanelHeader
-        title="Activity"
-        sub="everything done with this snapshot"
-        {...(mayOpenLog ? { actions: <LogLink id={id} /> } : {})}
-      />
+      <PanelHeader title="Activity" {...(mayOpenLog ? { actions: <LogLink id={id} /> } : {})} />
       {query.isPending && <SkeletonList rows={3} height={32} />}
       {query.data === undefined && query.error !== null && (
         <Unreadable error={query.error} onRetry={() => void query.refetch()} />
       )}
       {query.data !== undefined && events.length === 0 && (
         <p className={classes.message}>
-          No activity in the audit log. Archived entries are in the archive files.
+          No activity in the audit log. Archived audit entries aren't shown here.
         </p>
       )}
       {events.length > 0 && <Events events={events} id={id} />}

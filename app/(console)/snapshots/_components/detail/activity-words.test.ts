@@ -24,9 +24,7 @@ const words = (change: Partial<ActivityEvent>) => {
 describe("an event in a snapshot's history", () => {
   it("names the action and its object", () => {
     expect(words({})).toBe("Downloaded | 209.9 MB");
-    expect(words({ action: "restore.run", target: `dc1 in prod-us from ${id}` })).toBe(
-      "Restored to dc1 in prod-us",
-    );
+    expect(words({ action: "restore.run", target: `dc1 in prod-us from ${id}` })).toBe("Restored to dc1");
     expect(words({ action: "snapshot.compare", target: `${id} and s-5c8r1v0e`, detail: "2 added" })).toBe(
       "Compared | with s-5c8r1v0e | 2 added",
     );
@@ -45,22 +43,20 @@ describe("an event in a snapshot's history", () => {
     expect(words({ ...drill, outcome: "failed" })).toBe("Drill failed");
     const part = { target: `part of ${id} into dc1 in prod-us`, detail: "3 of 3 restored." };
     expect(words({ ...part, action: "recovery.apply" })).toBe(
-      "Partially restored | into dc1 in prod-us | 3 of 3 restored.",
+      "Partially restored | into dc1 | 3 of 3 restored.",
     );
     expect(words({ ...part, action: "recovery.undo", outcome: "unknown" })).toBe(
-      "Undoing the partial restore into dc1 in prod-us, outcome unknown",
+      "Undoing the partial restore into dc1, outcome unknown",
     );
     const asked = { target: `dc1 in prod-us from ${id}`, detail: null };
-    expect(words({ ...asked, action: "restore.approve" })).toBe("Restore approved | for dc1 in prod-us");
+    expect(words({ ...asked, action: "restore.approve" })).toBe("Restore approved | for dc1");
   });
 
   it("names an attempt with its details", () => {
     const target = `dc1 in prod-us from ${id}`;
-    expect(words({ action: "restore.run", target, outcome: "failed" })).toBe(
-      "Restore to dc1 in prod-us failed",
-    );
+    expect(words({ action: "restore.run", target, outcome: "failed" })).toBe("Restore to dc1 failed");
     expect(words({ action: "restore.run", target, outcome: "unknown" })).toBe(
-      "Restore to dc1 in prod-us, outcome unknown",
+      "Restore to dc1, outcome unknown",
     );
   });
 

@@ -20,6 +20,7 @@ import {
   IconUpload,
   IconUsers,
 } from "@tabler/icons-react";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 
 type Kind = {
@@ -42,14 +43,19 @@ const otherSide = ({ target }: ActivityEvent, id: string): string | null => {
   const others = target.split(" and ").filter((side) => !side.includes(id));
   return others.length === 1 ? `with ${others[0]}` : null;
 };
+/** The label for the stored `dc1 in prod-us`. */
+function labelOf(stored: string): string {
+  const [, datacenter, clusterName] = /^(\S+) in (\S+)$/.exec(stored) ?? [];
+  return datacenter && clusterName ? datacenterLabel({ clusterName, datacenter }) : stored;
+}
 /** The datacenter in `dc1 in prod-us from s-1`. */
-const targetOf = ({ target }: ActivityEvent): string => target.split(" from ", 1)[0] ?? target;
+const targetOf = ({ target }: ActivityEvent): string => labelOf(target.split(" from ", 1)[0] ?? target);
 const toTarget = (event: ActivityEvent): string => `to ${targetOf(event)}`;
 const forTarget = (event: ActivityEvent): string => `for ${targetOf(event)}`;
 /** The datacenter in `part of s-1 (app/*) into dc1 in prod-us`. Older entries lack the selection. */
 const intoOf = ({ target }: ActivityEvent): string | null => {
   const [, into] = /^part of \S+ (?:\(.*\) )?into (.*)$/.exec(target) ?? [];
-  return into === undefined ? null : `into ${into}`;
+  return into === undefined ? null : `into ${labelOf(into)}`;
 };
 
 const kinds: Readonly<Record<string, Kind>> = {

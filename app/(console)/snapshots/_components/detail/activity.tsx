@@ -15,7 +15,7 @@ export function Activity(props: ComponentProps<typeof ActivityPanel>) {
     <LoadWhenVisible
       waiting={
         <Panel aria-label="Activity">
-          <PanelHeader title="Activity" sub="everything done with this snapshot" />
+          <PanelHeader title="Activity" />
           <SkeletonList rows={3} height={32} />
         </Panel>
       }

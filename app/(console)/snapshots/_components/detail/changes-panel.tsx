@@ -1,6 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { snapshotChangeQuery } from "#app/_client/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -47,7 +48,7 @@ export function ChangesPanel({ id }: { id: string }) {
       {query.data === undefined && query.error !== null && (
         <ErrorNote title="Could not load the changes." error={query.error} />
       )}
-      {change === null && <p className={classes.message}>Not compared with the snapshot before yet.</p>}
+      {change === null && <p className={classes.message}>Not yet compared with the previous snapshot.</p>}
       {change && <Changes change={change} />}
     </Panel>
   );
@@ -68,7 +69,7 @@ const columns: readonly Column<SnapshotChange["kinds"][number]>[] = [
 
 function Changes({ change }: { change: SnapshotChange }) {
   if (change.before === null)
-    return <p className={classes.message}>This is the first snapshot of {change.datacenter}.</p>;
+    return <p className={classes.message}>This is the first snapshot of {datacenterLabel(change)}.</p>;
   const kinds = change.kinds.filter(({ added, changed, removed }) => added + changed + removed > 0);
   if (kinds.length === 0) return <p className={classes.message}>No records were changed.</p>;
   return (

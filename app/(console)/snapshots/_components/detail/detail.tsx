@@ -31,7 +31,7 @@ import classes from "./detail.module.css";
 import { DetailHead } from "./detail-head.tsx";
 import { DetailWaiting } from "./detail-waiting.tsx";
 import { FactsStrip } from "./facts-strip.tsx";
-import { FreshnessPanel } from "./headers-panel.tsx";
+import { StalenessPanel } from "./headers-panel.tsx";
 
 const ProgressPanel = lazy(() =>
   import("./progress-panel.tsx").then((module) => ({ default: module.ProgressPanel })),
@@ -59,7 +59,12 @@ export function Detail({ id }: { id: string }) {
   const trail = [
     { label: "Snapshots", href: "/snapshots" },
     ...(row?.datacenter
-      ? [{ label: datacenterOf(row), href: `/snapshots?datacenter=${encodeURIComponent(row.datacenter)}` }]
+      ? [
+          {
+            label: datacenterOf(row),
+            href: `/snapshots?${new URLSearchParams({ ...(row.clusterId === null ? {} : { clusterId: row.clusterId }), datacenter: row.datacenter })}`,
+          },
+        ]
       : []),
     row === undefined ? { label: id, mono: true } : { label: times.title(row.takenAt) },
   ];
@@ -137,7 +142,7 @@ function Body({ row }: { row: SnapshotDetail }) {
           {isRestorable(row) && row.clusterId !== null && row.datacenter !== null && (
             <ChangesPanel id={row.id} />
           )}
-          <FreshnessPanel row={row} />
+          <StalenessPanel row={row} />
           {isKept(row) && (
             <div id="drill">
               <DrillPanel row={row} />

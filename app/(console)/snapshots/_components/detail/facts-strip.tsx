@@ -32,16 +32,14 @@ export function FactsStrip({ row }: { row: SnapshotDetail }) {
         <Fact label="Mode" value={modeTitle(row)}>
           {answeredWords(row)}
         </Fact>
-        <Fact label="Source" value={sourceOf(row)}>
-          {row.byName}
+        <Fact label="By" value={row.source === "schedule" ? sourceOf(row) : row.byName}>
+          {row.source !== "schedule" && sourceOf(row)}
         </Fact>
-        <Fact label="Consul" value={row.consulVersion ?? unknownText}>
-          {[row.clusterName, row.datacenter].filter(Boolean).join(", ")}
-        </Fact>
+        <Fact label="Consul" value={row.consulVersion ?? unknownText} />
         {isKept(row) ? (
           <Proof row={row} />
         ) : (
-          <Fact label={isInProgress(row) ? "Running for" : "Took"} value={tookWords(row)}>
+          <Fact label={isInProgress(row) ? "Running for" : "Duration"} value={tookWords(row)}>
             {row.firstByteMs === null ? "" : `first byte after ${formatDuration(row.firstByteMs)}`}
           </Fact>
         )}
@@ -50,7 +48,7 @@ export function FactsStrip({ row }: { row: SnapshotDetail }) {
   );
 }
 
-function Fact({ label, value, children }: { label: string; value: ReactNode; children: ReactNode }) {
+function Fact({ label, value, children }: { label: string; value: ReactNode; children?: ReactNode }) {
   return (
     <div>
       <dt>{label}</dt>

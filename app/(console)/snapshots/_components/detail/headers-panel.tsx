@@ -13,25 +13,26 @@ import classes from "./detail.module.css";
 
 type Props = { row: SnapshotDetail };
 
-const isOfFreshness = (name: string): boolean => /^x-consul-(?:index|knownleader|lastcontact)$/i.test(name);
+const isStalenessHeader = (name: string): boolean =>
+  /^x-consul-(?:index|knownleader|lastcontact)$/i.test(name);
 
 /** How current the archive is: the index, whether a leader was known, and the last contact with it. */
-export function FreshnessPanel({ row }: Props) {
+export function StalenessPanel({ row }: Props) {
   const times = useTimes();
-  const headers = row.responseHeaders.filter(([name]) => isOfFreshness(name));
+  const headers = row.responseHeaders.filter(([name]) => isStalenessHeader(name));
   if (row.mode === "file" || headers.length === 0) return null;
   return (
     <Panel>
-      <PanelHeader title="Freshness" actions={<FreshBadge row={row} />} />
+      <PanelHeader title="Staleness" actions={<StalenessBadge row={row} />} />
       <Headers headers={headers} />
-      {isKept(row) && <PanelFooter>{freshnessWords(row, times)}</PanelFooter>}
+      {isKept(row) && <PanelFooter>{stalenessWords(row, times)}</PanelFooter>}
     </Panel>
   );
 }
 
 /** The rest of Consul's response headers. */
 export function HeadersPanel({ row }: Props) {
-  const headers = row.responseHeaders.filter(([name]) => !isOfFreshness(name));
+  const headers = row.responseHeaders.filter(([name]) => !isStalenessHeader(name));
   if (headers.length === 0) return null;
   return (
     <Panel>
@@ -50,16 +51,16 @@ function Headers({ headers }: { headers: SnapshotDetail["responseHeaders"] }) {
   return <Facts className={classes.facts} facts={facts} />;
 }
 
-function FreshBadge({ row }: { row: SnapshotDetail }) {
+function StalenessBadge({ row }: { row: SnapshotDetail }) {
   if (!isKept(row)) return null;
   if (row.state === "stale") return <StateBadge state="stale" />;
   if (isContactLoud(row))
     return <StateBadge state="stale" word={`${formatDuration(row.lastContactMs)} stale`} />;
-  return <StateBadge state="verified" word="Fresh" />;
+  return <StateBadge state="verified" word={row.mode === "consistent" ? "None" : "Low"} />;
 }
 
 /** Says in one sentence which data may be missing. */
-function freshnessWords(row: SnapshotDetail, times: Times): string {
+function stalenessWords(row: SnapshotDetail, times: Times): string {
   const time = times.exact(row.takenAt);
   if (row.mode === "consistent")
     return `Taken from the leader. Includes everything committed before ${time}.`;
@@ -76,5 +77,5 @@ function freshnessWords(row: SnapshotDetail, times: Times): string {
 function heardWords(row: SnapshotDetail): string {
   return row.lastContactMs === null || row.lastContactMs === 0
     ? ""
-    : ` and its last contact with one was ${formatDuration(row.lastContactMs)} earlier`;
+    : ` and its last contact with a leader was ${formatDuration(row.lastContactMs)} earlier`;
 }

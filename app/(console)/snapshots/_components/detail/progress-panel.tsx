@@ -20,8 +20,8 @@ export function ProgressPanel({ row }: { row: SnapshotDetail }) {
   return (
     <Panel>
       <PanelHeader
-        title={row.state === "uploading" ? "Uploading" : "Taking"}
-        sub="Stored only after the checksums match."
+        title={row.state === "uploading" ? "Uploading archive" : "Taking snapshot"}
+        sub="The archive is stored only after its checksums match."
         actions={
           <GuardedButton
             permission="snapshot.take"

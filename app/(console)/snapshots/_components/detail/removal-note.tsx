@@ -32,10 +32,12 @@ export function RemovalNote({ row }: { row: SnapshotDetail }) {
         </Button>
       }
     >
-      {isFull ? "This is the last snapshot that has them." : "This snapshot lacks them. "}
+      {isFull
+        ? "This is the last snapshot that contains those records."
+        : "This snapshot doesn't contain those records. "}
       {!isFull && removal.lastFull !== null && (
         <Link className="link" href={`/snapshots/${removal.lastFull.id}`}>
-          The one from <Time at={removal.lastFull.takenAt} as="short" /> is the last that has them.
+          They were last seen in the <Time at={removal.lastFull.takenAt} as="short" /> snapshot.
         </Link>
       )}
     </Note>

@@ -45,11 +45,7 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
     case "taken":
       return <TakenCell row={row} />;
     case "datacenter":
-      return (
-        <span className={classes.datacenter} title={`${datacenterOf(row)} ${row.clusterName}`}>
-          {datacenterColumn.cell(row)}
-        </span>
-      );
+      return <span className={classes.datacenter}>{datacenterColumn.cell(row)}</span>;
     case "raftIndex":
       return row.raftIndex === null ? null : formatNumber(row.raftIndex);
     case "mode":

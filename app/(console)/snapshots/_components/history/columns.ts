@@ -13,7 +13,7 @@ export const columns = [
   { key: "change", label: "Growth", from: null, numeric: true, phone: "hidden" },
   { key: "records", label: "Changes", from: 1_000, numeric: true, phone: "fact" },
   { key: "verified", label: "Verified", from: null, phone: "hidden" },
-  { key: "by", label: "Created by", from: 860, phone: "value" },
+  { key: "by", label: "By", from: 860, phone: "value" },
   { key: "note", label: "Note", from: 980, phone: "line" },
 ] as const satisfies readonly ColumnSpec[];
 

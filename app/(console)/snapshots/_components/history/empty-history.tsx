@@ -4,6 +4,7 @@ import { IconCamera, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { settingsHref } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
@@ -38,7 +39,9 @@ export function EmptyHistory() {
       <Panel>
         <Empty
           title={
-            data.datacenters.length === 1 ? `No snapshot of ${first.datacenter} yet` : "No snapshots yet"
+            data.datacenters.length === 1
+              ? `No snapshot of ${datacenterLabel(first)} yet`
+              : "No snapshots yet"
           }
           actions={<Actions />}
           command={<Command one={first} />}
@@ -53,9 +56,9 @@ export function EmptyHistory() {
 
 function meaning(all: readonly DatacenterHealth[]): string {
   const [only, second] = all;
-  const who = only && !second ? only.datacenter : `none of your ${all.length} datacenters`;
+  const who = only && !second ? datacenterLabel(only) : `none of your ${all.length} datacenters`;
   const verb = second ? "can be restored" : "can't be restored";
-  return `Until there is one, ${who} ${verb}. Taking a snapshot doesn't change anything in Consul.`;
+  return `Without a snapshot, ${who} ${verb}. Taking a snapshot doesn't change anything in Consul.`;
 }
 
 function Actions() {

@@ -1,7 +1,8 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { type ChipOption, FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import bar from "#app/_ui/controls/filter-bar.module.css";
 import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
@@ -91,11 +92,7 @@ function DatacenterChip({
   datacenters,
   onChange,
 }: Pick<Props, "filters" | "datacenters" | "onChange">) {
-  const options = datacenters.map((one) => ({
-    value: keyOf(one),
-    label: one.datacenter,
-    hint: one.clusterName,
-  }));
+  const options: ChipOption[] = datacenters.map((dc) => ({ value: keyOf(dc), label: datacenterLabel(dc) }));
   const exact = filters.datacenter === null ? null : keyOf(filters);
   // A link can contain only the datacenter's name, which then matches in every cluster.
   if (filters.datacenter !== null && !options.some((option) => option.value === exact)) {

@@ -6,6 +6,7 @@ import { useWidth } from "#app/_client/use-width.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
@@ -104,7 +105,7 @@ function selectColumn(rows: readonly SnapshotRow[], selection: Selection, times:
     phone: "hidden",
     cell: (row) => (
       <PlainCheckbox
-        label={`Select snapshot of ${row.datacenter ?? "unknown datacenter"} taken ${times.exact(row.takenAt)}`}
+        label={`Select snapshot of ${datacenterOf(row)} taken ${times.exact(row.takenAt)}`}
         checked={selection.has(row.id)}
         onToggle={(event) => selection.toggle(row, event.shiftKey)}
       />

@@ -13,6 +13,7 @@ import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ServerAnswer, ServerAnswers } from "#core/platform/clusters/contract.ts";
@@ -51,7 +52,7 @@ export function NoLeader({ row }: { row: SnapshotDetail }) {
   const take = useTakeAgain(row, server?.httpAddress ?? null);
   return (
     <>
-      <Head datacenter={datacenter} />
+      <Head datacenter={datacenterOf(row)} />
       <Modal.Body>
         <div className={`stack ${classes.content}`}>
           <FailureLines row={row} />
@@ -71,7 +72,7 @@ export function NoLeader({ row }: { row: SnapshotDetail }) {
           </section>
           {server && <Worth server={server} lastGood={lastGood} />}
           {servers.data && !server && (
-            <Note tone="bad" title="No server responds.">
+            <Note tone="bad" title="No server is responding.">
               You can't take a snapshot until a server is back. Stored archives are not affected.
             </Note>
           )}
@@ -179,14 +180,14 @@ function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotR
       {lastGood != null && ahead !== null && ahead > 0
         ? `It has ${formatNumber(ahead)} more raft entries than the ${times.exact(lastGood.takenAt)} snapshot. `
         : ""}
-      Nothing can be committed without a leader, so little can be missing.{contact} The snapshot is kept and
+      Consul commits nothing without a leader, so few writes can be missing.{contact} The snapshot is kept and
       marked Stale.
     </Note>
   );
 }
 
 function worthTitle(lastGood: SnapshotRow | null | undefined, ahead: number | null): string {
-  if (lastGood === null) return "Snapkeep has taken no good snapshot of this datacenter yet.";
+  if (lastGood === null) return "This datacenter has no good snapshot yet.";
   if (ahead === null) return "It is unknown whether this would be newer than your last good snapshot.";
   if (ahead > 0) return "A stale snapshot would still be newer than your last good snapshot.";
   return "This server has no data that is newer than your last good snapshot.";
