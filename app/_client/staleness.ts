@@ -18,11 +18,15 @@ const refusals: readonly ApiError["code"][] = [
   "forbidden",
 ];
 
-const failedReloads = {
-  type: "active",
-  predicate: ({ state: { data, error } }: Query) =>
-    data !== undefined && error !== null && (!(error instanceof ApiError) || refusals.includes(error.code)),
-} as const;
+type Loaded = { data: unknown; error: Error | null };
+
+const isFailedReload = ({ data, error }: Loaded): boolean =>
+  data !== undefined && error !== null && (!(error instanceof ApiError) || refusals.includes(error.code));
+
+/** The error that a panel shows itself. If it only couldn't reload its data, the page's banner says so for all panels. */
+export const panelError = (query: Loaded): Error | null => (isFailedReload(query) ? null : query.error);
+
+const failedReloads = { type: "active", predicate: ({ state }: Query) => isFailedReload(state) } as const;
 
 /** Reports every few seconds whether the page is out of date, and loads its data again as soon as that works. */
 export function watchStaleness(client: QueryClient, report: (found: Staleness | null) => void): () => void {

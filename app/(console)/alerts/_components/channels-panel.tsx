@@ -15,6 +15,7 @@ import {
 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
+import { panelError } from "#app/_client/staleness.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
@@ -63,7 +64,9 @@ export function ChannelsPanel({ dialog }: { dialog: Dialog<OpenChannelDialog> })
         <PanelBody>
           {test.isError && <ErrorNote title="Could not deliver the test notification." error={test.error} />}
           {test.isSuccess && <Note tone="good" title="Test notification delivered." role="status" />}
-          {query.isError && <ErrorNote title="Could not load notification channels." error={query.error} />}
+          {panelError(query) !== null && (
+            <ErrorNote title="Could not load notification channels." error={query.error} />
+          )}
         </PanelBody>
       )}
       {query.isPending && <SkeletonList rows={2} height={52} />}

@@ -4,6 +4,7 @@ import { type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-q
 import { useEffect } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { panelError } from "#app/_client/staleness.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartInput } from "#core/inspect/comparisons/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
@@ -63,15 +64,19 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
 
   // A preflight compares the other way round: from the live cluster to the snapshot in the URL.
   if (comparison?.a.snapshotId === null) {
-    const b = { side: sideOf(detailA, comparison.b), dc: datacenterOf(detailA.data), error: detailA.error };
+    const b = {
+      side: sideOf(detailA, comparison.b),
+      dc: datacenterOf(detailA.data),
+      error: panelError(detailA),
+    };
     return { a: { side: comparison.a, dc: null, error: null }, b, comparison, error: null, retry };
   }
   return {
-    a: { side: sideOf(detailA, comparison?.a), dc: datacenterOf(detailA.data), error: detailA.error },
+    a: { side: sideOf(detailA, comparison?.a), dc: datacenterOf(detailA.data), error: panelError(detailA) },
     b: {
       side: isLive ? liveSide(detailA.data, comparison) : sideOf(detailB, comparison?.b),
       dc: isLive ? datacenterOf(detailA.data) : datacenterOf(detailB.data),
-      error: isLive ? null : detailB.error,
+      error: isLive ? null : panelError(detailB),
     },
     comparison,
     error: comparison === undefined ? (started.error ?? read.error) : null,

@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
+import { panelError } from "#app/_client/staleness.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -49,7 +50,9 @@ export function Picked({ dc, id, url, focus, onKeep, onSteps }: Props) {
           Details
         </Button>
       </header>
-      {error !== null && <ErrorNote title="Could not load this snapshot." error={error} />}
+      {panelError({ data, error }) !== null && (
+        <ErrorNote title="Could not load this snapshot." error={error} />
+      )}
       {error === null && data === undefined && <SkeletonList rows={6} height={36} />}
       {data !== undefined && (
         <>

@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query";
 import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
+import { panelError } from "#app/_client/staleness.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -67,7 +68,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
         </WrittenAt>
       </ol>
       {list.isPending && <SkeletonList rows={8} height={32} />}
-      {list.isError && <ErrorNote title="Could not load the timeline." error={list.error} />}
+      {panelError(list) !== null && <ErrorNote title="Could not load the timeline." error={list.error} />}
       <footer className={split.foot}>
         <span className="grow">
           {first !== undefined &&

@@ -3,6 +3,7 @@ import { Button } from "@mantine/core";
 import { IconHistory, IconLock, IconPencil, IconSend, IconTrash } from "@tabler/icons-react";
 import { type UseMutationResult, useQuery } from "@tanstack/react-query";
 import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
+import { panelError } from "#app/_client/staleness.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody } from "#app/_ui/layout/panel.tsx";
@@ -33,7 +34,7 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
     freeBytes: status?.freeBytes ?? null,
   });
   const ask = (destination: Destination) => (act: Act) => dialog.open({ act, destination });
-  const error = test.error ?? query.error;
+  const error = test.error ?? panelError(query);
   return (
     <Panel aria-busy={query.isPending}>
       {(error !== null || test.isSuccess) && (

@@ -1,8 +1,8 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { isGone } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { panelError } from "#app/_client/staleness.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -23,12 +23,7 @@ export function DifferencesFromNow({
   focus: DifferenceFocus;
 }) {
   const { data, error } = useQuery(comparisonQuery(id));
-  const failure =
-    data?.state === "failed"
-      ? new Error(data.failureText ?? "")
-      : data?.state === "ready" && !isGone(error)
-        ? null
-        : error;
+  const failure = data?.state === "failed" ? new Error(data.failureText ?? "") : panelError({ data, error });
   if (failure !== null)
     return (
       <div className={css.part}>
