@@ -59,6 +59,14 @@ it.each([true, false])(
   },
 );
 
+it("finds it, too, if the archive was downloaded before the search needed it", async () => {
+  await loseArchives();
+  await snapkeep.runtime.copy();
+  await expect.poll(() => snapkeep.archiveFiles(), patience).toEqual([`${first}.snap`]);
+  await take();
+  await expect.poll(async () => (await stored()).losses, patience).toMatchObject([{ count: 20 }]);
+});
+
 it("says that the period wasn't checked if no copy is readable, and goes on", async () => {
   rmSync(await loseArchives());
   await take();

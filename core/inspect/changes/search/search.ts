@@ -85,7 +85,7 @@ export function createSearch(deps: SearchDeps) {
       let last = await store.takenUntil(dc, waiting[0].seenAt.getTime() - 1);
       // A restored database can be from before these were searched. The latest of them is all that there is to compare with.
       const hasNoEarlier = last === null;
-      while (hasNoEarlier && waiting[0] !== undefined && (await downloads.needsDownload(waiting[0].id))) {
+      while (hasNoEarlier && waiting.length > 1 && (await downloads.lacksIndex(waiting[0].id))) {
         await store.noteSearched(dc, waiting[0].seenAt);
         last = waiting.shift() ?? null;
       }
