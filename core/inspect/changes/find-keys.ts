@@ -45,7 +45,9 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
   ): Promise<KeyPath[]> {
     const hits = new Map<string, KeyPath>();
     const searchIn = async (index: ContentsIndex, prefix: Uint8Array, pattern: string) => {
-      if (hits.size >= search.limit || clock.monotonicMs() > search.untilMs) return;
+      // The latest snapshot is searched however late it is, or a busy host would say that a key doesn't exist.
+      const isLate = index !== latest && clock.monotonicMs() > search.untilMs;
+      if (hits.size >= search.limit || isLate) return;
       const { items } = await index.kv.search({ prefix, pattern, limit: keysMax, budgetMs: searchMs });
       for (const item of items) {
         const hit = toHit(item, search.q);

@@ -38,7 +38,8 @@ it("finds a key in the last of many datacenters, also if that takes several requ
   }
   const rows: FoundKey[] = [];
   let [cursor, requests]: [string | null | undefined, number] = [undefined, 0];
-  stepMs = 50;
+  // Longer than the time for one datacenter.
+  stepMs = 1_100;
   for (; cursor !== null; requests += 1) {
     const page: FoundKeys = await snapkeep.execute("changes.findKeys", { q: "only/", cursor });
     rows.push(...page.rows);
