@@ -96,7 +96,7 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
   await page.goto(`/recoveries/${id}`);
   await expect(page.getByText("This plan can change ACL records", { exact: false })).toBeVisible();
   await page.getByLabel("Reason").fill("CHG-4822");
-  await page.getByRole("checkbox", { name: /^I want to copy data from dc1/ }).click();
+  await page.getByRole("checkbox", { name: /^I want to copy data from \S+\/dc1/ }).click();
   await page.getByRole("button", { name: "Request approval" }).click();
   const note = `ops-primary wants to restore 1 key or record from ${snapshotId}, including ACL records, despite`;
   await expect(page.getByText(note, { exact: false })).toBeVisible();

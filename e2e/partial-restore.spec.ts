@@ -109,7 +109,7 @@ test("keys written after the plan was created aren't changed, and the page shows
   await page.getByRole("button", { name: "Restore 5 keys in dc1" }).click();
   await expect(page.getByRole("heading", { name: "shop/config/limits wasn't restored" })).toBeVisible();
   await expect(page.getByLabel("Result", { exact: true })).toContainText(
-    "Only 4 keys restored. What an application or a user has written since the plan stays",
+    "Only 4 keys restored. Values that were written after the plan was created were kept",
   );
   await page.getByRole("button", { name: /^Skipped/ }).click();
   const items = page.getByRole("list", { name: "Planned changes" }).getByRole("listitem");

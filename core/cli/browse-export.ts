@@ -50,7 +50,7 @@ export async function exportKeys(archive: ArchiveFile, prefix: string, io: Comma
   await held.release();
   if (counts.written + counts.leftOut === 0) await complain(io, "No keys found. The export is empty.");
   if (counts.refused > 0) {
-    const warning = `The export has ${countOf(counts.refused, "key")} that Consul 1.22 and later refuse, as do late patches of earlier versions. The import stops at the first one, unless the agent has disable_kv_key_validation.`;
+    const warning = `The export has ${countOf(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
     await complain(io, withNames(warning, refused, counts.refused));
   }
   if (counts.leftOut === 0) return exitCodes.fine;

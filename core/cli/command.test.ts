@@ -48,7 +48,7 @@ describe("snapkeep", slow, () => {
     await fixture.write("blanks.snap", writeArchive({ records }));
     const { code, out, errors } = await fixture.runHere(["browse", "blanks.snap", "--export"]);
     expect([code, JSON.parse(out).length]).toEqual([0, keys.length]);
-    expect(errors).toContain("5 keys that Consul 1.22 and later refuse");
+    expect(errors).toContain("5 keys that Consul 1.22 and later reject");
     expect(errors.match(/(?<=^ {2}").*(?="$)/gm)).toEqual(refused);
   });
 

@@ -21,7 +21,7 @@ export function toTextValues(difference: Difference, values: DifferenceValues): 
     values.of === "record"
       ? values.fields.map((field) => toFieldLine(field, difference))
       : toValueLines(values.before, values.after);
-  if (lines.length === 0 && difference.change === "changed") return `${indent}nothing but churn\n`;
+  if (lines.length === 0 && difference.change === "changed") return `${indent}only automatic changes\n`;
   return lines.map((line) => `${indent}${line}\n`).join("");
 }
 

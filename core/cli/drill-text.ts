@@ -64,7 +64,7 @@ function versionsText({ consulVersion, archiveVersions, sameVersion }: DrillFoun
 
 function durationsText({ durationMs }: DrillFound, report: TempConsulReport | null): string {
   const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
-  if (report === null) return `${seconds(durationMs)} in all`;
+  if (report === null) return `${seconds(durationMs)} in total`;
   const { startMs, restoreMs, compareMs } = report;
   return `${seconds(durationMs)} in total: start ${seconds(startMs)}, restore ${seconds(restoreMs)}, compare ${seconds(compareMs)}`;
 }

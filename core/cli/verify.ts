@@ -56,7 +56,7 @@ async function writeReport({ out }: CommandIo, name: string, { report, inspectio
   if (meta !== null) {
     await out.write(`  ${visible(meta.id)}: raft index ${meta.index}, term ${meta.term}\n`);
   }
-  const seen = report.ok ? "" : " before the first fault";
+  const seen = report.ok ? "" : " before the first error";
   await out.write(
     `  ${formatBytes(report.archiveBytes)}; ${countOf(records.total, "record")} in ${formatBytes(report.stateBytes)} of state${seen}\n` +
       `  SHA-256 ${digests.archiveSha256}\n`,

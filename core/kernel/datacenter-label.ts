@@ -25,6 +25,10 @@ export function labelsAmong(clusters: readonly Cluster[]): LabelOf {
   };
 }
 
+/** The same for a list of the clusters themselves. */
+export const labelsAmongClusters = (clusters: readonly { id: string; name: string }[]): LabelOf =>
+  labelsAmong(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
+
 /** Stored texts, such as the targets of audit entries, say `dc1 in production`. This puts the label there. */
 export function withLabel(
   storedText: string,

@@ -58,8 +58,8 @@ function wordsOf(report: ChainReport): string {
   const elsewhere =
     report.archivesElsewhere === 0
       ? ""
-      : `, ${report.archivesElsewhere} archive files of other hosts not verified`;
-  const anchors = report.anchors.checked === 0 ? "" : `, ${report.anchors.checked} anchors agree`;
+      : `, ${report.archivesElsewhere} archive files on other hosts not verified`;
+  const anchors = report.anchors.checked === 0 ? "" : `, ${report.anchors.checked} anchors match`;
   return `The hash chain is intact: ${report.entries} entries up to ${report.lastEntry}${archived}${elsewhere}${anchors}. Head ${report.head}`;
 }
 

@@ -15,7 +15,7 @@ function parseInstallation(typed: string): string {
   const text = typed.trim().toLowerCase();
   if (/^[0-9a-f]{8}(-[0-9a-f]{8})?$/.test(text)) return text;
   if (/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text)) return text.slice(0, 8);
-  throw new UsageError("--installation needs a name that backup --restore has printed, such as 1f2e3d4c.");
+  throw new UsageError("--installation needs a name from the output of backup --restore, such as 1f2e3d4c.");
 }
 
 /** The end of the day, minute or second, because the command prints times without seconds. */

@@ -116,12 +116,10 @@ function writtenLines(file: string, done: Written, withArchives: boolean): strin
     `${file}: ${what}, ${formatBytes(done.bytes)}. It contains secrets. Store it where only you can read it.`,
     ...(done.missing === 0
       ? []
-      : [
-          `It is incomplete: the archive folder doesn't have ${countOf(done.missing, "archive")} of the history.`,
-        ]),
+      : [`It is incomplete: the archive folder is missing ${countOf(done.missing, "archive")}.`]),
     ...(done.remoteOnly === 0
       ? []
-      : [`It doesn't include ${countOf(done.remoteOnly, "archive")} that only destinations have.`]),
+      : [`It doesn't include ${countOf(done.remoteOnly, "archive")} stored only in destinations.`]),
     ...(done.hasKey
       ? []
       : [

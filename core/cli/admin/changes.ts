@@ -1,6 +1,8 @@
 import type { LiveState, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { lossWords, shownNames } from "#core/inspect/changes/names.ts";
+import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { changes } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
@@ -29,10 +31,15 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const changedDatacenters = new Map(
       rows.map(({ clusterId, datacenter }) => [keyOf({ clusterId, datacenter }), { clusterId, datacenter }]),
     );
-    const missing: Missing[] = [];
+    const labelOf = labelsAmongClusters(await local.clusters.list());
+    const missing: (MissingPath & { datacenter: string })[] = [];
+    const missingRows: string[][] = [];
     for (const dc of changedDatacenters.values()) {
-      const found = (await local.execute("changes.list", { ...dc, since, limit: 1 })).missing;
-      missing.push(...(found?.places ?? []).map((one) => ({ datacenter: dc.datacenter, ...one })));
+      const page = await local.execute("changes.list", { ...dc, since, limit: 1 });
+      for (const path of page.missing?.places ?? []) {
+        missing.push({ datacenter: dc.datacenter, ...path });
+        missingRows.push(missingCellsOf(path, labelOf(dc)));
+      }
     }
     const { datacenters } = await local.execute("losses.list", { datacenter });
     const losses = datacenters.flatMap((one) => one.losses);
@@ -45,19 +52,30 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     if (format === "json")
       await io.out.write(`${JSON.stringify({ rows, waiting, missing, losses, checks })}\n`);
     else {
-      await writeTable(write, columns, rows.map(cellsOf));
+      await writeTable(
+        write,
+        columns,
+        rows.map((row) => cellsOf(row, labelOf(row))),
+      );
       if (losses.length > 0) {
         await write("\nLosses\n");
-        await writeTable(write, lossColumns, losses.flatMap(lossCellsOf));
+        await writeTable(
+          write,
+          lossColumns,
+          losses.flatMap((loss) => lossCellsOf(loss, labelOf(loss))),
+        );
       }
       if (missing.length > 0) {
         await write("\nRemoved and still missing in the latest snapshot\n");
-        await writeTable(write, missingColumns, missing.map(missingCellsOf));
+        await writeTable(write, missingColumns, missingRows);
       }
     }
     if (waiting > 0)
-      await io.errors.write(`${waiting} snapshots haven't been compared with the one before yet.\n`);
-    for (const line of datacenters.flatMap(uncheckedWords)) await io.errors.write(`${line}\n`);
+      await io.errors.write(
+        `${countOf(waiting, "snapshot hasn't", "snapshots haven't")} been compared yet.\n`,
+      );
+    for (const line of datacenters.flatMap((dc) => uncheckedWords(dc, labelOf(dc))))
+      await io.errors.write(`${line}\n`);
     const isQuiet =
       waiting === 0 && rows.every(({ added, changed, removed }) => added + changed + removed === 0);
     return values["exit-code"] === true && !isQuiet ? exitCodes.found : exitCodes.fine;
@@ -65,39 +83,38 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 const columns = ["Taken, UTC", "Since", "Datacenter", "Added", "Changed", "Removed", "Keys removed from"];
-type Missing = MissingPath & { datacenter: string };
 const missingColumns = ["Datacenter", "Keys", "Last in", "Taken, UTC", "Folder or key"];
 const timeOf = (iso: string): string => iso.slice(0, 16).replace("T", " ");
 
-function cellsOf({ takenAt, before, datacenter, added, changed, removed, removedFrom }: SnapshotChange) {
+function cellsOf({ takenAt, before, added, changed, removed, removedFrom }: SnapshotChange, label: string) {
   const counts = [added, changed, removed].map(String);
   const keyPaths = removedFrom.map(({ text }) => (text === "" ? "all keys" : visible(text)));
   return [
     timeOf(takenAt),
     before === null ? "first" : timeOf(before.takenAt),
-    datacenter,
+    visible(label),
     ...counts,
     keyPaths.join(", "),
   ];
 }
 
-function missingCellsOf({ datacenter, keys, of, last, text }: Missing) {
+function missingCellsOf({ keys, of, last, text }: MissingPath, label: string) {
   const keyPath = text === "" ? "all keys" : visible(text);
-  return [datacenter, `${keys} of ${of}`, last.snapshotId, timeOf(last.takenAt), keyPath];
+  return [visible(label), `${keys} of ${of}`, last.snapshotId, timeOf(last.takenAt), keyPath];
 }
 
 const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Folder, key or names"];
 
-function lossCellsOf({ datacenter, parts, firstSeenAt, snapshot }: Loss): string[][] {
+function lossCellsOf({ parts, firstSeenAt, snapshot }: Loss, label: string): string[][] {
   return parts.map((part) => {
     const where =
       part.place === null ? shownNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
-    return [datacenter, lossWords([part]), timeOf(firstSeenAt), snapshot.snapshotId, visible(where)];
+    return [visible(label), lossWords([part]), timeOf(firstSeenAt), snapshot.snapshotId, visible(where)];
   });
 }
 
-function uncheckedWords({ datacenter, check }: LiveState): string[] {
+function uncheckedWords({ check }: LiveState, label: string): string[] {
   return check.problem === null
     ? []
-    : [`The live check of ${datacenter} is incomplete. ${visible(check.problem)}`];
+    : [`The check for deleted keys in ${visible(label)} is incomplete. ${visible(check.problem)}`];
 }

@@ -148,7 +148,7 @@ it.each([
 });
 
 it.each([
-  ["--cluster unknown", "No cluster is called unknown."],
+  ["--cluster unknown", "No cluster named unknown."],
   ["--from yesterday", "--from: "],
 ])("evidence %s writes no report", async (flags, words) => {
   expect(await run("evidence", ...flags.split(" "))).toMatchObject({

@@ -14,8 +14,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { cluster, json: _, ...rest } = values;
   return withRecords(async (local) => {
     const found = (await local.clusters.list()).find(({ id, name }) => id === cluster || name === cluster);
-    if (cluster !== undefined && found === undefined)
-      throw new UsageError(`No cluster is called ${cluster}.`);
+    if (cluster !== undefined && found === undefined) throw new UsageError(`No cluster named ${cluster}.`);
     const input = readInput(evidenceInput, { ...rest, format, clusterId: found?.id });
     if (input.fault !== null)
       throw new UsageError(`--${input.fault.path[0] ?? "from"}: ${input.fault.words}.`);

@@ -43,7 +43,7 @@ export async function importAgent(file: string, options: Options, io: CommandIo)
     if (leftOut.length === 0) return exitCodes.fine;
     await complain(
       io,
-      `Not taken over: ${visible(leftOut.join(", "))}. Set that up before you stop the agent.`,
+      `Not imported: ${visible(leftOut.join(", "))}. Set that up before you stop the agent.`,
     );
     return exitCodes.found;
   });

@@ -305,7 +305,7 @@ describe("exit code 0 means that every archive is safe", () => {
     const backup = await runInProcess(dataFolder, ["backup", file]);
     expect(backup).toMatchObject({
       code: 1,
-      out: expect.stringContaining("doesn't have 1 archive of the history"),
+      out: expect.stringContaining("is missing 1 archive"),
     });
   });
 });

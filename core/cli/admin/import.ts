@@ -66,7 +66,7 @@ async function importArchives(local: LocalRuntime, wanted: Wanted, io: CommandIo
   if (counts.imported > 0 && cluster.clusterId === null && wanted.cluster !== undefined)
     await complain(
       io,
-      `No cluster is named ${visible(wanted.cluster)}. The snapshots have only its name, so no cluster's retention or destinations apply to them.`,
+      `No cluster named ${visible(wanted.cluster)}. The snapshots get this name, but no cluster's retention or destinations apply to them.`,
     );
   if (counts.bad + counts.unreadable > 0) return exitCodes.found;
   if (counts.imported + counts.known > 0) return exitCodes.fine;

@@ -13,9 +13,9 @@ export const shortReason = (message: string): string =>
 /** What `snapkeep key rotate` has done, and what is left to do. */
 export const rotationLines = (done: Rotation): string[] => [
   ...resultLines(done),
-  ...section("Backups from before a rotation need the key of their time:", backupLines(done)),
-  ...section("Keep the old keys while you keep such backups, but away from this host:", oldKeyLines(done)),
-  ...section("The old key still opens these secrets in old backups. Replace them now:", secretLines(done)),
+  ...section("Backups from before a rotation need the key that was in use then:", backupLines(done)),
+  ...section("Store the old keys off-host for as long as you keep these backups:", oldKeyLines(done)),
+  ...section("The old key still decrypts these secrets in old backups. Replace them now:", secretLines(done)),
   ...section("Also check:", checkLines(done)),
 ];
 
@@ -25,14 +25,14 @@ function resultLines({ counts, compactFault, keyFile, database }: Rotation): str
     counts === null
       ? "The instance key was already rotated to SNAPKEEP_NEW_SECRET."
       : `Rotated the instance key. Encrypted ${countOf(counts.secrets, "secret")} again, and ended ${countOf(counts.sessions, "session")}.`,
-    ...onlyIf(lost > 0, `Skipped ${countOf(lost, "secret")} of a lost key.`),
+    ...onlyIf(lost > 0, `Skipped ${countOf(lost, "secret")} encrypted with a lost key.`),
     ...onlyIf(
       compactFault !== null,
       `Could not compact the database (${shortReason(compactFault ?? "")}). Its free space can still contain secrets under the old key. Fix that, and rotate again.`,
     ),
     keyFile === null
       ? "On every host, set SNAPKEEP_SECRET to the value of SNAPKEEP_NEW_SECRET, and remove SNAPKEEP_NEW_SECRET."
-      : `The new key is in ${keyFile}. Keep a copy elsewhere${database === "sqlite" ? "" : ", and give one to each host that has its own data folder"}.`,
+      : `The new key is in ${keyFile}. Keep an off-host copy${database === "sqlite" ? "" : ", and give one to each host that has its own data folder"}.`,
     database === "sqlite"
       ? "Then start Snapkeep. It begins a new series of backups in each destination."
       : "Then start Snapkeep, and run pg_dump.",
@@ -65,7 +65,7 @@ function backupLines(done: Rotation): string[] {
 const oldKeyLines = ({ oldKeys }: Rotation): string[] =>
   oldKeys.map(
     ({ until, file }) =>
-      `Until ${utc(until)}: ${file ?? "the key that you used then. Snapkeep has no file with it"}.`,
+      `Until ${utc(until)}: ${file ?? "the key that you used then. Snapkeep has no copy of it"}.`,
   );
 
 function secretLines({ clusters, destinations, channels, usersWithApps }: Rotation): string[] {

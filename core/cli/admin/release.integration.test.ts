@@ -19,7 +19,7 @@ it("lists earlier and unknown snapshots together, and releases them only with --
   expect(list).toMatch(new RegExp(`${unknown}.+Found in disk.+\\n${earlier}.+is a copy`));
   expect(await fixture.alerts(copied)).toHaveLength(2);
   expect(await release("--yes")).toContain("Released 2 snapshots");
-  expect(await release()).toBe("No snapshots are kept beyond the rules.\n");
+  expect(await release()).toBe("No snapshots are kept beyond the retention rules.\n");
   expect(await fixture.alerts(copied)).toEqual([]);
 });
 

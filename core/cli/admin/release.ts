@@ -23,7 +23,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 async function writeText({ count, bytes, rows }: KeptList, isReleased: boolean, { out }: CommandIo) {
-  if (count === 0) return out.write("No snapshots are kept beyond the rules.\n");
+  if (count === 0) return out.write("No snapshots are kept beyond the retention rules.\n");
   const cells = rows.map((row) => [
     row.id,
     row.clusterName,

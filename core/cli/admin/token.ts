@@ -1,3 +1,4 @@
+import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
 import { formatOf, names, parseArguments, wholeNumber } from "../arguments.ts";
 import { token as command } from "../commands/records.ts";
@@ -34,7 +35,9 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
     if (format === "json") await io.out.write(`${JSON.stringify(created)}\n`);
     else {
       // Only the token goes to stdout, so that a script can capture it.
-      await io.errors.write(`${wordsOf(created.token)}\nCopy it now. It won't be shown again:\n`);
+      await io.errors.write(
+        `${wordsOf(created.token, await local.clusters.list())}\nCopy it now. It won't be shown again:\n`,
+      );
       await io.errors.flush();
       await io.out.write(`${created.text}\n`);
     }
@@ -42,16 +45,20 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
   });
 }
 
-function wordsOf(token: TokenView): string {
+type Clusters = readonly { id: string; name: string }[];
+
+function wordsOf(token: TokenView, clusters: Clusters): string {
   const until = token.expiresAt === null ? "never expires" : `expires ${token.expiresAt.slice(0, 10)}`;
-  return `Token ${token.id}, ${token.name}: ${grantWords(token)}, ${until}.`;
+  return `Token ${token.id}, ${token.name}: ${grantWords(token, clusters)}, ${until}.`;
 }
 
-function grantWords({ grants }: TokenView): string {
+function grantWords({ grants }: TokenView, clusters: Clusters): string {
+  const labelOf = labelsAmongClusters(clusters);
   return grants
     .map(({ role, clusterId, datacenter }) => {
       if (clusterId === null) return `${role} for all clusters`;
-      return `${role} for ${datacenter === null ? clusterId : `${datacenter} in ${clusterId}`}`;
+      const clusterName = clusters.find(({ id }) => id === clusterId)?.name ?? clusterId;
+      return `${role} for ${datacenter === null ? clusterName : labelOf({ clusterId, clusterName, datacenter })}`;
     })
     .join(", ");
 }
@@ -63,11 +70,12 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
     const { tokens } = await local.execute("tokens.list", {});
     if (format === "json") await io.out.write(`${JSON.stringify(tokens)}\n`);
     else {
+      const clusters = await local.clusters.list();
       const rows = tokens.map((token) => [
         token.id,
         token.name,
         token.prefix,
-        grantWords(token),
+        grantWords(token, clusters),
         token.state,
         token.expiresAt?.slice(0, 10) ?? "never",
         token.lastUsedAt?.slice(0, 16) ?? "never",
@@ -80,7 +88,7 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
       for (const { name, unserved } of tokens)
         if (unserved !== null)
           await io.errors.write(
-            `${name}: refused ${unserved.request} at ${unserved.at.slice(0, 16)}. Its script has to send that to Consul itself.\n`,
+            `${name}: refused ${unserved.request} at ${unserved.at.slice(0, 16)}. The script has to send this request directly to Consul.\n`,
           );
     }
     return exitCodes.fine;

@@ -92,7 +92,7 @@ export const browse = {
       "search all keys: * matches anything including /, ? one character; else a prefix",
     ),
     get: valued("KEY", "print the exact bytes of a value"),
-    "get-id": valued("KEYID", "the same for keys that can't be typed, by the keyId from --json"),
+    "get-id": valued("KEYID", "like --get, for keys that can't be typed; takes the keyId from --json"),
     records: valued("KIND", "services, tokens, policies, config-entries, …; secrets appear as fingerprints"),
     reveal: toggle("with --records: show secrets in plain text"),
     ...sourceFlags,
@@ -111,8 +111,8 @@ export const browse = {
 export const drill = {
   summary: "test a restore in a temporary Consul server",
   usage: ["FILE"],
-  about: `Starts a temporary Consul server on this host, restores FILE into it, compares every record, reads a sample of keys
-back and removes the server with its data. It listens on loopback only and joins no cluster. Uses CONSUL_BIN, or consul
+  about: `Starts a temporary Consul server on this host, restores FILE into it, compares every record, reads a sample of keys,
+and removes the server with its data. It listens on loopback only and joins no cluster. Uses CONSUL_BIN, or consul
 on the PATH; use the same version as your cluster.`,
   flags: {
     ...sourceFlags,
@@ -137,7 +137,7 @@ Consul and compares the result. Works without a Snapkeep server. Reads Consul's 
 http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP_SSL, CONSUL_CACERT, …`,
   flags: {
     datacenter: valued("NAME", "default: the agent's datacenter; it also chooses the snapshot for latest"),
-    dc: valued("NAME", "the same, also as -dc"),
+    dc: valued("NAME", "same as --datacenter; -dc works too"),
     confirm: valued("NAME", "confirm with the datacenter name instead of typing it"),
     strict: toggle("send nothing if there is a warning that --accept doesn't name"),
     accept: valued("NAMES", "with --strict: the accepted warnings, such as age,sessions"),
@@ -147,12 +147,12 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
       "FILE",
       "management token from the snapshot, to verify the result if the current one stops working",
     ),
-    "repair-nodes": toggle(
-      "afterwards, give rebuilt nodes with old names their live IDs and addresses; needs node:write",
+    "repair-nodes": toggle("afterwards, update the IDs and addresses of rebuilt nodes; needs node:write"),
+    "repair-only": toggle(
+      "only repair the nodes, after an earlier restore of FILE; exits with 1 if that fails",
     ),
-    "repair-only": toggle("do only that, after an earlier restore of FILE; exits with 1 if it fails"),
     "end-sessions": toggle(
-      "with either: also end the sessions of the old hosts that have no TTL; needs session:write",
+      "with a repair: also end the old hosts' sessions that have no TTL; needs session:write",
     ),
     // --address and --token-file are left out, because users would take them for those of Consul.
     ...folderFlags,

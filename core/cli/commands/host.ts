@@ -24,16 +24,16 @@ export const demo = {
   usage: [""],
   about: `Starts temporary Consul servers and a Snapkeep with first snapshots, and prints its address and password. It ignores
 the settings of a Snapkeep on this host. Ctrl-C removes it.`,
-  flags: { ...addressFlags, once: toggle("end after the first snapshots") },
+  flags: { ...addressFlags, once: toggle("exit after the first snapshots") },
   examples: ["snapkeep demo"],
   notes: `Uses CONSUL_BIN, or consul on the PATH. With CONSUL_HTTP_ADDR, it takes snapshots of that cluster instead, and changes
 nothing there.`,
 } as const satisfies Command;
 
 export const service = {
-  summary: "run the server as a service of systemd",
+  summary: "run the server as a systemd service",
   about: `Creates the user snapkeep, the unit and /etc/snapkeep.env, allows the folders that are in use, starts the service and
-prints the link for the setup. Needs root. A new /etc/snapkeep.env gets this shell's SNAPKEEP_* and CONSUL_* settings.
+prints the setup link. Needs root. A new /etc/snapkeep.env gets this shell's SNAPKEEP_* and CONSUL_* settings.
 
 Run it again after you add a folder or move Node. It keeps everything that you have edited, and restarts the service
 only if it has changed something.`,
@@ -80,10 +80,10 @@ and AZURE_STORAGE_* variables.`,
       "for a test beside production: it runs no schedules, sends nothing, and only reads destinations and Consul",
     ),
     "without-archives": toggle("skip the archives, which make up most of the size"),
-    "recovery-key": valued("FILE", "file with the key of the recovery kit, if the destination is encrypted"),
+    "recovery-key": valued("FILE", "the recovery kit's key file, if the destination is encrypted"),
     installation: valued(
       "NAME",
-      "whose backup to restore, as the command names it. Default: the one that last used the destination",
+      "the installation to restore, as listed by this command (default: the last to use the destination)",
     ),
     at: valued("TIME", 'restore the latest backup up to this time in UTC, such as "2026-12-24 03:10"'),
     ...textOrJson("one JSON object with the result, and the text in lines"),

@@ -16,8 +16,8 @@ const grantFlags = {
 export const changes = {
   summary: "what changed from snapshot to snapshot",
   usage: [""],
-  about: `Lists what changed from each snapshot to the next, the latest at the top. Below are the losses that the server last
-saw, also those since the latest snapshot, and all removed keys that this snapshot lacks.`,
+  about: `Lists what changed from each snapshot to the next, newest first. Then lists the losses that the server last saw,
+including those after the latest snapshot, and all deleted keys that the latest snapshot lacks.`,
   flags: {
     since: valued("SPAN", "30m, 24h, 7d, 1w or a time such as 2026-07-23T03:00:00Z or …+02:00 (default 24h)"),
     datacenter: valued("NAME", "only this datacenter"),
@@ -38,8 +38,8 @@ export const token = {
       flags: {
         name: valued("NAME", "what the token is for"),
         ...grantFlags,
-        days: valued("N", "how long it is valid (default 90)"),
-        never: toggle("it never expires"),
+        days: valued("N", "days until the token expires (default 90)"),
+        never: toggle("the token never expires"),
         ...textOrJson("one JSON object, with the token in text"),
       },
     },
@@ -121,9 +121,9 @@ export const audit = {
 } as const satisfies Command;
 
 export const evidence = {
-  summary: "a report of a period for auditors",
+  summary: "write a report for auditors",
   usage: [""],
-  about: `Writes a report of a period for auditors: the verdict and its exceptions, then rules, runs, copies, drills, restores,
+  about: `Writes a report for auditors: the overall result and its exceptions, then rules, runs, copies, drills, restores,
 losses, critical alerts, and who can restore, delete or download snapshots. Without --from and --to, it covers the
 previous quarter, but nothing before the installation. The audit log records the SHA-256 of the report.`,
   flags: {
@@ -140,9 +140,9 @@ previous quarter, but nothing before the installation. The audit log records the
 } as const satisfies Command;
 
 export const destination = {
-  summary: "where copies go: list, confirm",
+  summary: "destinations for copies: list, confirm",
   about: `A destination may be the wrong location if Snapkeep finds something unexpected there: an empty folder where copies
-were, another installation, or another running instance. Nothing is written or deleted there until that ends or you
+were, another installation, or another running instance. Nothing is written or deleted there until that is resolved or you
 confirm the location.`,
   actions: {
     list: { summary: "list all destinations", usage: [""], flags: textOrJson("a JSON list") },
@@ -153,11 +153,11 @@ confirm the location.`,
 } as const satisfies Command;
 
 export const release = {
-  summary: "list or release the snapshots that are kept beyond the rules",
+  summary: "list or release snapshots that are kept beyond the retention rules",
   usage: [""],
-  about: `Lists the snapshots from before Snapkeep's database was restored or copied, and unknown ones that it found in
+  about: `Lists the snapshots from before Snapkeep's database was restored or copied, and unknown snapshots that it found in
 destinations. Once they are released, retention deletes those that no rule keeps. Pin what you need first.`,
-  flags: { yes: toggle("release them"), ...textOrJson("the list as a JSON object") },
+  flags: { yes: toggle("release the listed snapshots"), ...textOrJson("the list as a JSON object") },
   examples: ["snapkeep release", "snapkeep release --yes"],
   notes,
 } as const satisfies Command;
@@ -186,7 +186,7 @@ what was done with each setting.`,
   },
   examples: ["snapkeep import /mnt/backup/archives --cluster prod-eu"],
   notes: `Exits with 1 if an archive is invalid or unreadable, or if FILE has none. Valid archives are still imported. With a
-configuration, exits with 1 if it needs --reduce-backups, or if a storage or a login can't be taken over.
+configuration, exits with 1 if it needs --reduce-backups, or if its storage or login settings can't be imported.
 
 ${notes}`,
 } as const satisfies Command;

@@ -10,13 +10,13 @@ an API token.`;
 export const take = {
   summary: "take a snapshot, wait for it, and print its ID",
   usage: [""],
-  about: "Lets the running server take a snapshot, waits until it is verified, and prints its ID.",
+  about: "Asks the running server to take a snapshot, waits until it is verified, and prints its ID.",
   flags: {
-    note: valued("TEXT", "why it was taken"),
-    pin: toggle("keep it until a user unpins it"),
+    note: valued("TEXT", "a note for the snapshot"),
+    pin: toggle("keep the snapshot until a user unpins it"),
     stale: toggle("let any server respond, also without a leader; recent writes may be missing"),
     cluster: valued("NAME", "needed if several clusters have the datacenter"),
-    datacenter: valued("NAME", "needed if there are several"),
+    datacenter: valued("NAME", "needed if there are several datacenters"),
     ...serverFlags,
     ...textOrJson("the snapshot as a JSON object, also if it has failed"),
   },
@@ -24,7 +24,7 @@ export const take = {
     'id=$(snapkeep take --note "before release 42") && ./deploy.sh',
     "SNAPKEEP_TOKEN=skt_… snapkeep take --address https://snapkeep.example.com --datacenter dc1",
   ],
-  notes: `${serverText} It needs the role operator.
+  notes: `${serverText} It needs the operator role.
 
 Exit codes: 0 the snapshot is verified, or stale with --stale. 1 it isn't good, or its result is unknown. 2 usage error,
 or the server can't be reached or refuses the request. After Ctrl-C (130), the server continues.`,
@@ -35,13 +35,13 @@ export const list = {
   usage: [""],
   about: "Lists the snapshots of the running server, newest first.",
   flags: {
-    cluster: valued("NAME", "only those of this cluster"),
-    datacenter: valued("NAME", "only those of this datacenter"),
+    cluster: valued("NAME", "only snapshots of this cluster"),
+    datacenter: valued("NAME", "only snapshots of this datacenter"),
     state: {
-      ...valued("STATE", "only those in this state: verified, stale, failed, corrupt, …"),
+      ...valued("STATE", "only snapshots in this state: verified, stale, failed, corrupt, …"),
       choices: snapshotStates,
     },
-    limit: valued("N", "at most this many (default 20)"),
+    limit: valued("N", "maximum number of snapshots (default 20)"),
     ...serverFlags,
     ...textOrJson("a JSON list"),
   },
@@ -49,7 +49,7 @@ export const list = {
     "snapkeep list --datacenter dc1",
     "snapkeep list --state verified --limit 1 --json | jq -r '.[].id'",
   ],
-  notes: `${serverText} It needs the role viewer.
+  notes: `${serverText} It needs the viewer role.
 
 Exit codes: 0 success. 2 usage error, or the server can't be reached or refuses the request.`,
 } as const satisfies Command;
@@ -61,7 +61,7 @@ export const download = {
 and its default is ID.snap. No file is overwritten.`,
   flags: { ...latestFlags, ...serverFlags, ...textOrJson("the snapshot as a JSON object, with its file") },
   examples: ["snapkeep download s-7f3k2m9qa0b1", "snapkeep download latest backup.snap --datacenter dc1"],
-  notes: `It needs an address and an API token with the role restorer.
+  notes: `It needs an address and an API token with the restorer role.
 
 Exit codes: 0 success. 1 the checksum is wrong. 2 usage error, or the server can't be reached or refuses the request.`,
 } as const satisfies Command;

@@ -7,7 +7,7 @@ export const serverFlags = {
 
 export const latestFlags = {
   cluster: valued("NAME", "with latest: needed if several clusters have the datacenter"),
-  datacenter: valued("NAME", "with latest: needed if there are several"),
+  datacenter: valued("NAME", "with latest: needed if there are several datacenters"),
 } as const;
 
 export const folderFlags = {

@@ -67,7 +67,7 @@ function notWritten(file: string, cause: unknown): AppError {
 
 function notWhole(report: VerifyReport): AppError {
   const first = report.findings[0];
-  const text = first?.text ?? "it does not verify.";
+  const text = first?.text ?? "it failed verification.";
   return new AppError({
     code: "consul_broken_stream",
     userMessage:

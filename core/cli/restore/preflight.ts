@@ -61,7 +61,8 @@ export async function runPreflight(question: Question): Promise<Preflight> {
   const fit = { client, datacenter, token: undefined, index, facts, snapshotVersion, targetVersion };
   // Clusters have no names here, so only the datacenter and the ID of its CA tell them apart.
   const names = { clusterName: target.address, snapshot: { clusterName: archive.name } };
-  const origin = { ...names, isSameCluster: true, from: file.datacenter };
+  const labels = { snapshot: file.datacenter, target: datacenter };
+  const origin = { ...names, labels, isSameCluster: true, from: file.datacenter };
   const vaults = file.vaults.map((path) => ({ path, isWhole: true }));
   const lines = await contentLines(fit, { origin, vaults, hasLeader: true });
   // The agent that Snapkeep talks to can have another version or edition than the servers.
@@ -138,7 +139,9 @@ async function impactLines(
       ? await withScratchFile((file) => compareWithLive(file, question, known)).catch((error: unknown) =>
           unread(toAppError(error).message),
         )
-      : unread((await findFatalProblem(target)) ?? "--without-safety compares no snapshot.");
+      : unread(
+          (await findFatalProblem(target)) ?? "--without-safety skips the comparison with the live data.",
+        );
   assertLoadable(lines.filter(({ name }) => name === "impact"));
   const age = ageLine({
     ageMs: known.createdAt === null ? 0 : Math.max(0, Date.now() - Date.parse(known.createdAt)),

@@ -96,7 +96,7 @@ function readFacts(archive: ArchiveFile): Promise<RestoreFacts> {
 
 function factsText({ report, datacenter, versions }: RestoreFacts): string {
   const { meta, records, archiveBytes } = report;
-  const from = datacenter === null ? "" : `, of ${visible(datacenter)}`;
+  const from = datacenter === null ? "" : `, from ${visible(datacenter)}`;
   const version = versions[0] === undefined ? "" : `, Consul ${visible(versions.join(", "))}`;
   return `Verified: ${formatBytes(archiveBytes)}, ${countOf(records.total, "record")}, raft index ${formatCount(meta?.index ?? 0)}${from}${version}`;
 }

@@ -9,11 +9,12 @@ export type Warning = Pick<PreflightLine, "name" | "title" | "detail" | "todo">;
 
 /** For the checks whose own advice is about the console. */
 const todos: Partial<Record<PreflightName, string>> = {
-  token: "Restore with a management token, and give --token-after one that is in FILE.",
-  auth_methods: 'Save each with "consul acl auth-method read" first, and create it again after the restore.',
-  age: 'To see what changes, compare FILE with a new snapshot by "snapkeep diff".',
+  token: "Restore with a management token, and pass a token from FILE with --token-after.",
+  auth_methods:
+    'Save each auth method with "consul acl auth-method read" first, and create it again after the restore.',
+  age: 'To see what changes, use "snapkeep diff" to compare FILE with a new snapshot.',
   impact: "Snapkeep can't tell which records and workloads the restore removes.",
-  node_ids: "This is expected after rebuilding a cluster. --repair-nodes repairs them.",
+  node_ids: "This is expected after rebuilding a cluster. Add --repair-nodes to repair the nodes.",
 };
 
 /** Also has the blockers that the command can't be certain of. */

@@ -13,7 +13,7 @@ export function chooseDatacenter({ datacenters, unreached }: DatacenterList, wan
     .filter((one) => datacenter === undefined || !("datacenter" in one) || one.datacenter === datacenter);
   const [only, second] = found;
   if (only !== undefined && second === undefined) return only;
-  if (all.length === 0) throw new UsageError("Snapkeep has no cluster yet, or none for this token.");
+  if (all.length === 0) throw new UsageError("Snapkeep has no clusters yet, or this token can't see any.");
   const ways = (only === undefined ? all : found).map((one) =>
     visible(`  --cluster ${one.clusterName}${"datacenter" in one ? ` --datacenter ${one.datacenter}` : ""}`),
   );

@@ -75,7 +75,7 @@ function onThisHost(dataFolder: string): Server {
   const access = readCommandAccess(dataFolder);
   if (access === null)
     throw new RequestFailed(
-      `No Snapkeep server runs with ${visible(path.resolve(dataFolder))}. ${otherwise}`,
+      `No Snapkeep server is running with ${visible(path.resolve(dataFolder))}. ${otherwise}`,
       true,
     );
   return { address: access.address, token: tokenOfUser(access.token, userName()), isLocal: true };
@@ -118,6 +118,6 @@ function refusalOf({ address, isLocal }: Server, { ok, status }: Response, json:
     );
   const { title, detail } = (json ?? {}) as { title?: unknown; detail?: unknown };
   const words = [...new Set([title, detail])].filter((text) => typeof text === "string").join(" ");
-  const other = `${address} responded with ${status}, but not like Snapkeep. Check the address and the proxy.`;
+  const other = `${address} responded with ${status}, but doesn't look like Snapkeep. Check the address and the proxy.`;
   return new RequestFailed(words === "" ? other : visible(words), ok || status === 429 || status >= 500);
 }

@@ -204,10 +204,10 @@ const offered = { id: "s-0", takenAt: "2026-01-01T00:00:00Z", countsText: "60 ke
 const wiped = { pick: "complete", latest: offered, complete: offered, reason: "" };
 
 it.each<[number, string, { isReached?: boolean; page?: object }, string]>([
-  [0, "there is a good snapshot", {}, "The latest good snapshot of dc1 in prod"],
+  [0, "there is a good snapshot", {}, "The latest good snapshot of dc1 is"],
   [0, "an earlier one is better for a restore", { page: { toRestore: wiped } }, "complete: s-0"],
   [2, "no snapshot is good", { page: { lastGood: null } }, "has taken no good snapshot"],
-  [2, "the cluster has never responded", { isReached: false }, "knows no datacenter"],
+  [2, "the cluster has never responded", { isReached: false }, "hasn't found a datacenter"],
 ])("download latest ends with %i if %s", async (code, _, { isReached = true, page }, words) => {
   await serveDatacenters(isReached);
   await serve(/\/dc1$/, { lastGood: { id, takenAt: "2026-01-01T00:00:00Z" }, ...page });
@@ -221,9 +221,9 @@ it.each<[number, string, { isReached?: boolean; page?: object }, string]>([
 
 it.each<[string, string[], boolean, RegExp]>([
   ["latest", ["--strict"], true, /^[^\n]*The latest good snapshot/],
-  ["complete", [], false, /Name an ID.*\n +latest: .*\n +complete: s-0/],
+  ["complete", [], false, /Use an ID.*\n +latest: .*\n +complete: s-0/],
   ["none", [], true, /Warning: .*\n +latest: .*\n +complete: s-0/],
-  ["none", ["--strict", "--accept", "age"], false, /Name an ID/],
+  ["none", ["--strict", "--accept", "age"], false, /Use an ID/],
 ])("if the server's pick is %s, restore latest %j goes on: %s", async (pick, flags, goesOn, words) => {
   // The command ends at this address, after it has chosen and verified its archive.
   vi.stubEnv("CONSUL_HTTP_ADDR", "ftp://no address");

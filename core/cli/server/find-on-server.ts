@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";
@@ -40,7 +41,7 @@ export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo
 }
 
 export const damagedText = ({ id }: SnapshotDetail): string =>
-  `The download of ${visible(id)} doesn't match its checksum. It was damaged on the server or on the way.`;
+  `The download of ${visible(id)} doesn't match its checksum. It was damaged on the server or in transit.`;
 
 const otherwise = "Choose an ID with snapkeep list.";
 
@@ -51,7 +52,7 @@ export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: Com
   if (toRestore?.complete) await complain(io, choiceText(toRestore, "For a restore, consider both:"));
   else if (toRestore && toRestore.latest.id !== id) {
     const { id: laterId, takenAt } = toRestore.latest;
-    await complain(io, `A later snapshot exists: ${visible(laterId)}, from ${formatTime(takenAt)}.`);
+    await complain(io, `A newer snapshot exists: ${visible(laterId)}, from ${formatTime(takenAt)}.`);
   }
   return id;
 }
@@ -63,11 +64,11 @@ export async function findIdToRestore(
 ): Promise<string> {
   const { name, lastGood, toRestore } = await readDatacenter(flags);
   if (toRestore?.pick === "complete" || (toRestore?.pick === "none" && flags.isStrict))
-    throw new UsageError(choiceText(toRestore, "Name an ID instead of latest:"));
+    throw new UsageError(choiceText(toRestore, "Use an ID instead of latest:"));
   if (toRestore?.pick === "none")
     await complain(
       io,
-      `Warning: ${choiceText(toRestore, "To restore the complete one instead, name its ID:")}`,
+      `Warning: ${choiceText(toRestore, "To restore the complete snapshot instead, use its ID:")}`,
     );
   // A server before version 1.2 only knows the latest good snapshot.
   return announce(name, toRestore?.latest ?? lastGood, io);
@@ -75,14 +76,18 @@ export async function findIdToRestore(
 
 async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   const api = connect(flags);
-  const chosen = chooseDatacenter(await api<DatacenterList>("/datacenters"), flags);
+  const list = await api<DatacenterList>("/datacenters");
+  const chosen = chooseDatacenter(list, flags);
   if (!("datacenter" in chosen))
-    throw new UsageError(`Snapkeep knows no datacenter of ${visible(chosen.clusterName)}. ${otherwise}`);
-  const { clusterId, clusterName, datacenter } = chosen;
+    throw new UsageError(
+      `Snapkeep hasn't found a datacenter in ${visible(chosen.clusterName)}. ${otherwise}`,
+    );
+  const { clusterId, datacenter } = chosen;
   const page = await api<DatacenterPage>(
     `/clusters/${encodeURIComponent(clusterId)}/datacenters/${encodeURIComponent(datacenter)}`,
   );
-  return { ...page, name: visible(`${datacenter} in ${clusterName}`) };
+  const labelOf = labelsAmong([...list.datacenters, ...list.unreached]);
+  return { ...page, name: visible(labelOf(chosen)) };
 }
 
 async function announce(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {

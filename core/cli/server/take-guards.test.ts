@@ -7,8 +7,7 @@ const taken: TakenSnapshot = {
   id: "s-1",
   state: "verified",
   mode: "consistent",
-  clusterName: "prod",
-  datacenter: "dc1",
+
   archiveBytes: 1,
   failureText: null,
   loadProblem: null,
@@ -23,5 +22,5 @@ it.each<[string, boolean, Partial<TakenSnapshot>]>([
   ["may not load", true, { loadProblem: { ...problem, isCertain: false } }],
   ["can't be loaded", false, { loadProblem: { ...problem, isCertain: true } }],
 ])("a script can continue with a snapshot that %s: %s", (_, isGood, change) => {
-  expect(judgeSnapshot({ ...taken, ...change })).toMatchObject({ isGood });
+  expect(judgeSnapshot({ ...taken, ...change }, "dc1")).toMatchObject({ isGood });
 });

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
@@ -21,7 +22,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   names(positionals, 0, 0, "only flags, such as --datacenter NAME");
   const format = formatOf(values, take.flags);
   const api = connect(values);
-  const chosen = chooseDatacenter(await api<DatacenterList>("/datacenters"), values);
+  const list = await api<DatacenterList>("/datacenters");
+  const chosen = chooseDatacenter(list, values);
   if (!("datacenter" in chosen)) {
     await complain(io, visible(`Snapkeep can't reach ${chosen.clusterName}. ${sentence(chosen.problem)}`));
     return exitCodes.found;
@@ -35,7 +37,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await complain(io, `The result of ${visible(id)} is unknown. ${snapshot.message}`);
     return exitCodes.found;
   }
-  const { isGood, text } = judgeSnapshot(snapshot);
+  const labelOf = labelsAmong([...list.datacenters, ...list.unreached]);
+  const { isGood, text } = judgeSnapshot(snapshot, labelOf(chosen));
   if (format === "json") await io.out.write(`${JSON.stringify(snapshot)}\n`);
   else if (isGood) await io.out.write(`${visible(id)}\n`);
   await io.out.flush();
@@ -64,13 +67,11 @@ async function waitForEnd(api: Api, id: string, io: CommandIo): Promise<Snapshot
 
 /** A verified archive that Consul is certain to reject protects no deployment. */
 export function judgeSnapshot(
-  snapshot: Pick<
-    SnapshotDetail,
-    "id" | "state" | "mode" | "datacenter" | "clusterName" | "archiveBytes" | "failureText" | "loadProblem"
-  >,
+  snapshot: Pick<SnapshotDetail, "id" | "state" | "mode" | "archiveBytes" | "failureText" | "loadProblem">,
+  label: string,
 ): { isGood: boolean; text: string } {
-  const { id, state, datacenter, clusterName, archiveBytes, failureText, loadProblem } = snapshot;
-  const name = `Snapshot ${id} of ${datacenter} in ${clusterName}`;
+  const { id, state, archiveBytes, failureText, loadProblem } = snapshot;
+  const name = `Snapshot ${id} of ${label}`;
   const isStaleOnRequest = state === "stale" && snapshot.mode === "stale";
   if (state !== "verified" && !isStaleOnRequest)
     return { isGood: false, text: `${name} isn't good (${state}). ${failureText ?? ""}`.trim() };

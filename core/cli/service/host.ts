@@ -102,7 +102,7 @@ function assertFlagsApply(flags: Variables, env: Env): void {
   for (const [name, value] of Object.entries(flags))
     if (used[name] !== value)
       throw new UsageError(
-        `The service has its settings already. Set ${name}=${visible(value)} in ${environmentFile}, then restart it.`,
+        `The service already has its settings. Set ${name}=${visible(value)} in ${environmentFile}, then restart it.`,
       );
 }
 
@@ -115,7 +115,7 @@ function assertNoEarlierData({ SNAPKEEP_DATA: target }: Env): void {
   if (found === undefined) return;
   throw new UsageError(
     [
-      `${visible(found)} has the data of a Snapkeep without a service. Stop that one, do one of these, and run this command again:`,
+      `${visible(found)} has the data of a Snapkeep without a service. Stop that Snapkeep, choose one of these, and run this command again:`,
       `  to keep the data:  sudo mv -T '${visible(found)}' '${visible(target)}'`,
       `  to start empty:    sudo mv -T '${visible(found)}' '${visible(found)}.old'`,
     ].join("\n"),

@@ -80,7 +80,9 @@ const isRoot = (): boolean => process.geteuid?.() === 0;
 
 function assertPossible(isDry: boolean): void {
   if (!hasSystemd())
-    throw new UsageError("systemd doesn't run on this host. Let its own service manager run snapkeep serve.");
+    throw new UsageError(
+      "systemd isn't running on this host. Run snapkeep serve with the host's service manager.",
+    );
   if (isRoot() || isDry) return;
   // sudo has a PATH of its own, without the folders of nvm and similar tools.
   const sudo = process.execPath.startsWith("/usr/") ? "sudo" : 'sudo env "PATH=$PATH"';

@@ -65,7 +65,7 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
     ...(starts ? [systemctl(`${isRunning ? "restart" : "start"} the service`, "restart", unitName)] : []),
   ];
   const notes = [
-    ...(written === null ? [`${unit?.file} has your own text, and stays as it is.`] : []),
+    ...(written === null ? [`${unit?.file} was edited, so it stays unchanged.`] : []),
     ...hiddenFiles(host),
     ...allFolders(host)
       .filter((folder) => !fitsInUnit(folder))

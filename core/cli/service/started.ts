@@ -16,9 +16,12 @@ export async function waitForStart(env: Env, since: Date): Promise<{ isReady: bo
   const endMs = performance.now() + startMsMax;
   while (!(await answers(address))) {
     if (readUnit()?.hasEnded !== false)
-      return failure(`The service has ended. Check ${environmentFile}, then run this command again.`, since);
+      return failure(
+        `The service has stopped. Check ${environmentFile}, then run this command again.`,
+        since,
+      );
     if (performance.now() > endMs)
-      return failure(`The service runs, but isn't ready at ${address} yet.`, since);
+      return failure(`The service is running, but isn't ready at ${address} yet.`, since);
     await sleep(300);
   }
   return { isReady: true, lines: await readyLines(env, address) };

@@ -34,7 +34,7 @@ export async function assertNotEmptied(
     const had = read?.report.ok ? recordsIn(read.inspection) : 0;
     if (isLargeFall(had, left))
       throw new UsageError(
-        `The latest archive lacks most data of an earlier one, so it may be from after an accident. Name a file instead of latest:\n${choiceText(latest, left)}\n${choiceText(one, had)}`,
+        `The latest archive lacks most of an earlier archive's data, so it may be from after an accident. Use a file name instead of latest:\n${choiceText(latest, left)}\n${choiceText(one, had)}`,
       );
     if (had >= fewerLeast) return;
   }

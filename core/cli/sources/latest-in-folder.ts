@@ -44,7 +44,7 @@ export async function latestInFolder(
     const time = formatTime(takenMs);
     if (takenMs > Date.now() + hourMs)
       throw new UsageError(
-        `${visible(file)} is from ${time}, so a clock is or was wrong. Name a file instead of latest.`,
+        `${visible(file)} is from ${time}, so a clock is or was wrong. Use a file name instead of latest.`,
       );
     const archive = await open(file);
     const { report, inspection } = await inspectArchive(archive.open());
@@ -67,7 +67,8 @@ export async function latestInFolder(
 
 /** A folder doesn't say whether a loss was intended, so an old one stops the restore, too. */
 function assertComplete(choice: SnapshotChoice): void {
-  if (choice.pick !== "latest") throw new UsageError(choiceText(choice, "Name a file instead of latest:"));
+  if (choice.pick !== "latest")
+    throw new UsageError(choiceText(choice, "Use a file name instead of latest:"));
 }
 
 function ofOneDatacenter(

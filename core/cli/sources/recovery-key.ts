@@ -12,7 +12,7 @@ export const isEncrypted = (start: Buffer): boolean =>
   start.toString("latin1", 0, ageStart.length) === ageStart;
 
 export const needsKeyText = (name: string): string =>
-  `${visible(name)} is encrypted. Add --recovery-key with the file of the recovery kit.`;
+  `${visible(name)} is encrypted. Add --recovery-key with the recovery kit's file.`;
 
 /** Reads the keys of recovery kits from a file as `age` does: comments and lower case are allowed. */
 export function readRecoveryKeys(file: string | undefined): string[] {
@@ -23,7 +23,7 @@ export function readRecoveryKeys(file: string | undefined): string[] {
     throw new UsageError("--recovery-key takes the name of a file. Save the key to one first.");
   const keys = readSecretFile("--recovery-key", file).toUpperCase().match(pattern) ?? [];
   if (keys.length === 0)
-    throw new UsageError(`${file} has no key of a recovery kit. The key starts with AGE-SECRET-KEY-1.`);
+    throw new UsageError(`${file} contains no recovery kit key. The key starts with AGE-SECRET-KEY-1.`);
   return keys;
 }
 

@@ -111,8 +111,13 @@ it.each<[string, DifferenceSelection, boolean, number[] | string]>([
   ["restores into another datacenter", {}, false, [1, 2]],
   ["deletes no group there", { groups: [1] }, false, "both sides"],
   ["deletes no item there", { items: [3] }, false, "both sides"],
-  ["can't have an unlisted item, which approvals wouldn't see", { items: [4] }, true, "doesn't list"],
-  ["can't have an unknown group", { groups: [2] }, true, "doesn't list"],
+  [
+    "can't have an unlisted item, which approvals wouldn't see",
+    { items: [4] },
+    true,
+    "isn't in this comparison",
+  ],
+  ["can't have an unknown group", { groups: [2] }, true, "isn't in this comparison"],
 ])("a selection %s", (_, input, isOwnDatacenter, expected) => {
   const select = () => {
     const { isSelected } = selectFrom(list, input, isOwnDatacenter);

@@ -151,7 +151,7 @@ it("skips and names what has changed while the list was open", async () => {
     "shop/config/259",
     "shop/größe",
   ]);
-  expect(notes).toContainEqual(expect.stringContaining("has changed since the comparison"));
+  expect(notes).toContainEqual(expect.stringContaining("changed after the comparison"));
   expect(counts).toMatchObject({ create: 0, unchanged: 1 });
   expect(await fixture.apply(id)).toMatchObject({ state: "partial" });
   const keys = ["shop/config/0", "shop/config/1", "shop/config/259", "shop/größe", "new/a", "new/b"];

@@ -34,7 +34,7 @@ export async function findLaterChanges(
   } catch (error) {
     if (!isAppError(error) || error.code !== "archive_invalid") throw error;
     const userMessage =
-      "The snapshot after this change can't be read. Pick the snapshot before it, and select the keys yourself.";
+      "Could not read the snapshot after this change. Choose the snapshot before it, and select the keys yourself.";
     throw new AppError({ code: "archive_invalid", userMessage });
   }
   const records = new Set<string>();

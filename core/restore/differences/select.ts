@@ -24,7 +24,7 @@ export function selectFrom(list: DifferenceList, input: DifferenceSelection, isO
     [...groups].some((id) => id >= list.groups.length) ||
     [...items, ...except].some((id) => !listed.has(id))
   )
-    throw invalid("This comparison doesn't list such a group or item. Load its list again.");
+    throw invalid("The selected group or item isn't in this comparison. Reload the list.");
   const selected = list.groups.filter(
     (group) => groups.has(group.id) || group.items.some(({ id }) => items.has(id)),
   );

@@ -103,7 +103,7 @@ it.each([
 
 it.each<[string, RegExp, () => void]>([
   ["missing", /missing/, () => rmSync(archiveFile())],
-  ["damaged", /does not verify/, () => writeFileSync(archiveFile(), writeArchive().fill(0, 100, 120))],
+  ["damaged", /failed verification/, () => writeFileSync(archiveFile(), writeArchive().fill(0, 100, 120))],
 ])(
   "if a drill finds its archive %s, it says so, and the snapshot no longer counts as good",
   async (_, text, change) => {

@@ -240,7 +240,7 @@ describe("a Consul that accepts the request and never responds", () => {
     const row = await fixture.ended(id);
     expect(row).toMatchObject({ state: "unknown", consulStatus: 200, verdict: null, canCheckAgain: true });
     expect(row.outcomeText).toBe(
-      "Consul responded with 200, but dc1 could not be compared with the snapshot: The comparison timed out before Consul sent a complete response. Compare again as soon as it responds.",
+      "Consul responded with 200, but dc1 could not be compared with the snapshot: The comparison timed out before Consul sent a complete response. Compare again as soon as Consul responds.",
     );
     expect(stepsOf(row)).toContain("watch skipped");
     await fixture.proxy.clear();
@@ -286,6 +286,6 @@ describe("the steps token and watch", () => {
     const row = await fixture.ended(id);
     expect(row).toMatchObject({ state: "unknown", consulStatus: 200 });
     expect(stepsOf(row).slice(-3)).toEqual(["compared done", "token failed", "watch skipped"]);
-    expect(textOf(row, "token")).toMatch(/^Consul rejects all tokens that Snapkeep has: /);
+    expect(textOf(row, "token")).toMatch(/^Consul rejects every token that Snapkeep has: /);
   });
 });

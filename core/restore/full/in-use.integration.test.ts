@@ -149,7 +149,7 @@ describe("workloads", () => {
     await startPod("after-the-preflight");
     const row = await words.restore(input);
     expect(titlesOf(row)).toEqual([
-      expect.stringContaining("watches Consul"),
+      expect.stringContaining("still has a value"),
       "Restart 2 workloads that started after the snapshot",
       "Remove 1 stopped service instance from the catalog",
     ]);

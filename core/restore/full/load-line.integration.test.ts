@@ -83,7 +83,7 @@ describe("records that stop the target when it loads them", () => {
     });
     expect(line(found, "way_back")).toMatchObject({
       result: "warning",
-      title: "The target can't load its own data again",
+      title: "The target can't reload its current data",
       detail: expect.stringContaining("node Abc-0 / abc-0"),
     });
 

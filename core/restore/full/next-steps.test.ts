@@ -7,7 +7,7 @@ import { otherTrustDomain } from "./preflight/target-lines.ts";
 const restored = { state: "succeeded", openRepairs: null } as const;
 const warned = (name: PreflightName, reason = "") =>
   warning(name, "", { reason, detail: "", todo: "", accept: "" });
-const watchers = "If an application that watches Consul keeps a value from before the restore, restart it";
+const watchers = "If an application still has a value from before the restore, restart it";
 /** Without the step that every restore has. */
 const titlesOf = (...about: Parameters<typeof nextStepsOf>) =>
   nextStepsOf(...about)

@@ -1,7 +1,7 @@
 import { type ClusterService, hasOtherAddresses } from "#core/platform/clusters/index.ts";
 import type { RestoreRecord } from "./store.ts";
 
-export const otherConsulText = "All addresses of the cluster have changed since then";
+export const otherConsulText = "All of the cluster's addresses have changed since then";
 
 /** Whether the cluster no longer has any address of the restore. Another Consul would then respond. */
 export async function isOtherConsul(

@@ -234,7 +234,7 @@ describe("after a restore whose warnings were of agents, Vault and nodes", () =>
         command: "consul acl set-agent-token agent <token>",
       },
       { title: "Start Vault again", text: expect.stringMatching(/unseal/), command: null },
-      { title: expect.stringContaining("watches Consul"), command: "consul reload" },
+      { title: expect.stringContaining("still has a value"), command: "consul reload" },
     ]);
     const kept = await fixture.snapkeep().execute("restores.get", { id: row.id });
     expect(kept.nextSteps).toEqual(row.nextSteps);

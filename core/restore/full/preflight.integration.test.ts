@@ -108,7 +108,7 @@ describe("the archive", () => {
     expect(found.lines[0]).toMatchObject({
       name: "archive",
       result: "block",
-      title: "The archive does not verify",
+      title: "The archive failed verification",
     });
     expect(found.impact).toBeNull();
   });
@@ -267,7 +267,7 @@ describe("restored records", () => {
     });
     expect(line(found, "sessions")).toMatchObject({
       result: "warning",
-      title: "1 session is restored with the full TTL",
+      title: "1 session is restored with a full TTL",
       detail: expect.stringMatching(/^1 key stays locked/),
     });
     expect(line(found, "nodes")).toMatchObject({

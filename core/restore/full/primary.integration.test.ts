@@ -100,7 +100,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
     const found = await fixture.preflight({ snapshotId, datacenter: "dc2", token });
     expect(line(found, "token")).toMatchObject({
       result: "warning",
-      title: "The current token stops working for some minutes",
+      title: "The current token stops working for a few minutes",
     });
   });
 

@@ -356,7 +356,7 @@ describe("the watch", () => {
     const log = async () => (await fixture.read(id)).log.map(({ text }) => text).join("\n");
     await expect
       .poll(log, { interval: 500 })
-      .toMatch(/checks passing \d+ of \d+, (1 of 1 servers healthy|server health unknown), leader /);
+      .toMatch(/\d+ of \d+ checks passing, (1 of 1 servers healthy|server health unknown), leader /);
     await fixture.snapkeep().execute("restores.finishWatch", { id });
     expect(await fixture.read(id)).toMatchObject({ state: "succeeded", phase: "done", watchUntil: null });
     expect(await refusal(fixture.snapkeep().execute("restores.finishWatch", { id }))).toBe(

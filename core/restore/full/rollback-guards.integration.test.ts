@@ -89,7 +89,7 @@ describe("a rollback without approval", () => {
     [
       "is refused if the cluster is another Consul now",
       { addressesJson: '["http://old.invalid"]' },
-      "All addresses",
+      "addresses have changed",
     ],
   ])("in a cluster that requires none %s", async (_, row, refused) => {
     await fixture.changeCluster({ restoreApproval: "none" });
@@ -142,7 +142,7 @@ describe("a rollback without approval", () => {
 it("a restore isn't compared with another Consul that the cluster points to now", async () => {
   const row = await addRestore({ addressesJson: '["http://old.invalid"]' });
   const fresh = createFresh(fixture.services, row);
-  expect(await refusal(fresh.take(undefined, AbortSignal.abort()))).toContain("All addresses");
+  expect(await refusal(fresh.take(undefined, AbortSignal.abort()))).toContain("addresses have changed");
 });
 
 describe("what a restore still needs", () => {

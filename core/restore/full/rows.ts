@@ -133,7 +133,7 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
     running: "Taking the safety snapshot",
     done: "Safety snapshot taken",
     failed: "No safety snapshot",
-    skipped: "Without a safety snapshot",
+    skipped: "Safety snapshot skipped",
   },
   sent: {
     running: "Sending the archive",
@@ -144,8 +144,8 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
   applied: {
     running: "Consul is applying the snapshot",
     done: "Consul applied the snapshot",
-    failed: "Consul did not apply the snapshot",
-    skipped: "Not applied",
+    failed: "Consul didn't apply the snapshot",
+    skipped: "Snapshot not applied",
   },
   leader: {
     running: "Waiting for a leader",

@@ -61,7 +61,7 @@ describe("a cluster that leads to another Consul since", () => {
     await writeKey(other.target(), "of-the-other", "stays");
     await leadTo([other.target().httpAddress]);
     const words =
-      "All addresses of the cluster have changed since then. Start a new restore of the safety snapshot to review the impact first.";
+      "All of the cluster's addresses have changed since then. Start a new restore of the safety snapshot to review the impact first.";
     expect(await fixture.read(id)).toMatchObject({ canReturn: false, whyNoReturn: words });
     expect(await refusal(goBack(id))).toBe(`conflict: ${words}`);
     expect(await readKey(other.target(), "of-the-other")).toBe("stays");
@@ -141,7 +141,7 @@ describe("a restore that is compared again", () => {
     expect(rows.at(-1)).toMatchObject({
       outcome: "failed",
       detail: expect.stringMatching(
-        /^Compared again: dc1 has data that matches neither snapshot\. The result found at .* still applies: nothing was replaced\.$/,
+        /^Compared again: dc1 has data that matches neither snapshot\. The result from .* still applies: nothing was replaced\.$/,
       ),
     });
     aheadMs = 8 * 24 * hourMs;

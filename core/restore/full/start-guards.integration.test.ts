@@ -193,7 +193,11 @@ it.each<[string, string, RestoreChange]>([
   ["it has saved none", "No auth methods", { sealedAuthMethods: null }],
   ["it has sent nothing", "Nothing was sent", { firstByteSentAt: null }],
   ["the cluster was removed", "was removed", { clusterId: null }],
-  ["the cluster is another Consul now", "All addresses", { addressesJson: '["http://old.invalid"]' }],
+  [
+    "the cluster is another Consul now",
+    "addresses have changed",
+    { addressesJson: '["http://old.invalid"]' },
+  ],
   ["it is still running", "is running", { state: "running" }],
 ])("a restore writes no auth methods back if %s", async (_, reason, change) => {
   const row = await addRestore({
@@ -207,7 +211,12 @@ it.each<[string, string, RestoreChange]>([
 
 it.each<[string, string, RestoreChange, RestoreChange]>([
   ["it has failed", "nothing to repair", { state: "failed" }, {}],
-  ["the cluster is another Consul now", "All addresses", { addressesJson: '["http://old.invalid"]' }, {}],
+  [
+    "the cluster is another Consul now",
+    "addresses have changed",
+    { addressesJson: '["http://old.invalid"]' },
+    {},
+  ],
   ["another one is running", "is running", {}, { state: "running" }],
   [
     "another one is running after an unknown outcome",
@@ -230,7 +239,12 @@ it.each<[string, string | RegExp, RestoreChange, RestoreChange]>([
   ["it has sent nothing", "nothing to compare", { state: "failed", firstByteSentAt: null }, {}],
   ["a later restore has sent data", "has run since", {}, { sendNumber: 2 }],
   ["another one is running", "is running", {}, { state: "running" }],
-  ["the cluster is another Consul now", "All addresses", { addressesJson: '["http://old.invalid"]' }, {}],
+  [
+    "the cluster is another Consul now",
+    "addresses have changed",
+    { addressesJson: '["http://old.invalid"]' },
+    {},
+  ],
   ["it is more than a week old", "a week old", { firstByteSentAt: at(-7 * dayMs - 1) }, {}],
 ])("if %s, comparing a restore again gets %s", async (_, outcome, own, other) => {
   await addRestore({ state: "unknown", firstByteSentAt: at(0), sendNumber: 1, ...own });

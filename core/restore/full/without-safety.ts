@@ -26,7 +26,7 @@ export async function mayGoWithout(
   const unread = lines.find(({ name, result }) => name === "impact" && result !== "pass");
   if (unread !== undefined) return { allowed: true, why: `${unread.title}.` };
   const failed = await lastSafetyFailed(deps, dc);
-  if (failed !== null) return { allowed: true, why: `The safety snapshot of ${failed} failed.` };
+  if (failed !== null) return { allowed: true, why: `The safety snapshot of restore ${failed} failed.` };
   return {
     allowed: false,
     why: `you can only skip it after a safety snapshot of ${dc.datacenter} has failed.`,

@@ -4,10 +4,10 @@ import { countOf } from "#core/kernel/words.ts";
 
 /** What lookups return for nodes that wait for their agents. */
 export const unsyncedText =
-  "Lookups return what the snapshot has for such a node until its agent has joined with a valid token, and for up to two minutes afterwards. Consul removes a node whose agent doesn't join within a minute.";
+  "Lookups return the snapshot's data for a node until its agent joins with a valid token, and for up to two more minutes. Consul removes a node whose agent doesn't join within a minute.";
 
 export const oldIdsText =
-  "The addresses are right, but until the repair, Consul rejects updates of services and health checks there.";
+  "The addresses are right, but Consul rejects service and health check updates on these nodes until they are repaired.";
 
 type NodeCounts = {
   staleNodes: number;

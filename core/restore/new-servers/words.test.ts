@@ -25,7 +25,7 @@ it("another datacenter name disables what is limited to the old one", () => {
   expect(otherNameWarning(bound, { from: "dc1", to: "dc2" })).toEqual({
     title: "4 ACL records are limited to dc1",
     detail:
-      "1 policy (only-dc1), 1 role (web), 2 tokens (agent, dns). What they allow only in dc1 is denied in dc2.",
+      "1 policy (only-dc1), 1 role (web), 2 tokens (agent, dns). Permissions that are limited to dc1 don't apply in dc2.",
   });
 });
 

@@ -42,6 +42,6 @@ export function otherNameWarning(
   const count = affected.reduce((sum, { names }) => sum + names.length, 0);
   return {
     title: `${countOf(count, "ACL record is", "ACL records are")} limited to ${from}`,
-    detail: `${affected.map(({ text }) => text).join(", ")}. What they allow only in ${from} is denied in ${to}.`,
+    detail: `${affected.map(({ text }) => text).join(", ")}. Permissions that are limited to ${from} don't apply in ${to}.`,
   };
 }

@@ -38,7 +38,7 @@ export function createApprovalCheck(deps: {
       return "This plan can change ACL records, so someone else must approve it.";
     const { keys, counts } = parseFacts(found);
     if (counts.delete > 0) return "This plan deletes keys or records, so someone else must approve it.";
-    if (keys === null) return "This plan was made by an older version, so someone else must approve it.";
+    if (keys === null) return "This plan was created by an older version, so someone else must approve it.";
     if (keys.written === 0) return null;
     const since = new Date(clock.nowMs() - dayMs);
     const others = await store.appliedBy({ clusterId, datacenter, userId, since });

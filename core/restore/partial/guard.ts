@@ -45,7 +45,7 @@ export function createGuard({ clusters, restores }: { clusters: ClusterService; 
       const { addresses } = await clusters.get(found.clusterId ?? "");
       if (hasOtherAddresses(found.addressesJson, addresses))
         throw conflict(
-          "The cluster's addresses have all changed since then, so the changes can't be undone there.",
+          "All of the cluster's addresses have changed since then, so this partial restore can't be undone.",
         );
       await assertNoRestore(found, tx);
       // A restore resets Raft's index, so an old index can belong to a newer write.

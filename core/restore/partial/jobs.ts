@@ -1,6 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { sentence } from "#core/kernel/sentence.ts";
@@ -99,7 +100,8 @@ export function createPartialRestoreJobs(deps: Deps) {
         nowMs: deps.clock.nowMs(),
         readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
       };
-      const about = { files, id: row.id, archive, reading, origin: { ...origin, target: row } };
+      const labelOf = labelsAmongClusters(await clusters.list());
+      const about = { files, id: row.id, archive, reading, origin: { ...origin, target: row, labelOf } };
       const made = await makePlan({ ...about, ...sources }, await choose());
       const { create, update, unchanged } = made.counts;
       const counts = { ...noCounts, ...made.counts };

@@ -72,14 +72,10 @@ it.each<(typeof forBoth)[number]>([
   ...forBoth,
   [
     "the cluster is another Consul now",
-    "addresses have all changed",
+    "addresses have changed",
     { row: { addressesJson: '["http://old.invalid"]' } },
   ],
-  [
-    "the addresses of that time are unreadable",
-    "addresses have all changed",
-    { row: { addressesJson: "[" } },
-  ],
+  ["the addresses of that time are unreadable", "addresses have changed", { row: { addressesJson: "[" } }],
   ["the previous values have expired", "were deleted", { row: expiredValues }],
   ["nothing was written", "nothing to undo", { row: { countsJson: "{}" } }],
   ["it was undone", "nothing to undo", { row: { state: "undone" } }],

@@ -33,6 +33,6 @@ export function assertMemory({ stateBytes, records }: State, { limitBytes, ownBy
   const neededBytes = Math.min(ownBytes, ownBytesMax) + consulBytes;
   if (!limitBytes || neededBytes <= limitBytes * tolerance) return;
   throw new DrillFailed(
-    `${refusal}: it needs ${bytesText(neededBytes)} or more, but Snapkeep's limit is ${bytesText(limitBytes)}. This says nothing about the snapshot. Raise the limit, or run snapkeep drill on another host.`,
+    `${refusal}: it needs ${bytesText(neededBytes)} or more, but Snapkeep's limit is ${bytesText(limitBytes)}. This doesn't mean that the snapshot is bad. Raise the limit, or run snapkeep drill on another host.`,
   );
 }

@@ -136,7 +136,9 @@ function withoutIndex({ foundIndex: _, ...identity }: IdentityReport): Omit<Iden
 
 function assertGood({ report }: RestoreFacts): void {
   if (!report.ok)
-    throw new DrillFailed(`The archive does not verify: ${report.findings[0]?.text ?? "it is incomplete."}`);
+    throw new DrillFailed(
+      `The archive failed verification: ${report.findings[0]?.text ?? "it is incomplete."}`,
+    );
 }
 
 async function put(tempConsul: TempConsul, archive: AsyncIterable<Buffer>, version: string): Promise<void> {
@@ -169,13 +171,14 @@ export function verdictOn(
 ): Pick<TempConsulResult, "outcome" | "text"> {
   const { matches, unexplained, sampledKeys: sampled, sampledEqual, equal } = report;
   if (matches && sampledEqual === sampled) {
-    const held = report.lost === 0 ? "all data" : "all data except what it drops in every restore";
+    const held =
+      report.lost === 0 ? "all data" : "all data except the records that it drops in every restore";
     const words = [`${formatCount(equal)} records match`, ...movedWords(report)].join("; ");
     return { outcome: "passed", text: `Consul ${version} restored ${held}: ${words}.${lossesText(report)}` };
   }
   const others = [
     ...(matches ? [] : [`${formatCount(unexplained)} of ${formatCount(report.wanted)} records differ`]),
-    ...(sampledEqual === sampled ? [] : [`${sampled - sampledEqual} of ${sampled} keys read back differ`]),
+    ...(sampledEqual === sampled ? [] : [`${sampled - sampledEqual} of ${sampled} sampled keys differ`]),
   ];
   return { outcome: "differs", text: `Consul ${version} restored the archive, but ${others.join("; ")}.` };
 }
@@ -193,7 +196,7 @@ function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
   const ofCatalog = kinds.reduce((sum, one) => sum + (catalogKinds.has(one.kind) ? one.moved : 0), 0);
   const others = moved - ofCatalog;
   return [
-    ...(migrated > 0 ? [`${formatCount(migrated)} were migrated by it`] : []),
+    ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
     ...(ofCatalog > 0 ? [`${countOf(ofCatalog, "catalog record")} changed automatically`] : []),
     ...(others > 0
       ? [`${countOf(others, "other record")} changed automatically (sessions, locks, expired records)`]

@@ -48,7 +48,9 @@ async function readSome(api: TempConsulApi, keys: readonly SampledKey[]): Promis
     return sumOf([await readSome(api, keys.slice(0, half)), await readSome(api, keys.slice(half))]);
   }
   if (status !== 200 && status !== 409)
-    throw new DrillFailed(`Consul responded with ${status} when Snapkeep read keys back: ${oneLine(text)}`);
+    throw new DrillFailed(
+      `Consul responded with ${status} when Snapkeep read the sample of keys: ${oneLine(text)}`,
+    );
   const { Results, Errors } = answer.parse(JSON.parse(text.replace(/"Flags": *(\d+)/g, '"Flags":"$1"')));
   // A single missing key fails the whole transaction, so the others are requested again.
   const missing = new Set((Errors ?? []).map((one) => one.OpIndex));
@@ -57,7 +59,7 @@ async function readSome(api: TempConsulApi, keys: readonly SampledKey[]): Promis
     return sumOf([{ read: missing.size, equal: 0 }, await readSome(api, others)]);
   }
   if (status === 409)
-    throw new DrillFailed("Consul rejected the request to read keys back without giving a reason.");
+    throw new DrillFailed("Consul rejected the request for the sample of keys without giving a reason.");
   const found = new Map((Results ?? []).map(({ KV }) => [KV.Key, KV]));
   const equal = keys.filter(({ key, valueSha256, flags }) => {
     const kv = found.get(key);

@@ -233,7 +233,7 @@ describe("an archive that Consul rejects", () => {
     const { outcome, text, isProof } = await run(archive, { onPhase: (one) => phases.push(one) });
     const ended = { outcome: "failed", phases: ["starting", "removing"], isProof: false };
     expect({ outcome, phases, isProof }).toEqual(ended);
-    expect(text).toMatch(/^The archive does not verify: /);
+    expect(text).toMatch(/^The archive failed verification: /);
   });
 });
 

@@ -19,7 +19,7 @@ const steps = {
   },
   leader: {
     title: "Restart the leader",
-    text: "ACLs and config entries belong to the primary datacenter. Consul replicates all of them again when another server process leads. Until then, deleted tokens and old versions of policies may still apply.",
+    text: "ACLs and config entries belong to the primary datacenter. Consul replicates all of them again after the next leader change. Until then, deleted tokens and old versions of policies may still apply.",
     command: null,
     manual: "/manual/restores#secondary-datacenters",
   },
@@ -37,13 +37,13 @@ const steps = {
   },
   oldTokens: {
     title: "Use ACL tokens from the snapshot",
-    text: "They work again. Tokens created later are gone, including the bootstrap token of a new cluster.",
+    text: "The snapshot's tokens work again. Tokens created later are gone, including the bootstrap token of a new cluster.",
     command: null,
     manual: "/manual/disaster-recovery#tokens",
   },
   agentTokens: {
     title: "If an agent logs ACL not found, set its token again",
-    text: "Agents that kept their old token need nothing. One whose token is newer than the snapshot needs a token from it, also in its configuration.",
+    text: "An agent whose token is newer than the snapshot needs a token from the snapshot, also in its configuration. Other agents need no change.",
     command: "consul acl set-agent-token agent <token>",
     manual: "/manual/disaster-recovery#tokens",
   },
@@ -54,32 +54,32 @@ const steps = {
     manual: "/manual/restores#next-steps",
   },
   watchers: {
-    title: "If an application that watches Consul keeps a value from before the restore, restart it",
-    text: "A restore takes the indexes of records back, so blocking queries can miss it until they time out, usually after five minutes. Restart consul watch and similar programs. For the watches in an agent's configuration, reload that agent.",
+    title: "If an application still has a value from before the restore, restart it",
+    text: "A restore lowers the indexes of records, so blocking queries can miss the change until they time out, usually after five minutes. Restart consul watch and similar programs. For the watches in an agent's configuration, reload that agent.",
     command: "consul reload",
     manual: "/manual/restores#next-steps",
   },
   mesh: {
     title: "If an agent or proxy logs a different trust domain, restart it",
-    text: "The snapshot has another certificate authority for the service mesh. An agent, dataplane or gateway that still uses the replaced one gets no new certificates. The others need no restart.",
+    text: "The snapshot has another certificate authority for the service mesh. An agent, dataplane or gateway that still uses the replaced CA gets no new certificates. The others need no restart.",
     command: null,
     manual: "/manual/restores#next-steps",
   },
   deadPeering: {
-    title: "If one of this cluster's own peerings is missing or dead, establish it again",
-    text: "A peering that was deleted after the snapshot comes back dead, and a newer one is gone. Delete it in both clusters, then establish it with a new token.",
+    title: "If one of this cluster's own peerings is missing or broken, establish it again",
+    text: "A peering that was deleted after the snapshot is listed again, but doesn't work. A peering that was created later is gone. Delete it in both clusters, then establish it with a new token.",
     command: "consul peering list",
     manual: "/manual/restores#cluster-peering",
   },
   caProvider: {
     title: "Check the external CA provider",
-    text: "Its settings and credentials are those of the snapshot. If they have changed since, or belong to another cluster, replace them with consul connect ca set-config.",
+    text: "The provider's settings and credentials are now from the snapshot. If they have changed since, or belong to another cluster, replace them with consul connect ca set-config.",
     command: "consul connect ca get-config",
     manual: "/manual/restores#an-external-ca-provider",
   },
   sessions: {
     title: "If a service keeps waiting for a lock, check who holds it",
-    text: "Sessions restarted with their full TTL. Those without a TTL keep their locks, also for hosts that were replaced.",
+    text: "Sessions restarted with their full TTL. Sessions without a TTL keep their locks, even if their hosts were replaced.",
     command: "consul kv get -detailed <key>",
     manual: "/manual/restores#next-steps",
   },
@@ -91,7 +91,7 @@ const steps = {
   },
   cachedIntentions: {
     title: "If the service mesh still refuses connections, restart the client agent",
-    text: "The servers have the intentions again, but a client agent can keep its cached refusal. Restart the Consul agent on each node that runs the destination service.",
+    text: "The servers have the intentions again, but a client agent may have cached the denial. Restart the Consul agent on each node that runs the destination service.",
     command: null,
     manual: "/manual/partial-restores#after-a-partial-restore",
   },
@@ -112,7 +112,7 @@ export function joinSteps(lines: readonly { stranded?: string[] | undefined }[])
   return [
     {
       title: "If client agents are still running, join them to the new servers",
-      text: "They only look for the servers at the old addresses. If the old servers are gone for good, run this on a new one, with a management token from the snapshot. One client that responds brings the others along. Applications can need another minute or two.",
+      text: "Clients only look for servers at the old addresses. If the old servers are gone for good, run this on a new server, with a management token from the snapshot. Once one client has joined, the others follow. Applications can need another minute or two.",
       command: `consul join ${addresses.join(" ")}`,
       manual: "/manual/restores#next-steps",
     },

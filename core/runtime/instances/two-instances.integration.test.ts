@@ -166,7 +166,7 @@ describe("a second instance takes over all work", () => {
       (await second.listRows()).filter(({ state }) => state === "verified").map(({ id }) => id);
     const comparedId = await waitFor("the snapshot of the restored data", async () => {
       const { log } = await second.execute("restores.get", { id: work.restoreId });
-      return /is kept as snapshot (\S+)/.exec(log.map(({ text }) => text).join("\n"))?.[1] ?? null;
+      return /is saved as snapshot (\S+)/.exec(log.map(({ text }) => text).join("\n"))?.[1] ?? null;
     });
     const expected = [
       work.copied.id,

@@ -270,7 +270,7 @@ it("the agent's configuration reduces the backups of a cluster only with a flag,
   );
   expect(await command({ google_storage: { bucket: "b" } }, "--cluster", "prod")).toMatchObject({
     code: 1,
-    errors: expect.stringContaining("Not taken over: google_storage."),
+    errors: expect.stringContaining("Not imported: google_storage."),
   });
 });
 

@@ -50,7 +50,7 @@ export function createKeptMethods(deps: {
   }
 
   async function whyNot(row: RestoreRecord): Promise<string | null> {
-    if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so they still exist.";
+    if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so the auth methods still exist.";
     if (row.clusterId === null) return "The cluster was removed from Snapkeep.";
     if (await isOtherConsul(clusters, row)) return `${otherConsulText}.`;
     return (await store.busyIn(row.clusterId, row.datacenter)) > 0

@@ -71,7 +71,9 @@ it("a full restore of a smaller snapshot is intended, but a rollback to an accid
   await fill("unwanted/", 400);
   await take();
   await check();
-  expect((await words.preflight()).lines.find(({ name }) => name === "age")?.todo).toContain("a newer one");
+  expect((await words.preflight()).lines.find(({ name }) => name === "age")?.todo).toContain(
+    "A newer snapshot",
+  );
   await words.restore();
   await take();
   expect(await toRestore()).toMatchObject({ pick: "latest" });

@@ -17,7 +17,7 @@ export function describeChoice(choice: Choice): SnapshotChoice {
   const reason =
     pick === "complete"
       ? `The latest snapshot lacks at least ${what}, so it may be from after an accident.`
-      : `The latest snapshot lacks at least ${what}, which had been gone for ${countOf(days, "day")}.`;
+      : `The latest snapshot lacks at least ${what}, which had been missing for ${countOf(days, "day")}.`;
   return { pick, latest, complete: toOffered(complete), reason };
 }
 

@@ -4,6 +4,7 @@ import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertUnchanged } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
+import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Impact } from "../contract.ts";
@@ -73,7 +74,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
   ) {
     return liveLines({
       ...sides,
-      datacenter: target.datacenter,
+      datacenter: labelsAmongClusters(await clusters.list())(target),
       targetVersion,
       removalPercent: (await clusters.get(target.clusterId)).removalPercent,
       nowMs: deps.clock.nowMs(),
@@ -96,7 +97,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     const verified = pass(
       "archive",
       "Checksums and all records verified",
-      `${formatCount(records)} records, just verified again`,
+      `${formatCount(records)} records, verified just now`,
     );
     let problem: string | null = null;
     let liveBytes: number | null = null;

@@ -8,19 +8,15 @@ import type { SnapshotFacts } from "./snapshot-facts.ts";
 /** Sessions are restored with their full TTL. */
 export function sessionsLine({ sessions, lockedKeys }: SnapshotFacts): CheckResult {
   if (sessions === 0) return pass("sessions", "The snapshot has no sessions");
-  return warning(
-    "sessions",
-    `${countOf(sessions, "session is", "sessions are")} restored with the full TTL`,
-    {
-      reason: "sessions",
-      detail:
-        lockedKeys === 0
-          ? "They don't lock any keys."
-          : `${countOf(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
-      todo: "Clients may have to wait for a lock for up to one TTL. A session without a TTL keeps its locks until its node fails or someone ends it.",
-      accept: "Old sessions and locks may be restored",
-    },
-  );
+  return warning("sessions", `${countOf(sessions, "session is", "sessions are")} restored with a full TTL`, {
+    reason: "sessions",
+    detail:
+      lockedKeys === 0
+        ? "They don't lock any keys."
+        : `${countOf(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
+    todo: "Clients may have to wait for a lock for up to one TTL. A session without a TTL keeps its locks until its node fails or someone ends it.",
+    accept: "Old sessions and locks may be restored",
+  });
 }
 
 type Since = {
@@ -51,7 +47,7 @@ export function ageLine({ ageMs, newerAt, ...since }: Since & { ageMs: number })
     todo:
       newerAt === undefined
         ? "Review the impact below."
-        : `Check whether you chose the right snapshot: there is a newer one, of ${moment(newerAt)}.`,
+        : `A newer snapshot exists (${moment(newerAt)}). Check whether you chose the right one.`,
     accept: `I accept losing the last ${duration(ageMs)} of writes`,
   });
 }
@@ -74,7 +70,7 @@ function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since
 
 /** @param detail the damage. */
 export function damagedLine(detail: string): CheckResult {
-  return block("archive", "The archive does not verify", {
+  return block("archive", "The archive failed verification", {
     detail,
     todo: "If a destination has a good copy, wait until Snapkeep has repaired the archive, then run the checks again. Otherwise, choose another snapshot.",
   });
@@ -86,7 +82,7 @@ export function unreadableLine(problem: string): CheckResult {
   if (consulSays("snapshotOvertaken", problem))
     return block("impact", "The leader can't open its own snapshots, so a restore would crash it", {
       detail: problem,
-      todo: "Start the restore again once a snapshot has succeeded.",
+      todo: "Wait until a snapshot succeeds, then start the restore again.",
     });
   return warning("impact", "Impact unknown", {
     reason: "unread",

@@ -51,7 +51,7 @@ export async function authMethodLines(question: {
         reason: "lost",
         extent: lost.length,
         detail: `${someOf(lost, 10)}. ${fault}, including the safety snapshot.`,
-        todo: "Snapkeep saves all of them separately. Recreate them from the restore page after the restore.",
+        todo: "Snapkeep saves the auth methods separately. Afterwards, recreate them on the restore's page.",
         accept: `Logins with ${lost.length === 1 ? "this auth method fail until it is" : "these auth methods fail until they are"} recreated`,
       },
     ),

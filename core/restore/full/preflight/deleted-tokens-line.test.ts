@@ -52,6 +52,6 @@ it("names the first tokens, and management tokens before all others", async () =
 
 it("doesn't call the tokens of another cluster deleted", async () => {
   expect(await linesOf([token("anonymous"), token("theirs")], inUse)).toMatchObject([
-    { title: "1 ACL token that the target lacks becomes valid" },
+    { title: "1 ACL token from the snapshot will be valid in the target" },
   ]);
 });

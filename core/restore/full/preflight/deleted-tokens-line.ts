@@ -47,7 +47,7 @@ export function deletedTokenLines(
   const hasSameTokens = tokensIn(snapshot).filter(({ identity }) => existing.has(identity)).length > 1;
   const title = hasSameTokens
     ? `${countOf(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
-    : `${countOf(tokens.length, "ACL token that the target lacks becomes", "ACL tokens that the target lacks become")} valid`;
+    : `${countOf(tokens.length, "ACL token", "ACL tokens")} from the snapshot will be valid in the target`;
   return [
     warning("deleted_tokens", title, {
       reason: "deleted",

@@ -30,7 +30,7 @@ export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQu
         freeBytes === null
           ? "Could not read the free disk space."
           : `The size of the target's data is unknown. ${bytesText(freeBytes)} of disk space left.`,
-      todo: "Check the disk space manually. It must fit the safety snapshot and the verification snapshot.",
+      todo: "Check manually that the safety snapshot and the verification snapshot fit on the disk.",
       accept: "There is enough disk space for both snapshots",
     });
   const each = Math.max(liveBytes, chosenBytes);

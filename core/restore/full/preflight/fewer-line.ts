@@ -18,6 +18,6 @@ export function fewerLine(
     extent: lost.reduce((sum, { usual, left }) => sum + usual - left, 0),
     detail: `It lacks ${lostWords(lost)}. It may have been taken after they were removed from ${datacenter}, or before they were written.`,
     todo: "Check whether you chose the right snapshot.",
-    accept: `${datacenter} will have fewer records than now`,
+    accept: `${datacenter} will have fewer records than it has now`,
   });
 }

@@ -31,7 +31,7 @@ export function loadLine(faults: readonly LoadFault[], targetVersion: string | n
       accept: "The target's Consul can load these records",
     });
   }
-  return pass("records", "No known problem with loading the records");
+  return pass("records", "No records are known to crash Consul");
 }
 
 /**
@@ -41,10 +41,10 @@ export function loadLine(faults: readonly LoadFault[], targetVersion: string | n
 export function wayBackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): CheckResult {
   const { stops, mayStop } = judgeLoad(liveFaults, targetVersion);
   const found = [...stops, ...mayStop];
-  if (found.length === 0) return pass("way_back", "The target can load its own data again");
+  if (found.length === 0) return pass("way_back", "The target can reload its current data");
   const { detail, fix } = describeLoadFaults(found);
   const can = stops.length > 0 ? "can't" : "may not be able to";
-  return warning("way_back", `The target ${can} load its own data again`, {
+  return warning("way_back", `The target ${can} reload its current data`, {
     reason: reasonOf(found),
     detail: `${detail} The safety snapshot will contain these records, so a rollback ${stops.length > 0 ? "isn't" : "may not be"} possible.`,
     todo:

@@ -71,7 +71,7 @@ export async function newServersLines(
       reason: members ? "replaced" : withoutMembers,
       detail: members
         ? ids.detail
-        : `${ids.detail} Snapkeep can't ask for the members of ${datacenter}, so it won't notice nodes that join after this check.`,
+        : `${ids.detail} Snapkeep can't list the members of ${datacenter}, so it won't notice nodes that join after this check.`,
       todo: "This is expected after rebuilding a cluster. A restore that you start in the console repairs the nodes. That needs a token from the snapshot with node:write.",
       accept: "The nodes need a repair after the restore",
     });

@@ -53,5 +53,5 @@ it("names a CA provider only if it is external", async () => {
   expect(await linesOf("consul")).toEqual([]);
   const lines = await linesOf("vault");
   expect(lines).toMatchObject([{ title: expect.stringMatching(/: vault$/) }]);
-  expect(stepsAfter(lines)).toMatch(/^If an application that watches [^;]*; Check the external CA provider$/);
+  expect(stepsAfter(lines)).toMatch(/^If an application still has [^;]*; Check the external CA provider$/);
 });

@@ -23,7 +23,7 @@ export function peeringLines(snapshot: Outline, isInPlace: boolean): CheckResult
   const names = [...peersIn(snapshot).values()];
   if (names.length === 0) return [];
   const title = `The snapshot has ${countOf(names.length, "cluster peering")}: ${someOf(names)}`;
-  const dead = "A peering that was deleted after the snapshot comes back dead.";
+  const dead = "A peering that was deleted after the snapshot is restored, but doesn't work.";
   if (isInPlace)
     return [
       warning("peering", title, {
@@ -69,14 +69,14 @@ export async function caProviderLines(index: ContentsIndex, isInPlace: boolean):
       ? {
           reason: "in place",
           detail:
-            "Its settings and credentials go back to those of the snapshot, but the provider's own data doesn't.",
+            "The restore reverts the provider's settings and credentials, but not the data that the provider stores.",
           todo: "If they have changed since, set the CA configuration again after the restore.",
           accept: "I will check the CA configuration",
         }
       : {
           reason: copied,
           detail:
-            "The target will contact it with the settings and credentials of the snapshot's cluster, and can replace that cluster's intermediate certificate.",
+            "The target will contact the provider with the settings and credentials of the snapshot's cluster, and can replace that cluster's intermediate certificate.",
           todo: "If that cluster is still running, first block the target's access to the provider.",
           accept: "The snapshot's cluster is gone, or the target can't reach its CA provider",
         };

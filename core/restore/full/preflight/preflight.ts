@@ -1,6 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
+import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { suggestedOf } from "../choice/describe.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
@@ -35,7 +36,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   ) {
     const { clusterId, datacenter, snapshotId } = target;
     const current = await health.check(clusterId, datacenter, token);
-    const lines = healthLines(current);
+    const lines = healthLines(current, labelsAmongClusters(await clusters.list())(target));
     const primary = current.state === "ok" ? await primaryOf(target) : null;
     if (current.state === "ok") {
       const facts = known ?? (await factsOf(snapshotId));

@@ -12,20 +12,20 @@ export function primaryLine(target: string, primary: Primary, differing: number 
   const { datacenter, acls, isReplicating } = primary;
   const what = acls === "none" ? "Config entries" : "ACLs and config entries";
   if (differing === 0)
-    return pass("primary", `${what} belong to ${datacenter}`, "The snapshot has the current ones");
+    return pass("primary", `${what} belong to ${datacenter}`, "The snapshot has their current version");
   if (!isReplicating)
     return warning("primary", `Replication from ${datacenter} is failing`, {
       reason: "failing",
-      detail: `${what} of ${target} belong to ${datacenter}. After the restore, they stay as they are in the snapshot until replication works again: deleted tokens are valid, new ones aren't.`,
+      detail: `${what} of ${target} belong to ${datacenter}. After the restore, they stay as they are in the snapshot until replication works again: deleted tokens are valid, and new tokens aren't.`,
       todo: `Fix the replication first. Check the replication token of ${target} and its connection to ${datacenter}.`,
       accept: `${target} may use outdated ACLs until replication works`,
     });
-  const count = differing === null ? "Those that changed" : countOf(differing, "record");
+  const count = differing === null ? "Changed records" : countOf(differing, "record");
   const tokens = acls === "tokens" ? " Until then, tokens deleted since the snapshot are valid again." : "";
   return warning("primary", `${what} belong to ${datacenter}`, {
     reason: "differs",
     extent: differing ?? 0,
-    detail: `${count} will be outdated after the restore, until ${datacenter} replicates them again. That can take 5 minutes, and for changed records until the leader restarts.${tokens}`,
+    detail: `${count} will be outdated after the restore, until ${datacenter} replicates them again. That can take 5 minutes. Changed records can stay outdated until the leader restarts.${tokens}`,
     todo: `Restart the leader of ${target} after the restore.`,
     accept: `${target} may use outdated ${acls === "none" ? "config entries" : "ACLs"} for a while`,
   });

@@ -1,4 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { drillLines } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
@@ -27,12 +28,15 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const client = await clusters.client(clusterId);
     const index = await contents.indexOf(await snapshots.stored(snapshot.id));
     const versions = { snapshotVersion: versionOf(snapshot, facts), targetVersion: current.consulVersion };
+    const labelOf = labelsAmongClusters(await clusters.list());
+    const from = snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null;
     const origin = {
       clusterName: (await clusters.get(clusterId)).name,
       isSameCluster:
         snapshot.clusterId === clusterId || (snapshot.clusterId === null && snapshot.source === "upload"),
       snapshot,
-      from: snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null,
+      from,
+      labels: { snapshot: from && labelOf({ ...snapshot, datacenter: from }), target: labelOf(target) },
     };
     const vaults = [await findVault(index, { budgetMs: vaultSearchMs, signal })];
     const fit = { client, datacenter, token, index, facts, ...versions };

@@ -12,9 +12,9 @@ import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contra
 import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
-/** Reached, led, healthy. */
-export function healthLines(now: DatacenterHealth): CheckResult[] {
-  const { datacenter, state, leader, problem, serversHealthy, serversTotal } = now;
+/** Whether the target responds, has a leader, and has healthy servers. */
+export function healthLines(now: DatacenterHealth, label: string): CheckResult[] {
+  const { state, leader, problem, serversHealthy, serversTotal } = now;
   const found = troubleOf(now) ?? state;
   switch (found) {
     case "no_leader":
@@ -26,14 +26,14 @@ export function healthLines(now: DatacenterHealth): CheckResult[] {
       ];
     case "unknown":
       return [
-        block("target", `${datacenter} is limiting requests`, {
+        block("target", `${label} is rate-limiting requests`, {
           detail: problem ?? "Its leader is unknown.",
-          todo: "Run the checks again in a moment. If the limit stays, raise it, or add the address of another server to the cluster.",
+          todo: "Run the checks again in a moment. If this continues, raise the limit, or add the address of another server to the cluster.",
         }),
       ];
     case "unreachable":
       return [
-        block("target", `${datacenter} is unreachable`, {
+        block("target", `${label} is unreachable`, {
           detail: problem ?? "No response.",
           todo: consulSays("unknownDatacenter", problem)
             ? "If the datacenter was renamed, choose its new name as the target."
@@ -81,6 +81,8 @@ export type Origin = {
   snapshot: { clusterName: string };
   /** The datacenter of the snapshot. */
   from: string | null;
+  /** How the two datacenters are named on pages. */
+  labels: { snapshot: string | null; target: string };
 };
 
 /** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
@@ -92,7 +94,7 @@ export async function sameClusterLine(
     facts: SnapshotFacts;
   },
 ): Promise<CheckResult> {
-  const { client, datacenter, facts, snapshot, from, isSameCluster } = about;
+  const { client, datacenter, facts, snapshot, from, isSameCluster, labels } = about;
   const liveId = await readClusterId(client, datacenter, about.token).catch(() => null);
   const { clusterId } = facts.inspection;
   const otherId = liveId !== null && clusterId !== null && liveId !== clusterId;
@@ -100,22 +102,24 @@ export async function sameClusterLine(
     return pass(
       "same_cluster",
       "The snapshot is from this datacenter",
-      liveId === null ? "" : `cluster id ${liveId}`,
+      liveId === null ? "" : `Cluster ID ${liveId}`,
     );
   const what =
     from !== datacenter
-      ? `The snapshot is from ${from ?? "an unknown datacenter"}, the target is ${datacenter}`
+      ? `The snapshot is from ${labels.snapshot ?? "an unknown datacenter"}, the target is ${labels.target}`
       : otherId
         ? "The snapshot is from a cluster with a different ID"
         : `The snapshot is from ${snapshot.clusterName}, the target is ${about.clusterName}`;
+  const source =
+    labels.snapshot === null || labels.snapshot === labels.target ? "this snapshot" : labels.snapshot;
   return warning("same_cluster", "The snapshot is from another datacenter or cluster", {
     reason: otherId ? otherTrustDomain : "other",
-    detail: `${what}. Its nodes, services, ACLs and certificates replace those of the target.`,
+    detail: `${what}. The restore replaces the target's nodes, services, ACLs and certificates.`,
     todo: "Continue only if you want to move the data to this datacenter.",
     accept:
       from === datacenter && snapshot.clusterName === about.clusterName
-        ? `The current servers of ${datacenter} get the data of its earlier servers`
-        : `I want to replace ${datacenter} in ${about.clusterName} with ${from ?? "data"} from ${snapshot.clusterName}`,
+        ? `The current servers of ${labels.target} get the data of its earlier servers`
+        : `I want to replace ${labels.target} with data from ${source}`,
   });
 }
 
@@ -185,7 +189,7 @@ export function othersLine(running: {
     });
   if (running.partialRestores > 0)
     return block("others", "A partial restore is running", {
-      detail: "The restore would overwrite the keys it writes.",
+      detail: "A full restore would overwrite the keys that the partial restore writes.",
       todo: "Wait until it finishes, then run the checks again.",
     });
   if (running.takes > 0)
@@ -193,7 +197,7 @@ export function othersLine(running: {
       reason: "taking",
       detail: "It may contain the data from before or after the restore.",
       todo: "Wait a moment, then run the checks again.",
-      accept: "The running snapshot may contain either state",
+      accept: "That snapshot may have the data from before or after the restore",
     });
   return pass("others", "No other jobs are running");
 }

@@ -125,13 +125,13 @@ function tokenLine(
       `The snapshot contains its SecretID with a different AccessorID: ${short(survivor)} instead of ${short(accessorId)}`,
     );
   if (primary?.acls === "policies" && !isLocal)
-    return pass("token", "The current token keeps working", `${primary.datacenter} checks it`);
+    return pass("token", "The current token keeps working", `${primary.datacenter} validates the token`);
   if (primary?.acls === "tokens" && !isLocal)
-    return warning("token", "The current token stops working for some minutes", {
+    return warning("token", "The current token stops working for a few minutes", {
       reason: "replicated",
       detail: `Accessor ${short(accessorId)} isn't in the snapshot. Consul rejects it until it is replicated from ${primary.datacenter} again.`,
       todo: "To compare right after the restore, enter a token that is in the snapshot.",
-      accept: "The token may be rejected for some minutes after the restore",
+      accept: "The token may be rejected for a few minutes after the restore",
     });
   return warning("token", "The current token stops working after the restore", {
     reason: "gone",
@@ -154,7 +154,9 @@ function administratorsLine({ administrators, tokens, targetVersion, primary }: 
   if (primary !== null && primary.acls !== "none")
     return pass("administrators", `Management tokens come from ${primary.datacenter}`);
   const lapsed =
-    administrators.length === 0 ? "" : ` Tokens from before Consul 1.4 lost their management rights in 1.15.`;
+    administrators.length === 0
+      ? ""
+      : ` Tokens from before Consul 1.4 lost their management permissions in 1.15.`;
   return warning("administrators", "No management token after the restore", {
     reason: "none",
     detail:

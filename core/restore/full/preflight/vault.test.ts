@@ -36,7 +36,7 @@ describe("Vault's storage in a snapshot", () => {
       {
         name: "vault",
         result: "warning",
-        title: "Vault storage not ruled out",
+        title: "The snapshot may contain Vault's storage",
         reason: "not_looked_through",
         detail: expect.stringMatching(/^The snapshot has too many keys \(20,001\)/),
       },

@@ -62,7 +62,7 @@ export function vaultLines(
 }
 
 function notLookedThrough(keys: number): CheckResult {
-  return warning("vault", "Vault storage not ruled out", {
+  return warning("vault", "The snapshot may contain Vault's storage", {
     reason: "not_looked_through",
     detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,
     todo: "Check whether Vault uses this Consul as storage under another path. If so, seal or stop it before the restore and start it again afterwards.",

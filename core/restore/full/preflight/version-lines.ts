@@ -52,7 +52,7 @@ export function editionLine({ facts, targetVersion }: Omit<VersionQuestion, "ind
     return warning("edition", "Enterprise snapshot, Community Edition target", {
       reason: "downgrade mode",
       detail: `${detail} ${targetVersion} skips them only if every server was started with ${downgradeMode}. Otherwise, the leader crashes. Data from other namespaces and partitions is merged into the default one, and only one of several records with the same name is kept.`,
-      todo: "Set it on every server and test it with a drill, or use a partial restore.",
+      todo: "Set this variable on every server and run a drill, or use a partial restore.",
       accept: `Every server of the target was started with ${downgradeMode}`,
     });
   return block("edition", "Enterprise snapshot, Community Edition target", {
@@ -80,7 +80,7 @@ async function versionLine(question: VersionQuestion): Promise<CheckResult> {
   });
   if (refused.length > 0)
     return block("version", `Consul ${targetVersion} can't load this snapshot`, {
-      detail: `Unknown record types: ${someOf(refused)}. The leader crashes when it reads one.`,
+      detail: `Unknown record types: ${someOf(refused)}. The leader crashes when it reads such a record.`,
       todo: `Restore into ${snapshotVersion ?? "the version that took it"}, or use a partial restore.`,
     });
   if (doubtful.length > 0)
@@ -88,7 +88,7 @@ async function versionLine(question: VersionQuestion): Promise<CheckResult> {
       reason: "unheard of",
       detail: `Snapkeep doesn't know ${someOf(doubtful)}. ${isOwn ? "The snapshot is from the same Consul version, which should be able to load them." : "If Consul doesn't know them either, the leader crashes."}`,
       todo: "Run a drill with the target's Consul version first.",
-      accept: `Consul ${targetVersion} can load it`,
+      accept: `Consul ${targetVersion} can load this snapshot`,
     });
   return compareVersions(question, target, parseConsulVersion(snapshotVersion));
 }

@@ -12,7 +12,7 @@ export function workloadLines(workloads: WorkloadImpact): CheckResult[] {
   const { cutOff, tokens, registrations, stopped } = workloads;
   if (cutOff.count + stopped.count === 0) return [];
   const dead = countOf(stopped.count, "stopped service instance comes", "stopped service instances come");
-  const lost = `They started after the snapshot: ${someOf(cutOff.names, namesInWarning)}. The restore removes ${countOf(tokens, "token")} and ${countOf(registrations, "registration")}.`;
+  const lost = `These workloads started after the snapshot: ${someOf(cutOff.names, namesInWarning)}. The restore removes ${countOf(tokens, "token")} and ${countOf(registrations, "registration")}.`;
   const back = `${dead} back, and lookups can return dead addresses for ${someOf(stopped.names, namesInWarning)}.`;
   const isCutOff = cutOff.count > 0;
   const title = isCutOff
@@ -23,7 +23,7 @@ export function workloadLines(workloads: WorkloadImpact): CheckResult[] {
     reason: "changed",
     extent: cutOff.count + stopped.count,
     detail: [...(isCutOff ? [lost] : []), ...(stopped.count > 0 ? [back] : [])].join(" "),
-    todo: `If you only need keys, config entries or ACL records back, use a partial restore, which doesn't cut off workloads. Otherwise, ${act} after the restore.`,
+    todo: `If you only need keys, config entries or ACL records, use a partial restore, which doesn't affect workloads. Otherwise, ${act} after the restore.`,
     accept: `I will ${act} after the restore`,
   });
   return [{ ...line, workloads }];
@@ -42,7 +42,7 @@ export function workloadSteps(workloads: WorkloadImpact | undefined): ExplainedS
   };
   const remove = {
     title: `Remove ${countOf(stopped.count, "stopped service instance")} from the catalog`,
-    text: `No agent checks them, so lookups can return dead addresses for ${someOf(stopped.names, namesInStep)}. On Kubernetes, restart Consul's connect-injector, which compares the catalog with the pods. Deregister the instances that are left.`,
+    text: `No agent checks these instances, so lookups can return dead addresses for ${someOf(stopped.names, namesInStep)}. On Kubernetes, restart Consul's connect-injector, which compares the catalog with the pods. Deregister the instances that are left.`,
   };
   const steps = [...(cutOff.count > 0 ? [restart] : []), ...(stopped.count > 0 ? [remove] : [])];
   return steps.map((step) => ({ ...step, command: null, manual }));

@@ -37,10 +37,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       run: async (_, input) => repairs.planNodes(await row(input.id), secretsFrom(input).token),
     }),
     "restores.repairNodes": operation({
-      api: [
-        "POST /restores/{id}/nodes/repair",
-        "Give the nodes with old addresses their live IDs and addresses",
-      ],
+      api: ["POST /restores/{id}/nodes/repair", "Update the IDs and addresses of replaced nodes"],
       ...common,
       input: repairNodesInput,
       output: repairedNodes,
@@ -57,7 +54,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
     "restores.usePreviousToken": operation({
       api: [
         "POST /restores/{id}/previous-token",
-        "Give the cluster the ACL token back that took the restored snapshot",
+        "Switch the cluster to the ACL token that took the restored snapshot",
       ],
       ...common,
       input: restoreRef,

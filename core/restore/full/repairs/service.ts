@@ -186,7 +186,7 @@ export function createRepairs(deps: RepairsDeps) {
       throw conflict(
         `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
       );
-    if (!rejected) throw conflict("Consul doesn't reject the cluster's saved token, so Snapkeep keeps it.");
+    if (!rejected) throw conflict("Consul accepts the cluster's saved token, so Snapkeep keeps it.");
     const token = await readPreviousToken(deps, row);
     const self = token === null ? null : await readTokenSelf(client, token, datacenter);
     if (token === null || self === null)

@@ -20,7 +20,7 @@ export async function assertUnchangedSincePreflight(
         userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}`,
       });
     }
-    say("No new problem with the leader, servers, token or disk space. This step compares no data");
+    say("No new problems with the leader, servers, token or disk space. This step doesn't compare data");
   });
 }
 

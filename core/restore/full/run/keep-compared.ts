@@ -27,7 +27,7 @@ export async function keepCompared(deps: RunDeps, restoring: Restoring, compared
 /** Takes a new snapshot with the saved token. @returns whether it is stored. */
 export async function keepRepaired(deps: RunDeps, restoring: Restoring): Promise<boolean> {
   const { id, failureText } = await take(deps, restoring, {});
-  if (failureText === null) await restoring.steps.log(`The repaired data is kept as snapshot ${id}`);
+  if (failureText === null) await restoring.steps.log(`The repaired data is saved as snapshot ${id}`);
   return failureText === null;
 }
 
@@ -46,7 +46,7 @@ async function keep(deps: RunDeps, restoring: Restoring, { snapshot, token }: Co
     token,
   );
   await steps.log(
-    failureText === null ? `The restored data is kept as snapshot ${id}` : `${notStored}: ${failureText}`,
+    failureText === null ? `The restored data is saved as snapshot ${id}` : `${notStored}: ${failureText}`,
   );
   // Only an attempt with the saved token may end the alert about its failed snapshots.
   if (token !== undefined && before?.failureCode === "consul_denied") await take(deps, restoring, {});

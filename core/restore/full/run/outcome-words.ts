@@ -34,7 +34,7 @@ export function notCompared(row: RestoreRecord, found: Unexamined): Outcome {
   // For a repeated comparison, the text starts again, so that it doesn't grow each time.
   const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
   const text = unexaminedText(found, { datacenter, isAnswered: consulStatus === 200, before });
-  const next = found.code === "consul_denied" ? "" : " Compare again as soon as it responds.";
+  const next = found.code === "consul_denied" ? "" : " Compare again as soon as Consul responds.";
   return { state: "unknown", text: `${text}${next}`, consulStatus };
 }
 
@@ -62,8 +62,8 @@ export function isProvenBefore({ finishedAt, verdict, consulStatus }: RestoreRec
  * @param seen the result of this comparison: `holds neither of the two`.
  */
 export function stillProven({ datacenter, checkedAt, consulStatus }: RestoreRecord, seen: string): Outcome {
-  const at = checkedAt === null ? "earlier" : `at ${moment(checkedAt.toISOString())}`;
-  const text = `Compared again: ${datacenter} ${seen.replace(/\.$/, "")}. The result found ${at} still applies: nothing was replaced.`;
+  const at = checkedAt === null ? "before" : moment(checkedAt.toISOString());
+  const text = `Compared again: ${datacenter} ${seen.replace(/\.$/, "")}. The result from ${at} still applies: nothing was replaced.`;
   return { state: "failed", text, consulStatus };
 }
 

@@ -27,7 +27,7 @@ export async function tellToken(
   if (!acceptedOf(row).includes("token")) return;
   if ("problem" in found) {
     if (found.code === "consul_denied")
-      await steps.failed("token", `Consul rejects all tokens that Snapkeep has: ${found.problem}`);
+      await steps.failed("token", `Consul rejects every token that Snapkeep has: ${found.problem}`);
     return;
   }
   if (found.verdict !== "snapshot" && found.verdict !== "both") return;
@@ -38,7 +38,7 @@ export async function tellToken(
     const was = await nameBefore(store, row);
     const used = previousToken ?? tokens[found.tokenAt];
     const now = await look(used);
-    const typed = used === undefined ? "the stored token" : "the token entered for this restore";
+    const typed = used === undefined ? "the saved token" : "the token entered for this restore";
     const whose = previousToken === null ? typed : "the token that took the snapshot";
     if (now !== null && now !== "denied")
       await steps.done("token", `${was} no longer exists. Snapkeep used ${whose}: accessor ${short(now)}.`);

@@ -26,7 +26,7 @@ describe("a watch", () => {
   it("reports changes, but not a growing index", () => {
     expect(changeLine(seen(), seen({ raftIndex: 1_284_500 }))).toBeNull();
     expect(changeLine(seen(), seen({ serversHealthy: 2 }))).toBe(
-      "checks passing 612 of 612, 2 of 3 servers healthy, leader 10.0.3.11:8300",
+      "612 of 612 checks passing, 2 of 3 servers healthy, leader 10.0.3.11:8300",
     );
   });
 });

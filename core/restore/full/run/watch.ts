@@ -119,6 +119,6 @@ export function stateLine(now: RestoreSample): string {
   const checks =
     now.checksTotal === null
       ? "service checks unknown"
-      : `checks passing ${now.checksPassing} of ${now.checksTotal}`;
+      : `${now.checksPassing} of ${now.checksTotal} checks passing`;
   return `${checks}, ${servers}, leader ${now.leader}`;
 }

@@ -24,7 +24,7 @@ export type AclPlanner = Awaited<ReturnType<typeof createAclPlanner>>;
 const isLinkable = ({ kind }: { kind: string }): boolean => kind === "acl-policy" || kind === "acl-role";
 
 const management = "it is a management token, and may have been revoked";
-const sameRule = "another binding rule of the snapshot does the same";
+const sameRule = "another binding rule in the snapshot has the same effect";
 
 const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
 
@@ -49,9 +49,9 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     const { kind, identity } = record;
     const namesake = snapshot.get(kind, live?.same(record)?.identity ?? identity);
     if (namesake !== undefined && namesake.identity !== identity)
-      return `${nameOf(namesake)} was renamed and now has its name. Restore that one first`;
+      return `${nameOf(namesake)} was renamed and now has its name. Restore that record first`;
     if (isLinkable(record) && names.get(identity) !== nameOf(record))
-      return `it is now called ${names.get(identity)}, and another one has its old name. Rename or delete that one first`;
+      return `it is now called ${names.get(identity)}, and another record has its old name. Rename or delete that record first`;
     if (kind === "acl-binding-rule" && effects.size === effects.add(recordName(kind, body)).size)
       return sameRule;
     if (kind !== "acl-token") return null;

@@ -18,14 +18,14 @@ export function whyNotToken(
   // Until 1.11, Consul's first management token has both a Type and a policy.
   const isByType = textIn(fields, "Type") !== "" && linkIds(fields).length === 0;
   if (isByType || textIn(fields, "Rules") !== "" || identity === "")
-    return "it is a legacy token, as before Consul 1.4";
+    return "it is a legacy token from before Consul 1.4";
   if ((expiryMsOf(fields) ?? Number.POSITIVE_INFINITY) < nowMs + minuteMs)
     return "it has expired, or expires within a minute";
   const secret = textIn(fields, "SecretID");
   const owner = live.accessors.get(secret);
   if (owner === identity) return null;
   if (owner !== undefined) return "another token has its secret";
-  if (live.get("acl-token", identity) !== undefined) return "its AccessorID now has another secret";
+  if (live.get("acl-token", identity) !== undefined) return "its AccessorID now has a different secret";
   if (textIn(fields, "AuthMethod") !== "")
     return "it is from a login, and Consul can't create such tokens. The application has to log in again";
   return uuid.test(secret) ? null : "its secret isn't a UUID, which Consul requires for a new token";

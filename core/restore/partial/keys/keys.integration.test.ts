@@ -81,7 +81,7 @@ describe("exact bytes", () => {
     await deleteTree(fixture.target, "app/c");
     const plan = await fixture.plan([{ prefix: "app/", onlyMissing: true }]);
     expect(plan.counts).toMatchObject({ create: 1, update: 0, unchanged: 0 });
-    expect(plan.notes).toEqual(["3 keys aren't missing in the live data and won't be changed."]);
+    expect(plan.notes).toEqual(["3 keys still exist in the live data and won't be changed."]);
     await fixture.apply(plan.id);
     expect(String((await contents("app/c")).get("app/c")?.value)).toBe("3");
     expect(String((await contents("app/b")).get("app/b")?.value)).toBe("newer");
@@ -228,8 +228,8 @@ describe("plan, apply, undo", () => {
     expect(
       (await fixture.items(plan.id, "conflict")).map(({ label, resultText }) => [label, resultText]),
     ).toEqual([
-      ["app/a", "Skipped. Changed since the plan was created."],
-      ["apple", "Skipped. Changed since the plan was created."],
+      ["app/a", "Skipped, because it changed after the plan was created."],
+      ["apple", "Skipped, because it changed after the plan was created."],
     ]);
     await writeKeys(fixture.target, [{ key: "app/b", value: "later" }]);
     expect(await fixture.undo(plan.id)).toMatchObject({

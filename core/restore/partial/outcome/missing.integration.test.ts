@@ -76,7 +76,10 @@ it("names what was skipped or refused, with what to do about each", async () => 
     state: "partial",
     missing: {
       names: ["shop/url", "Config entry service-resolver/a"],
-      todos: [expect.stringContaining("since the plan stays"), expect.stringContaining("Fix the error")],
+      todos: [
+        expect.stringContaining("after the plan was created were kept"),
+        expect.stringContaining("Fix the error"),
+      ],
     },
   });
 });

@@ -2,17 +2,17 @@ import type { Missing } from "../contract.ts";
 
 /** What to do about a selected key or record that isn't restored, by the cause. */
 const todos = {
-  notInSnapshot: "For what this snapshot doesn't have, check the name or choose another snapshot.",
+  notInSnapshot: "If an item isn't in this snapshot, check its name or choose another snapshot.",
   hidden: "Create a new plan with an ACL token that can read everything you selected.",
-  leftOut: "The notes say why the plan leaves something out. Fix that, then create a new plan.",
+  leftOut: "The notes explain why items were left out. Fix the cause, then create a new plan.",
   withheld:
     "Management tokens and issued tokens stay invalid, because someone may have revoked them on purpose. Ask before you restore one, and then select it individually in the snapshot.",
   unsupported: "Restore the whole snapshot to get the keys that a partial restore can't write.",
   changedSinceList:
-    "What has changed since the comparison stays, because it may be someone's repair. To restore it anyway, compare with now again.",
+    "Items that changed after the comparison were skipped, because someone may have repaired them. To restore them anyway, run the comparison again.",
   conflict:
-    "What an application or a user has written since the plan stays. Check that your applications work with it.",
-  refused: "Fix the error that Consul has reported, then create a new plan.",
+    "Values that were written after the plan was created were kept. Check that your applications work with them.",
+  refused: "Fix the error that Consul reported, then create a new plan.",
   unwritten: "Create a new plan to restore the rest.",
 };
 export type Cause = keyof typeof todos;

@@ -21,7 +21,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: 
     `${formatCount(counts.applied)} of ${formatCount(total)} ${counts.delete > 0 ? "restored or deleted" : "restored"}.`,
     counts.matched > 0 ? `${formatCount(counts.matched)} already done by someone else.` : "",
     leftOut > 0 ? `${formatCount(leftOut)} left out of the plan.` : "",
-    counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of changes in the meantime.` : "",
+    counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of newer changes.` : "",
     counts.refused > 0 ? refusedWords(counts.refused, how) : "",
     counts.unknown > 0 ? `For ${formatCount(counts.unknown)} of them, the result is unknown.` : "",
     stopped ? stoppedWords : "",

@@ -79,7 +79,7 @@ function toShown(show: string | undefined): ReadonlySet<string> | null {
     throw new AppError({
       code: "invalid_input",
       field: "show",
-      userMessage: `Unknown filter ${wrong}.`,
+      userMessage: `Unknown filter "${wrong}".`,
     });
   return words.length === 0 ? null : new Set(words);
 }

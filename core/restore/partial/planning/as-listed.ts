@@ -21,6 +21,6 @@ export function createListCheck({ listedIndexes }: Pick<Choice, "listedIndexes">
     notes: (): string[] =>
       skippedLabels.length === 0
         ? []
-        : [`The plan skips what has changed since the comparison: ${listed(skippedLabels)}.`],
+        : [`The plan skips items that changed after the comparison: ${listed(skippedLabels)}.`],
   };
 }

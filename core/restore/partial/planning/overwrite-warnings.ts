@@ -17,7 +17,7 @@ export function changedAcls({ records }: Planned): Words {
   return {
     title: `${countOf(changed.length, "ACL record is", "ACL records are")} reset to the snapshot`,
     detail: `${someOf(names, warnedNamesMax)}. Permissions that were revoked since then come back, and newer ones are removed.`,
-    todo: "Ask who has changed them, or create a plan without them.",
+    todo: "Find out why they were changed, or create a plan without them.",
     accept: "None of these records was changed on purpose",
   };
 }
@@ -39,8 +39,8 @@ function changedSettings(records: PlannedRecords): Words {
   return {
     title: `${countOf(names.length, "intention or service comes", "intentions or services come")} back with other settings`,
     detail: `${someOf(names, warnedNamesMax)}. These fields of the config entry have changed since the snapshot, and stay as they are now.`,
-    todo: "Ask who has changed them. To restore them, too, select the whole config entry in the snapshot.",
-    accept: "The current settings may apply to them",
+    todo: "Find out why these fields were changed. To restore them too, select the whole config entry in the snapshot.",
+    accept: "I accept restoring them with the current settings",
   };
 }
 
@@ -89,8 +89,8 @@ export function liftedDenies({ records }: Planned): Words {
   if (names.length === 0) return null;
   return {
     title: `${countOf(names.length, "denied connection is", "denied connections are")} allowed again`,
-    detail: `${someOf(names, warnedNamesMax)}. Someone has denied this since the snapshot.`,
-    todo: "Ask who has changed these intentions, or create a plan without them.",
+    detail: `${someOf(names, warnedNamesMax)}. Someone added the deny after the snapshot.`,
+    todo: "Find out why these intentions were changed, or create a plan without them.",
     accept: "None of these connections was denied on purpose",
   };
 }

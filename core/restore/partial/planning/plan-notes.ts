@@ -41,7 +41,7 @@ const leftOut = (names: readonly string[], why: string): string =>
   `${keys(names.length, "is", "are")} not included, ${why}: ${listed(names)}.`;
 
 export const locksNote = (locks: readonly string[]): string =>
-  `${leftOut(locks, "because locks aren't data")} These are held by a session now, were held in the snapshot, or are Consul's lock or semaphore keys. To restore one anyway, select it by its full name.`;
+  `${leftOut(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is one of Consul's lock or semaphore keys. To restore a lock anyway, select it by its full name.`;
 
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */
 export function toNotes(notes: PlanNotes): string[] {
@@ -53,9 +53,12 @@ export function toNotes(notes: PlanNotes): string[] {
       liveOnly,
       `${keys(liveOnly, "exists", "exist")} only in the live data. A partial restore doesn't delete or change them.`,
     ],
-    [left, `${keys(left, "isn't", "aren't")} missing in the live data and won't be changed.`],
+    [left, `${keys(left, "still exists", "still exist")} in the live data and won't be changed.`],
     [missing.length, `${keys(missing.length, "you selected isn't", "you selected aren't")} in the snapshot.`],
-    [absentLostKeys, `${keys(absentLostKeys, "of the loss isn't", "of the loss aren't")} in the snapshot.`],
+    [
+      absentLostKeys,
+      `${keys(absentLostKeys, "from this loss isn't", "from this loss aren't")} in the snapshot.`,
+    ],
     [emptyPrefixes.length, `The snapshot has no keys that start with ${listed(emptyPrefixes)}.`],
     [hidden.length, leftOut(hidden, "because the ACL token can't read their current value")],
     [
@@ -64,7 +67,7 @@ export function toNotes(notes: PlanNotes): string[] {
     ],
     [
       unreachable.length,
-      `${leftOut(unreachable, "because Consul's API can't write such a name or a value of this size")} Only a full restore can restore them.`,
+      `${leftOut(unreachable, "because Consul's API can't write such a name or a value of this size")} These keys need a full restore.`,
     ],
     [
       ambiguous.length,

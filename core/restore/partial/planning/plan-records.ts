@@ -67,7 +67,7 @@ export async function planRecords(
   );
   const counted = [
     [notInSnapshot.length, "you selected isn't in the snapshot", "you selected aren't in the snapshot"],
-    [existing, "isn't missing in the live data", "aren't missing in the live data"],
+    [existing, "still exists in the live data", "still exist in the live data"],
   ] as const;
   return {
     items,

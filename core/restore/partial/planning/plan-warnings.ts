@@ -3,6 +3,7 @@ import { shortDescription, tokenLabel } from "#core/engine/archive/names.ts";
 import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
@@ -24,7 +25,11 @@ import type { PlannedRecords } from "./plan-records.ts";
 
 type NamedScope = { clusterId: string | null; clusterName: string; datacenter: string | null };
 /** Where the snapshot is from. */
-export type Origin = NamedScope & { consulVersion: string | null; target: NamedScope };
+export type Origin = NamedScope & {
+  consulVersion: string | null;
+  target: NamedScope & { datacenter: string };
+  labelOf: LabelOf;
+};
 type PlanFacts = {
   reading: Reading;
   origin: Origin;
@@ -71,19 +76,20 @@ function locks({ keys: { writtenLocks } }: PlanFacts): Words {
   return {
     title: `${countOf(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
     detail: `${listed(writtenLocks)}. Only the value is restored, not the session. A current holder may give up its role, and a key without a session never expires.`,
-    todo: "Stop the applications that use the lock first, or leave it out: they create it again.",
+    todo: "Leave the lock out, because its applications create it again. Otherwise, stop them first.",
     accept: "I want to write the old value into the lock",
   };
 }
 
-function otherCluster({ origin: { target, ...from }, keys, records }: PlanFacts): Words {
+function otherCluster({ origin: { target, labelOf, ...from }, keys, records }: PlanFacts): Words {
   const isSame =
     from.datacenter === target.datacenter && (from.clusterId ?? target.clusterId) === target.clusterId;
   if (isSame || keys.written.length + records.restored.length === 0) return null;
-  const source = `${from.datacenter ?? "an unknown datacenter"}${from.clusterId === null ? "" : ` in ${from.clusterName}`}`;
+  const { datacenter } = from;
+  const source = datacenter === null ? "an unknown datacenter" : labelOf({ ...from, datacenter });
   return {
     title: "The snapshot is from another datacenter or cluster",
-    detail: `The snapshot is from ${source}, the target is ${target.datacenter} in ${target.clusterName}.`,
+    detail: `The snapshot is from ${source}, the target is ${labelOf(target)}.`,
     todo: "Continue only if you want to copy the data to this datacenter.",
     accept: `I want to copy data from ${source}`,
   };
@@ -162,8 +168,8 @@ function links({ records: { acls, items, losingLinks } }: PlanFacts): Words {
     return {
       title: "Links aren't restored",
       detail: `Could not find the tokens and roles that used these policies and roles: ${acls.problem}`,
-      todo: "Fix this and create a new plan. That also works after applying this one.",
-      accept: "Applications may stay without access",
+      todo: "Fix this and create a new plan. You can also do that after applying this plan.",
+      accept: "Applications may still lack access",
     };
   if (losingLinks.length === 0) return null;
   return {

@@ -34,7 +34,7 @@ it("nothing is undone in another Consul after the cluster's address has changed"
   const addresses = [fixture.target.httpAddress];
   await execute("clusters.update", { ...cluster, id: clusterId, addresses });
   expect(await refusal(fixture.undo(id))).toBe(
-    "conflict: The cluster's addresses have all changed since then, so the changes can't be undone there.",
+    "conflict: All of the cluster's addresses have changed since then, so this partial restore can't be undone.",
   );
   expect(await readKey(fixture.target, "moved/a")).toBe("from the snapshot");
 });

@@ -61,11 +61,11 @@ export const allRecords = withOneAnswer(true);
 
 const endedNote = "This loss has ended, because its records are back or a user has marked it as intended.";
 const inexactNote =
-  "Snapkeep doesn't know the exact records of this loss, so the plan has everything that is missing in the selection. Check that nothing in it was deleted on purpose.";
+  "Snapkeep doesn't know the exact records of this loss, so the plan includes everything that is missing in the selection. Check that none of it was deleted on purpose.";
 
 /** A loss only follows names, and an application may have written its defaults under them. */
 const backNote = (count: number): string =>
-  `The plan leaves out ${countOf(count, "key or record of this loss that exists", "keys and records of this loss that exist")} again. Snapkeep hasn't compared the values, which may be an application's defaults. To check that, pick the snapshot and compare it with now.`;
+  `The plan leaves out ${countOf(count, "key or record that exists", "keys and records that exist")} again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
 
 function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
   const { hasEnded, missing, intendedAcls } = loss;
@@ -145,7 +145,7 @@ export async function readLosses(
   for (const id of lossIdsOf(selections)) {
     const loss = await findLoss(id);
     if (loss === null || !datacenters.map(keyOf).includes(keyOf(loss))) {
-      const userMessage = "The selected loss doesn't exist in this datacenter. Load its losses again.";
+      const userMessage = "The selected loss doesn't exist in this datacenter. Reload the list of losses.";
       throw new AppError({ code: "not_found", userMessage });
     }
     losses.set(id, toLossRecords(loss, snapshotId));

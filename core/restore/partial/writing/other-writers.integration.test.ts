@@ -92,7 +92,7 @@ it("doesn't count another value or secret as back, and doesn't advise overwritin
   await writeKey(consul.target(), "app/99", "newer");
   const { counts, missing } = await restores.apply(id);
   expect(counts).toMatchObject({ conflict: 2, matched: 0 });
-  expect(missing.todos).toEqual([expect.stringContaining("since the plan stays")]);
+  expect(missing.todos).toEqual([expect.stringContaining("after the plan was created were kept")]);
   expect(await readKey(consul.target(), "app/99")).toBe("newer");
 });
 

@@ -93,7 +93,7 @@ const deleted: ItemResult = { result: "applied", index: 0, text: "" };
 const matched: ItemResult = { result: "matched", index: 0, text: matchedText };
 const skipped: ItemResult = { result: "conflict", index: 0, text: movedText };
 const newSurroundingsText =
-  "Skipped. A wildcard intention or the settings of its config entry have changed since the plan was created.";
+  "Skipped, because a wildcard intention or the settings of its config entry changed after the plan was created.";
 
 /** A token with another secret helps no application. */
 function isBack(now: LiveRecord | null, { body, atCreation }: StoredRecord): boolean {

@@ -14,9 +14,9 @@ export type RunDeps = {
 /** Why it ended early, in the words of Consul or the network, or null. */
 export type Ended = { stoppedBy: string | null };
 
-export const movedText = "Skipped. Changed since the plan was created.";
-export const matchedText = "Someone else has made this change since the plan was created.";
-export const movedSinceText = "Skipped. Changed since it was restored.";
+export const movedText = "Skipped, because it changed after the plan was created.";
+export const matchedText = "Someone else made this change after the plan was created.";
+export const movedSinceText = "Skipped, because it changed after it was restored.";
 /** For a key with the wanted value that someone else may have written. */
 export const unknownIndexText =
   "It is unknown whether Snapkeep wrote the current value, so it can't be undone safely.";
