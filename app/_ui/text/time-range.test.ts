@@ -30,6 +30,18 @@ it.each([
 });
 
 it.each([
+  ["23:50", "0:05", "2026-10-28T22:50:00Z..2026-10-28T23:05:00Z"],
+  ["9:00", "17:00", "2026-10-29T08:00:00Z..2026-10-29T16:00:00Z"],
+  ["9:00", "9:00", "2026-10-29T08:00:00Z..2026-10-30T08:00:00Z"],
+  ["2026-10-01 14:00", "15:00", "2026-10-01T12:00:00Z..2026-10-01T13:00:00Z"],
+  ["Monday 9:00", "Friday 17:00", "2026-10-26T08:00:00Z..2026-10-30T16:00:00Z"],
+  ["Sunday 02:30", "02:15", "2026-10-25T00:30:00Z..2026-10-25T01:15:00Z"],
+  ["Monday 9:00", "yesterday 9:00", "2026-10-26T08:00:00Z..2026-10-28T08:00:00Z"],
+])("from %j, a To without a date is the next such time: %j is %s", (from, to, address) => {
+  expect(parseTypedRange({ from, to }, berlin).range).toEqual(readRange(address));
+});
+
+it.each([
   ["", "", "One field is enough"],
   ["soon", "today", "Enter a time like"],
   ["today", "yesterday", "From must be before To"],

@@ -26,7 +26,7 @@ export function parseTypedRange(texts: RangeTexts, times: Times): { range: TimeR
   for (const end of ["from", "to"] as const) {
     const text = texts[end].trim();
     if (text === "") continue;
-    const read = parseTypedTime(text, times, "past");
+    const read = parseTypedTime(text, times, "past", range.fromMs);
     if (read.kind === "invalid")
       return refused(`Enter a time like Tuesday 14:00 or ${times.dayKey(times.now)} 14:00.`);
     if (read.kind === "skipped")

@@ -12,14 +12,22 @@ export type TypedTime =
   | { kind: "skipped" }
   | { kind: "invalid" };
 
-/** Whether "Tuesday" is the last or the next one. Both include today. */
+/** Whether "Tuesday" is the last or the next one. Both include today, but a time in the past is never later than now. */
 type Direction = "past" | "future";
 
 const invalid = { kind: "invalid" } as const;
 const clockPattern = /(?:^| |(?<=\d)t)(?:at )?(\d\d?):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))? ?([ap]m\b)? ?(.*)$/;
 
-/** Reads `Tuesday 14:00`, `14:00`, `25 Oct 02:30 CET`, `2026-10-25` or ISO 8601. The default zone is the page's. */
-export function parseTypedTime(typed: string, times: Times, direction: Direction): TypedTime {
+/**
+ * Reads `Tuesday 14:00`, `14:00`, `25 Oct 02:30 CET`, `2026-10-25` or ISO 8601. The default zone is the page's.
+ * @param afterMs the start of a range. A text without a date means the next such time after it.
+ */
+export function parseTypedTime(
+  typed: string,
+  times: Times,
+  direction: Direction,
+  afterMs: number | null = null,
+): TypedTime {
   const text = plainText(typed)
     .replace(/[\p{Pd}−]/gu, "-")
     .replace(/[\s,]+/g, " ")
@@ -28,8 +36,12 @@ export function parseTypedTime(typed: string, times: Times, direction: Direction
   const clock = clockPattern.exec(text);
   const [, hour, minute, second = 0, half, zoneText = ""] = clock ?? [];
   const offsetMs = offsetOf(zoneText);
-  const localNow = offsetMs === null ? times.zone.toLocal(times.now) : times.now + offsetMs;
-  const day = dayOf(text.slice(0, clock?.index), Math.floor(localNow / dayMs) * dayMs, direction);
+  const toLocal = (ms: number) => (offsetMs === null ? times.zone.toLocal(ms) : ms + offsetMs);
+  const dayText = text.slice(0, clock?.index);
+  const repeatMs = repeatOf(dayText);
+  const startMs = repeatMs === 0 ? null : afterMs;
+  const today = Math.floor(toLocal(startMs ?? times.now) / dayMs) * dayMs;
+  const day = dayOf(dayText, today, startMs === null ? direction : "future");
   if (day === null) return invalid;
   if (clock === null)
     return { kind: "day", atMs: startOfDay(times.zone, day), endMs: startOfDay(times.zone, day + dayMs) };
@@ -37,13 +49,26 @@ export function parseTypedTime(typed: string, times: Times, direction: Direction
   if (Number(hour) > (half === undefined ? 23 : 12)) return invalid;
   const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half === "pm" ? 12 : 0);
   const local = day + hours * hourMs + Number(minute) * minuteMs + Math.round(Number(second) * 1_000);
-  if (offsetMs !== null) return { kind: "time", atMs: local - offsetMs, againMs: null };
-  const moments = momentsOf(times.zone, local);
-  if (moments.length === 0) return { kind: "skipped" };
-  const [atMs, againMs = null] = moments.filter((at) =>
-    ["", times.zoneName(at).toLowerCase()].includes(zoneText),
-  );
-  return atMs === undefined ? invalid : { kind: "time", atMs, againMs };
+  const momentsAt = (wall: number) =>
+    offsetMs !== null
+      ? [wall - offsetMs]
+      : momentsOf(times.zone, wall).filter((at) => ["", times.zoneName(at).toLowerCase()].includes(zoneText));
+  // A time that the clocks skip has no moment, so the clocks decide.
+  const isAfter = (ms: number, at: number | undefined) => (at === undefined ? local > toLocal(ms) : at > ms);
+  let meant = local;
+  if (startMs !== null) {
+    if (!isAfter(startMs, momentsAt(local).at(-1))) meant += repeatMs;
+  } else if (direction === "past" && isAfter(times.now + minuteMs - 1, momentsAt(local)[0]))
+    meant -= repeatMs;
+  const [atMs, againMs = null] = momentsAt(meant).filter((at) => startMs === null || at > startMs);
+  if (atMs !== undefined) return { kind: "time", atMs, againMs };
+  return momentsOf(times.zone, meant).length === 0 ? { kind: "skipped" } : invalid;
+}
+
+/** A time alone comes again every day, and one with a weekday every week. 0: the text names one day. */
+function repeatOf(dayText: string): number {
+  if (dayText === "") return dayMs;
+  return dayText.replace(weekdayPattern, "") === "" ? 7 * dayMs : 0;
 }
 
 /** `z`, `utc`, `+02:00` or `utc+2`; null for other text. */
