@@ -299,7 +299,7 @@ test("a snapshot's page shows its history, and links to the same entries in the 
   await activity.getByRole("link", { name: "Open in audit log" }).click();
   await expect(page).toHaveURL(new RegExp(`/audit\\?q=${second}`));
   for (const action of acts) {
-    await expect(rows(page).filter({ hasText: action }).first()).toBeVisible();
+    await expect(rows(page).getByRole("link", { name: action }).first()).toBeVisible();
   }
 });
 

@@ -139,7 +139,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await expect(page.getByRole("button", { name: "Take snapshot…" })).toBeVisible();
 
   await page.goto("/audit");
-  const row = page.getByRole("row").filter({ hasText: "restore.run" });
+  const row = page.getByRole("row").filter({ has: page.getByRole("link", { name: "restore.run" }) });
   await expect(row.first()).toContainText("OK");
 });
 

@@ -71,8 +71,8 @@ const cluster = auditCluster.nullable();
 /** The filters in the URL. Empty means any. */
 export const auditFilter = z.object({
   /**
-   * Matches a phrase in target, IDs, actor, address, request, reason or detail, the words of actions, and the names of
-   * clusters. The last word can be incomplete.
+   * Matches a phrase in target, IDs, actor, address, request, reason or detail, the words of actions and results, and
+   * the names of clusters. The last word can be incomplete.
    */
   q: z.string().trim().max(200).optional(),
   /** Also matches an outcome without a cluster if its intent has this one. */

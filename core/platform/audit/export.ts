@@ -10,6 +10,9 @@ const stepRows = 200;
 /** One column per field of an entry, in the same order. */
 const csvColumns = auditEntry.keyof().options;
 
+/** A spreadsheet's times have no zone, and its readers don't know the IDs of clusters. */
+const sheetColumns = [...csvColumns, "timeZone", "clusterName"];
+
 export const exportTypes: Record<ExportFormat, string> = {
   csv: "text/csv; charset=utf-8",
   sheet: "text/csv; charset=utf-8",
@@ -24,18 +27,22 @@ export async function* exportRows(
 ): AsyncGenerator<string, void, undefined> {
   let cursor: Cursor | null = null;
   if (format === "csv") yield csv([csvColumns]);
-  if (format === "sheet") yield `${byteOrderMark}${csv([csvColumns])}`;
+  if (format === "sheet") yield `${byteOrderMark}${csv([sheetColumns])}`;
   for (;;) {
     const rows = await reads.step(filter, cursor, stepRows);
     const entries = rows.map(toEntry);
-    if (entries.length > 0)
-      yield format === "jsonl"
-        ? entries.map((entry) => `${JSON.stringify(entry)}\n`).join("")
-        : csv(entries.map(format === "csv" ? toCells : toSheetCells));
+    if (entries.length > 0) yield await textOf(reads, entries, format);
     const last = rows.at(-1);
     if (last === undefined || rows.length < stepRows) return;
     cursor = toCursor(last);
   }
+}
+
+async function textOf(reads: AuditReads, entries: AuditEntry[], format: ExportFormat): Promise<string> {
+  if (format === "jsonl") return entries.map((entry) => `${JSON.stringify(entry)}\n`).join("");
+  if (format === "csv") return csv(entries.map(toCells));
+  const clusterOf = await reads.clustersOf(entries);
+  return csv(entries.map((entry) => [...toSheetCells(entry), "UTC", asText(clusterOf(entry)?.name ?? "")]));
 }
 
 const toCells = (entry: AuditEntry) =>

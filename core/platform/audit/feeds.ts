@@ -62,7 +62,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: Receiver) {
       if (last !== undefined) await send(lines.join(""));
     } catch (error) {
       if (failing?.fault == null) log.warn({ err: error, receiver: name }, "audit entries could not be sent");
-      const text = isAppError(error) ? error.userMessage : "Snapkeep's log has the cause.";
+      const text = isAppError(error) ? error.userMessage : "See Snapkeep's log for the cause.";
       failing = { name, fault: { since: first?.at ?? "", text } };
       pauseMs = Math.min(pauseMsMax, Math.max(everyMs, pauseMs * 2));
       nextMs = clock.monotonicMs() + pauseMs;

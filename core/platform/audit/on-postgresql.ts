@@ -49,10 +49,10 @@ export const onPostgresql: OnDatabase = {
   },
 
   phraseOf(terms, { outcome, actor = "" }, isOpen) {
-    const wanted = terms.map(({ text, keys }, at) => {
+    const wanted = terms.map(({ text, keys, outcomes = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? ":*" : "";
       const texts = text === "" ? [] : [typedWords(text).join(" <-> ") + end];
-      return `(${[...texts, ...keys.map((key) => `=${key}`)].join(" | ")})`;
+      return `(${[...texts, ...[...keys, ...outcomes].map((key) => `=${key}`)].join(" | ")})`;
     });
     return [...wanted, ...marked(outcome), ...typedWords(actor)].join(" & ");
   },

@@ -26,10 +26,12 @@ export const onSqlite: OnDatabase = {
   fillSearch: () => Promise.resolve(0),
 
   phraseOf(terms, { outcome = "", actor = "" }, isOpen) {
-    const wanted = terms.map(({ text, keys }, at) => {
+    const wanted = terms.map(({ text, keys, outcomes = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? "*" : "";
       const texts = inColumns(searchedColumns, text).map((phrase) => phrase + end);
-      return `(${[...texts, ...keys.flatMap((key) => inColumns(["keys"], key))].join(" OR ")})`;
+      const named = keys.flatMap((key) => inColumns(["keys"], key));
+      const results = outcomes.flatMap((result) => inColumns(["outcome"], result));
+      return `(${[...texts, ...named, ...results].join(" OR ")})`;
     });
     return [...wanted, ...inColumns(["outcome"], outcome), ...inColumns(["actorName"], actor)].join(" AND ");
   },

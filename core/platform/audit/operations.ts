@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { operation } from "#core/engine/db/index.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { type OperationTarget, ticketOwnerId } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
@@ -19,11 +20,11 @@ import {
   exportInput,
   exportTicket,
   lastChainReport,
-  type Told,
 } from "./contract.ts";
 import { editsOf } from "./edits.ts";
 import { sentenceOf } from "./sentence.ts";
 import type { AuditService } from "./service.ts";
+import type { Shown } from "./target-words.ts";
 
 /** The data in the ticket of an export. */
 export type AuditExportContext = z.output<typeof exportInput>;
@@ -50,11 +51,15 @@ const wholeLog = { kind: "audit", id: null, label: "audit log", scopes: [everywh
 const log = () => wholeLog;
 const reading = { permission: "audit.read" as const, audit: "none" as const, target: log };
 
-const withWords = <Entry extends Told>(entry: Entry) => ({
-  ...entry,
-  sentence: sentenceOf(entry),
-  edits: editsOf(entry),
-});
+/** Removed clusters count for the labels, because the log still has their entries. */
+async function createWithWords(audit: AuditService) {
+  const clusters = await audit.clusters();
+  const labelOf = labelsAmong(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
+  return <Entry extends Shown & { clusterId: string | null }>(entry: Entry) => {
+    const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
+    return { ...entry, sentence: sentenceOf({ ...entry, cluster, labelOf }), edits: editsOf(entry) };
+  };
+}
 
 export function createAuditOperations(deps: AuditOperationDeps) {
   return { ...readingOperations(deps), ...keepingOperations(deps) };
@@ -70,7 +75,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const page = await audit.list(input);
-        return { ...page, rows: page.rows.map(withWords) };
+        return { ...page, rows: page.rows.map(await createWithWords(audit)) };
       },
     }),
     "audit.get": operation({
@@ -81,6 +86,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const found = await audit.get(input.entry);
+        const withWords = await createWithWords(audit);
         const correlated = found.correlated.map(withWords);
         return {
           ...withWords(found),
@@ -90,7 +96,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       },
     }),
     "audit.facets": operation({
-      api: ["GET /audit/facets", "List the actors, actions and clusters in the log"],
+      api: ["GET /audit/facets", "List the users, actions and clusters in the log"],
       output: auditFacets,
       auditAction: "audit.facets",
       ...reading,

@@ -156,6 +156,9 @@ export function createReads(store: AuditStore) {
       return store.rows(rowsSql(dialect, entries));
     },
 
+    clustersOf: async (entries: readonly AuditEntry[]) =>
+      clustersOf(store, entries, await knownClusters(store)),
+
     /** @throws AppError `not_found` */
     async get(entry: number): Promise<Detail> {
       const [row] = await store.rows(oneSql(dialect, entry));

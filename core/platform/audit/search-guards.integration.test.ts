@@ -22,6 +22,8 @@ const log: [
   ["recovery.apply", "ok", "c-1", "x-6", "app/download/url"],
   ["session.sign_in", "ok", null, "x-7"],
   ["cluster.remove", "ok", "c-1", "x-8", "Production Zürich"],
+  ["session.sign_in", "denied", null, "x-9"],
+  ["cluster.not_needed", "failed", "c-10", "x-10", "lab"],
 ];
 
 let fixture: AuditFixture;
@@ -41,7 +43,16 @@ it.each<[AuditListInput, number[]]>([
   [{ q: " Downloads " }, [3, 2, 1]],
   [{ q: "snapshot.downl" }, [3, 2, 1]],
   [{ q: "app/download" }, [6]],
-  [{ q: "signed in" }, [7]],
+  [{ q: "signed in" }, [9, 7]],
+  [{ q: "login" }, [9, 7]],
+  [{ q: "successful logins" }, [7]],
+  [{ q: "denied" }, [9]],
+  [{ q: "failed" }, [10, 9]],
+  [{ q: "Failed sign\u2011ins" }, [9]],
+  [{ q: "Who failed to log in?" }, [9]],
+  [{ q: "denied", outcome: "ok" }, []],
+  [{ q: "gap in the protection" }, [10]],
+  [{ q: "Production Zürich/dc1" }, [6, 4, 2, 1]],
   [{ q: "restored" }, [6, 5]],
   [{ q: "rolled back" }, [5]],
   [{ q: "the" }, []],
@@ -69,6 +80,9 @@ it("an old outcome is shown with the cluster of its intent, and exported as it w
   expect(rows.map(({ cluster }) => cluster)).toEqual([{ id: "c-1", name: "Production Zürich" }]);
   const { value } = await fixture.audit.export(filter, "jsonl").next();
   expect(JSON.parse(value ?? "")).toMatchObject({ entry: 2, clusterId: null });
+  const sheet = fixture.audit.export(filter, "sheet");
+  expect((await sheet.next()).value).toMatch(/,hash,timeZone,clusterName\r\n$/);
+  expect((await sheet.next()).value).toMatch(/,UTC,Production Zürich\r\n$/);
 });
 
 it("a search reads the clusters once, for its words and for its rows", async () => {

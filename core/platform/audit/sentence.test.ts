@@ -1,13 +1,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
 import { actionWords } from "./action-words.ts";
-import { auditOutcomes, editText, type Told } from "./contract.ts";
+import { auditOutcomes, editText } from "./contract.ts";
 import { editsOf } from "./edits.ts";
 import { sentenceText } from "./sentence.ts";
+import type { Shown } from "./target-words.ts";
 
 const usual = { actorKind: "person", actorName: "ada", targetId: null, outcome: "ok" } as const;
-const said = (action: string, target: string, more: Partial<Told> = {}) =>
+const said = (action: string, target: string, more: Partial<Shown> = {}) =>
   sentenceText({ ...usual, detail: null, changes: null, action, target, ...more });
 
 /** The actions that the code names, in operations and outside of them. */
@@ -37,37 +39,47 @@ it("no sentence has the name of an action or operation, even if the request was 
 it("only the outcome ok says that something was done", () => {
   for (const action of Object.keys(actionWords)) {
     const [started, done, ...others] = auditOutcomes.map((outcome) => said(action, "x", { outcome }));
-    expect(done, action).toMatch(/^ada (?!started|tried|was|undefined)[^.{}]+$/);
-    for (const text of [started, ...others]) expect(text).toMatch(/^ada (started|tried|was not allowed) to /);
+    expect(done, action).toMatch(/^ada (?!started|failed|tried|was|undefined)[^.{}]+$/);
+    for (const text of [started, ...others])
+      expect(text).toMatch(/^ada (started|failed|tried|was not allowed) to /);
   }
 });
 
 const routes = "part of s-88jan (payments/routes/*) into dc1 in prod";
 const added = { before: null, after: { location: "/mnt/backup" } };
 const system = (actorName: string) => ({ actorKind: "system", actorName }) as const;
+const prod = { clusterId: "c-1", clusterName: "production" };
+const alone = { cluster: { id: "c-1", name: "production" }, labelOf: labelsAmong([prod]) };
+const amongTwo = { ...alone, labelOf: labelsAmong([prod, { clusterId: "c-2", clusterName: "lab" }]) };
 
 // biome-ignore format: a table
-it.each<[string, string, Partial<Told>, string]>([
-  ["recovery.apply", routes, { detail: "30 of 30 restored." }, "ada restored 30 keys of payments/routes/ in dc1 in prod"],
-  ["recovery.apply", routes, { detail: "28 of 30 restored. 2 skipped." }, "ada restored 28 of 30 keys of payments/routes/ in dc1 in prod"],
-  ["recovery.apply", routes, { detail: "Everything already matched." }, "ada restored nothing of payments/routes/ in dc1 in prod"],
-  ["recovery.apply", routes, { outcome: "unknown", detail: "3 of 30 restored." }, "ada tried to restore payments/routes/ in dc1 in prod, with an unknown result"],
+it.each<[string, string, Partial<Shown>, string]>([
+  ["recovery.apply", routes, { detail: "30 of 30 restored." }, "ada restored 30 keys from payments/routes/ in dc1 in prod"],
+  ["recovery.apply", routes, { detail: "28 of 30 restored. 2 skipped." }, "ada restored 28 of 30 keys from payments/routes/ in dc1 in prod"],
+  ["recovery.apply", routes, { detail: "Everything already matched." }, "ada restored nothing from payments/routes/ in dc1 in prod"],
+  ["recovery.apply", routes, { outcome: "unknown", detail: "3 of 30 restored." }, "ada tried to restore payments/routes/ in dc1 in prod (result unknown)"],
   ["recovery.apply.request", routes, {}, "ada asked for approval to restore payments/routes/ in dc1 in prod"],
-  ["recovery.apply", "part of s-5m51 into dc1 in default", { detail: "2 of 2 recovered." }, "ada restored 2 keys or records in dc1 in default"],
+  ["recovery.apply", "part of s-5m51 into dc1 in default", { detail: "2 of 2 recovered." }, "ada restored 2 records in dc1 in default"],
   ["recovery.plan", "part of s-1 (a, b/*, c and 4 more) into dc1 in prod", {}, "ada planned to restore a, b/, c and 4 more in dc1 in prod"],
   ["recovery.undo", routes, { detail: "1 undone. 29 not undone." }, "ada undid a part of the restore of payments/routes/ in dc1 in prod"],
-  ["restore.run", "dc1 in prod from s-1", { outcome: "failed" }, "ada tried to restore dc1 in prod from s-1, without success"],
+  ["restore.run", "dc1 in prod from s-1", { outcome: "failed" }, "ada failed to restore dc1 in prod from s-1"],
   ["restore.run", "dc1 in prod from s-2 (rollback of r-1)", {}, "ada rolled back dc1 in prod to s-2"],
   ["restore.request", "dc1 in prod from s-1", { ...system("expiry"), outcome: "failed" }, "Snapkeep ended the expired request to restore dc1 in prod from s-1"],
-  ["snapshot.delete", "dc1, s-1", system("retention"), "Retention deleted the snapshot s-1 of dc1"],
-  ["snapshot.take", "dc1, s-1", system("restart"), "Snapkeep, after a restart, took a snapshot of dc1"],
+  ["snapshot.delete", "dc1, s-1", system("retention"), "Retention deleted snapshot s-1 of dc1"],
+  ["snapshot.take", "dc1, s-1", system("restart"), "Snapkeep (after a restart) took a snapshot of dc1"],
   ["snapshot.take", "dc1 in prod from s-1", {}, "ada took a safety snapshot of dc1 in prod"],
   ["snapshot.take", "dc1 in prod from s-2 (rollback of r-1)", {}, "ada took a safety snapshot of dc1 in prod"],
-  ["snapshot.pin", "archive, s-1", { detail: "unpinned" }, "ada unpinned the snapshot s-1"],
+  ["snapshot.pin", "archive, s-1", { detail: "unpinned" }, "ada unpinned snapshot s-1"],
   ["snapshot.download", "a link", { outcome: "denied" }, "ada was not allowed to download a snapshot"],
   ["destination.set", "{user}", { changes: added }, "ada added the destination {user} (/mnt/backup)"],
   ["destination.set.request", "offsite", { targetId: "d-1" }, "ada asked for approval to change the destination offsite"],
-  ["session.sign_in", "password", { actorKind: "unknown", outcome: "denied" }, "An unknown caller was not allowed to sign in with a password"],
+  ["session.sign_in", "password", { actorKind: "unknown", outcome: "denied" }, "Failed sign-in with a password"],
+  ["recovery.apply", "part of s-1 (app/leases) into dc1 in prod", { ...amongTwo, detail: "1 of 1 restored." }, "ada restored app/leases in production/dc1"],
+  ["restore.run", "dc1 in prod from s-1", amongTwo, "ada restored production/dc1 from s-1"],
+  ["snapshot.delete", "dc1, s-1", amongTwo, "ada deleted snapshot s-1 of production/dc1"],
+  ["silence.create", "all alerts of dc1 in prod", amongTwo, "ada silenced all alerts of production/dc1"],
+  ["schedule.set", "all datacenters in prod", amongTwo, "ada set the schedule of all datacenters in prod"],
+  ["snapshot.take", "dc1 in prod", alone, "ada took a snapshot of dc1"],
   ["constructor", "x", {}, "ada ran the action constructor on x"],
 ])("%s on %s with %j reads: %s", (action, target, more, sentence) => {
   expect(said(action, target, more)).toBe(sentence);

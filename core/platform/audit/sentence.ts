@@ -1,17 +1,17 @@
 import { actionWords, isExpiry, type Wording } from "./action-words.ts";
 import type { AuditOutcome, SentencePart, Told } from "./contract.ts";
-import { name, targetWords, words } from "./target-words.ts";
+import { name, type Shown, targetWords, words } from "./target-words.ts";
 import { pastTenses, type Verb } from "./verbs.ts";
 
 /** The parts of Snapkeep that act without a user. */
 const systemActors = new Map([
   ["snapkeep", "Snapkeep"],
   ["expiry", "Snapkeep"],
-  ["restart", "Snapkeep, after a restart,"],
+  ["restart", "Snapkeep (after a restart)"],
   ["schedule", "The schedule"],
   ["retention", "Retention"],
-  ["removal check", "The check for losses"],
-  ["destination", "The search in a destination"],
+  ["removal check", "Loss detection"],
+  ["destination", "The destination scan"],
   ["settings file", "The settings file"],
 ]);
 
@@ -25,16 +25,23 @@ const vagueTargets = ["a link", "clusters", "snapshots"];
 const waiting = /^(.+\..+)\.request$/;
 
 /** Who did what, as a sentence without a full stop. It claims that something was done only if the outcome is `ok`. */
-export function sentenceOf(entry: Told): SentencePart[] {
-  const wording = inOutcome(wordingOf(entry), isExpiry(entry) ? "ok" : entry.outcome);
-  const parts = wording.split(/\{(\w+)\}/).flatMap((text, at) => {
+export function sentenceOf(entry: Shown): SentencePart[] {
+  const wording = wordingOf(entry);
+  // Nobody is signed in yet, so there is no actor. The detail has the username.
+  const isFailedSignIn =
+    entry.actorKind === "unknown" && entry.outcome !== "ok" && wording.startsWith("sign in");
+  if (isFailedSignIn) return partsOf(wording.replace("sign in", "Failed sign-in"), entry);
+  const told = inOutcome(wording, isExpiry(entry) ? "ok" : entry.outcome);
+  return [actorOf(entry), words(" "), ...partsOf(told, entry)];
+}
+
+const partsOf = (template: string, entry: Shown): SentencePart[] =>
+  template.split(/\{(\w+)\}/).flatMap((text, at) => {
     if (at % 2 === 1) return targetOf(text, entry);
     return text === "" ? [] : [words(text)];
   });
-  return [actorOf(entry), words(" "), ...parts];
-}
 
-export const sentenceText = (entry: Told): string =>
+export const sentenceText = (entry: Shown): string =>
   sentenceOf(entry)
     .map(({ text }) => text)
     .join("");
@@ -57,15 +64,15 @@ function inOutcome(wording: Wording, outcome: AuditOutcome): string {
     case "denied":
       return `was not allowed to ${wording}`;
     case "failed":
-      return `tried to ${wording}, without success`;
+      return `failed to ${wording}`;
     case "unknown":
-      return `tried to ${wording}, with an unknown result`;
+      return `tried to ${wording} (result unknown)`;
     default:
       return outcome satisfies never;
   }
 }
 
-function targetOf(kind: string, entry: Told): SentencePart[] {
+function targetOf(kind: string, entry: Shown): SentencePart[] {
   const { action, outcome, target, targetId } = entry;
   const reader = targetWords[kind];
   if (reader === undefined) return [{ text: action, kind: "code" }];
@@ -78,7 +85,7 @@ function targetOf(kind: string, entry: Told): SentencePart[] {
 
 function actorOf({ actorKind, actorName, action }: Told): SentencePart {
   if (actorKind === "unknown")
-    return words(action === "session.password_accepted" ? "A user" : "An unknown caller");
+    return words(action === "session.password_accepted" ? "A user" : "An unauthenticated client");
   if (actorKind !== "system") return name(actorName);
   return name(systemActors.get(actorName) ?? actorName.replace(/^command line/, "The command line"));
 }

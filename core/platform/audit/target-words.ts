@@ -1,10 +1,14 @@
-import type { SentencePart, Told } from "./contract.ts";
+import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import type { AuditCluster, SentencePart, Told } from "./contract.ts";
 
 // Entries store their target as one label, and never change. So these functions read the labels of all versions, and
 // show a label of an unknown form as it is.
 
+/** Without `labelOf`, a sentence names datacenters as they are stored. */
+export type Shown = Told & { cluster?: AuditCluster | null; labelOf?: LabelOf };
+
 type Parts = SentencePart[];
-type Target = { unknown: string; read: (label: string, entry: Told) => Parts };
+type Target = { unknown: string; read: (label: string, entry: Shown) => Parts };
 
 export const words = (text: string): SentencePart => ({ text, kind: "words" });
 export const name = (text: string): SentencePart => ({ text, kind: "name" });
@@ -16,25 +20,33 @@ const named = (noun: string, unknown = `a ${noun}`): Target => ({
 });
 const plain = (unknown: string, toPart = name): Target => ({ unknown, read: (label) => [toPart(label)] });
 
+/** `dc1 in prod` or `dc1`. Other texts stay, such as `all datacenters in prod`. */
+function datacenterText(stored: string, { cluster, labelOf }: Shown): string {
+  const [, datacenter, clusterName = cluster?.name ?? ""] = /^(\S+)(?: in (.+))?$/s.exec(stored) ?? [];
+  if (datacenter === undefined || labelOf === undefined) return stored;
+  return labelOf({ clusterId: cluster?.id ?? null, clusterName, datacenter });
+}
+
 /** `dc1, s-7f3k`, an ID, or the two sides of a comparison. */
-function readSnapshot(label: string): Parts {
+function readSnapshot(label: string, entry: Shown): Parts {
   const [, datacenter = "archive", id] = /^(?:(.*), )?(s-\S+)$/s.exec(label) ?? [];
   if (id === undefined) return [name(label)];
-  const of = datacenter === "archive" ? [] : [words(" of "), name(datacenter)];
-  return [words("the snapshot "), code(id), ...of];
+  const of = datacenter === "archive" ? [] : [words(" of "), name(datacenterText(datacenter, entry))];
+  return [words("snapshot "), code(id), ...of];
 }
 
 /** A safety snapshot has the target of its restore, which ends like this. */
 export const restoreSuffix = / from s-\S+(?: \(rollback of \S+\))?$/;
 
 /** `dc1 in prod from s-7f3k (rollback of r-2m9x)`. */
-function readRestore(label: string, preposition: string): Parts {
+function readRestore(label: string, entry: Shown, preposition: string): Parts {
   const [, datacenter, id = ""] = /^(.*) from (\S+)(?: \(rollback of \S+\))?$/s.exec(label) ?? [];
-  return datacenter === undefined ? [code(label)] : [name(datacenter), words(` ${preposition} `), code(id)];
+  if (datacenter === undefined) return [code(label)];
+  return [name(datacenterText(datacenter, entry)), words(` ${preposition} `), code(id)];
 }
 
 /** `part of s-7f3k (payments/*, app/name) into dc1 in prod`. Earlier versions wrote no selection. */
-function parseSelection(label: string) {
+function parseSelection(label: string, entry: Shown) {
   const [, selected, datacenter] = /^part of \S+ (?:\((.*)\) )?into (.*)$/s.exec(label) ?? [];
   if (datacenter === undefined) return null;
   const [, names, more = ""] = /^(.*?)( and [\d,]+ more)?$/s.exec(selected ?? "") ?? [];
@@ -46,28 +58,31 @@ function parseSelection(label: string) {
   return {
     selected: more === "" ? listed : [...listed, words(more)],
     isKeys: all.length > 0 && more === "" && all.every((one) => one.endsWith("*") || one === "all keys"),
-    where: [words(" in "), name(datacenter)],
+    where: [words(" in "), name(datacenterText(datacenter, entry))],
   };
 }
 
-function readSelection(label: string): Parts {
-  const found = parseSelection(label);
+function readSelection(label: string, entry: Shown): Parts {
+  const found = parseSelection(label, entry);
   if (found === null) return [code(label)];
   return [...(found.selected.length === 0 ? [words("keys or records")] : found.selected), ...found.where];
 }
 
 /** With the numbers of the outcome, which earlier versions wrote as "2 of 2 recovered". */
-function readRestored(label: string, { outcome, detail }: Told): Parts {
-  const found = parseSelection(label);
-  if (found === null || outcome !== "ok") return readSelection(label);
+function readRestored(label: string, entry: Shown): Parts {
+  const { outcome, detail } = entry;
+  const found = parseSelection(label, entry);
+  if (found === null || outcome !== "ok") return readSelection(label, entry);
   const { selected, isKeys, where } = found;
   const [, done, total] = /^([\d,]+) of ([\d,]+) re/.exec(detail ?? "") ?? [];
   const isNothing = /^(?:Everything|There was nothing)/.test(detail ?? "");
-  if (done === undefined && !isNothing) return readSelection(label);
-  const [one, many] = isKeys ? ["key", "keys"] : ["key or record", "keys or records"];
-  const count = `${done === total ? done : `${done} of ${total}`} ${total === "1" ? one : many}`;
+  if (done === undefined && !isNothing) return readSelection(label, entry);
+  const isOneName = selected.length === 1 && selected[0]?.kind === "code" && !isKeys;
+  if (isOneName && done === "1" && total === "1") return [...selected, ...where];
+  const noun = `${isKeys ? "key" : "record"}${total === "1" ? "" : "s"}`;
+  const count = `${done === total ? done : `${done} of ${total}`} ${noun}`;
   const isAll = selected.length === 1 && selected[0]?.text === "all keys";
-  const of = selected.length === 0 || isAll ? [] : [words(" of "), ...selected];
+  const of = selected.length === 0 || isAll ? [] : [words(" from "), ...selected];
   return [words(isNothing ? "nothing" : count), ...of, ...where];
 }
 
@@ -80,19 +95,26 @@ function readDestination(label: string, { changes }: Told): Parts {
 /** What can be in the braces of `action-words.ts`. `unknown` is for entries that name no target. */
 export const targetWords: Readonly<Record<string, Target>> = {
   address: plain("a cluster", code),
-  alerts: plain("alerts"),
+  alerts: {
+    unknown: "alerts",
+    read: (label, entry) => [
+      name(label.replace(/(?<=(?:alerts|”) of )\S+ in .+$/s, (stored) => datacenterText(stored, entry))),
+    ],
+  },
   channel: named("notification channel"),
   cluster: named("cluster"),
   comparison: plain("two snapshots"),
   // After a restart, the target of a snapshot is `dc1, s-7f3k`.
   datacenter: {
     unknown: "a datacenter",
-    read: (label) => [name(label.replace(/, s-\S+$/, "").replace(restoreSuffix, ""))],
+    read: (label, entry) => [
+      name(datacenterText(label.replace(/, s-\S+$/, "").replace(restoreSuffix, ""), entry)),
+    ],
   },
   destination: { unknown: "a destination", read: readDestination },
   file: {
     unknown: "an archive",
-    read: (label) => (/(?:^|, )s-\w+$/.test(label) ? readSnapshot(label) : [code(label)]),
+    read: (label, entry) => (/(?:^|, )s-\w+$/.test(label) ? readSnapshot(label, entry) : [code(label)]),
   },
   name: plain("an unknown name"),
   report: {
@@ -101,14 +123,18 @@ export const targetWords: Readonly<Record<string, Target>> = {
   },
   request: {
     unknown: "a request",
-    read: (label, { targetId }) => [
-      words(label === targetId ? "the request " : "the request to "),
-      name(label),
+    read: (label, entry) => [
+      words(label === entry.targetId ? "the request " : "the request to "),
+      name(
+        label.replace(/(?<=\()\S+ in [^(]+?(?=(?: and \d+ more \w+)?\)$)/, (stored) =>
+          datacenterText(stored, entry),
+        ),
+      ),
     ],
   },
-  restore: { unknown: "a datacenter", read: (label) => readRestore(label, "from") },
+  restore: { unknown: "a datacenter", read: (label, entry) => readRestore(label, entry, "from") },
   restored: { unknown: "keys or records", read: readRestored },
-  rollback: { unknown: "a restore", read: (label) => readRestore(label, "to") },
+  rollback: { unknown: "a restore", read: (label, entry) => readRestore(label, entry, "to") },
   selection: { unknown: "keys or records", read: readSelection },
   snapshot: { unknown: "a snapshot", read: readSnapshot },
   text: plain("an unknown target", words),

@@ -1,9 +1,10 @@
-import type { AuditCluster, Told } from "./contract.ts";
+import type { AuditCluster, AuditOutcome, Told } from "./contract.ts";
 import { folded, toWords } from "./filter-sql.ts";
+import { otherWords, outcomesByWord } from "./search-words.ts";
 import { sentenceOf, wordingOf } from "./sentence.ts";
 
-/** An entry matches a term if it has its text or one of its keys. */
-export type Term = { text: string; keys: string[] };
+/** An entry matches a term if it has its text, one of its keys or one of its outcomes. */
+export type Term = { text: string; keys: string[]; outcomes?: readonly AuditOutcome[] };
 /** What the words of a search can stand for. */
 export type Names = { actions: readonly string[]; clusters: readonly AuditCluster[] };
 
@@ -16,13 +17,15 @@ const nameWordsMax = 6;
 
 /**
  * Divides a text at its spaces into terms that must all match: the longest runs of words that name actions or clusters,
- * and the phrases between them. So `ada downloaded prod` has three terms, and `pay/token/key` has one. The "who" of
- * a question is no term: an empty result would suggest that no user did it.
+ * the words for results, and the phrases between them. So `ada downloaded prod` has three terms, and `pay/token/key` has
+ * one. The "who" of a question and the "to" of `failed to sign in` are no terms: an empty result would suggest that no
+ * user did it.
  */
 export function toTerms(q: string, names: Names): Term[] {
   const parts = q
     .replace(/^\s*who\s+(?=\S)/i, "")
     .split(/\s+/)
+    .flatMap((part) => splitLabel(part, names.clusters))
     .filter((part) => wordsOf(part).length > 0);
   const keysOf = createKeysOf(names);
   const terms: Term[] = [];
@@ -35,17 +38,29 @@ export function toTerms(q: string, names: Names): Term[] {
       term = { text, keys: keysOf(text, to === parts.length && toWords(q).isOpen) };
     } while (term.keys.length === 0 && to > from + 1);
     const last = terms.at(-1);
-    if (term.keys.length === 0 && last?.keys.length === 0) last.text += ` ${term.text}`;
+    term.outcomes = outcomesByWord.get(wordsOf(term.text).join(" ")) ?? [];
+    if (last !== undefined && isPhrase(last) && isPhrase(term)) last.text += ` ${term.text}`;
     else terms.push(term);
     from = to;
   }
-  return terms;
+  const telling = terms.filter((term) => !isPhrase(term) || !wordsOf(term.text).every(isSmall));
+  return telling.length > 0 ? telling : terms;
+}
+
+const isPhrase = ({ keys, outcomes = [] }: Term): boolean => keys.length + outcomes.length === 0;
+
+/** Sentences say `prod/dc1`, but entries store the two names apart. */
+function splitLabel(part: string, clusters: Names["clusters"]): string[] {
+  const [, cluster = "", datacenter = ""] = /^([^/]+)\/([^/]+)$/.exec(part) ?? [];
+  const isLabel = clusters.some(({ name }) => ` ${folded(name)}`.endsWith(` ${folded(cluster)}`));
+  return isLabel ? [cluster, datacenter] : [part];
 }
 
 const wordsOf = (text: string): string[] => toWords(folded(text)).words;
 
 /** These only name an action together with other words. */
-const smallWords = new Set("a an and as for from in its not of on or s that the to up with".split(" "));
+const smallWords = new Set("a an and as for from in its not of on or s that the to up was with".split(" "));
+const isSmall = (word: string): boolean => smallWords.has(word);
 
 function createKeysOf({ actions, clusters }: Names) {
   const named = clusters.map(({ id, name }) => ({ id, name: ` ${wordsOf(name).join(" ")} ` }));
@@ -57,7 +72,7 @@ function createKeysOf({ actions, clusters }: Names) {
       words.every((word, at) => vocabularyOf(action).some((known) => fits(known, word, at)));
     const phrase = ` ${wordsOf(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
     return [
-      ...(words.every((word) => smallWords.has(word)) ? [] : actions.filter(isMeant).map(actionKey)),
+      ...(words.every(isSmall) ? [] : actions.filter(isMeant).map(actionKey)),
       ...named.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ id }) => clusterKey(id)),
     ];
   };
@@ -79,7 +94,7 @@ const samples: Omit<Told, "action">[] = [
 ];
 const vocabularies = new Map<string, string[]>();
 
-/** The words of an action's ID and of its sentences, with the verb in both tenses. */
+/** The words of an action's ID and of its sentences, with the verb in both tenses, and its other words. */
 function vocabularyOf(action: string): string[] {
   const known = vocabularies.get(action);
   if (known !== undefined) return known;
@@ -88,9 +103,7 @@ function vocabularyOf(action: string): string[] {
     const parts = sentenceOf(entry).filter(({ kind, text }) => kind === "words" && text !== entry.target);
     return [wordingOf(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
   });
-  // An archive has all secrets of its datacenter.
-  if (action === "snapshot.download") texts.push("secret");
-  const words = [...new Set(wordsOf([action, ...texts].join(" ")))];
+  const words = [...new Set(wordsOf([action, ...texts, otherWords.get(action) ?? ""].join(" ")))];
   vocabularies.set(action, words);
   return words;
 }

@@ -14,7 +14,6 @@ export const pastTenses = {
   check: "checked",
   compare: "compared",
   confirm: "confirmed",
-  count: "counted",
   create: "created",
   decide: "decided",
   decline: "declined",

@@ -59,7 +59,7 @@ export function ChainFacts({ report }: { report: ChainReport }) {
       {durationMs >= 1_000 && ` in ${formatNumber(Math.round(durationMs / 1_000))} s`}
       {anchors.checked > 0 && `, ${countOf(anchors.checked, "anchor")}`}
       {archivedThrough !== null && `, archived up to entry ${formatNumber(archivedThrough)}`}
-      {archivesElsewhere > 0 && `, ${countOf(archivesElsewhere, "archive file")} of other hosts not verified`}
+      {archivesElsewhere > 0 && `, ${countOf(archivesElsewhere, "archive file")} on other hosts not verified`}
     </span>
   );
 }

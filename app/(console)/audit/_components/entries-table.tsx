@@ -69,7 +69,6 @@ const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] =>
   {
     head: "What happened",
     phone: "title",
-    wraps: true,
     className: css.what,
     cell: (row) => <What row={row} />,
   },
@@ -84,13 +83,6 @@ const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] =>
       ),
   },
   { head: "Result", phone: "value", cell: ({ outcome }) => <StateText state={outcome} /> },
-  {
-    head: "Action",
-    phone: "hidden",
-    className: "mono t3",
-    columnClass: css.wide,
-    cell: ({ action }) => action,
-  },
   {
     head: "IP",
     phone: "value",
@@ -108,9 +100,8 @@ function What({ row: { sentence, edits, detail, reason } }: { row: AuditRow }) {
     .map(shortDetail)
     .join(" · ");
   return (
-    <>
-      <Sentence parts={sentence} />
-      {more !== "" && <small>{more}</small>}
-    </>
+    <span title={`${sentence.map(({ text }) => text).join("")}\n${more}`.trim()}>
+      <Sentence parts={sentence} /> {more !== "" && <span className={`t3 fs12 ${css.more}`}>{more}</span>}
+    </span>
   );
 }

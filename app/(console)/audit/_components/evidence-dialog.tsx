@@ -45,8 +45,9 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
       }
     >
       <p className="t2">
-        The first page has the verdict for the period and its exceptions. The rest has runs, copies, drills,
-        restores, losses, critical alerts, changes, and who could restore, delete or download snapshots.
+        The first page summarizes the period and lists any exceptions. The other pages cover backups, copies,
+        drills, restores, losses, critical alerts and changes, and who could restore, delete or download
+        snapshots.
       </p>
       {fields.map((name) => (
         <TextInput

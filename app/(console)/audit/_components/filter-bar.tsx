@@ -42,12 +42,7 @@ export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | unde
         options={clusters}
         onChange={(cluster) => change({ cluster })}
       />
-      <FilterChip
-        label="Actor"
-        value={filters.actor}
-        options={actors}
-        onChange={(actor) => change({ actor })}
-      />
+      <FilterChip label="By" value={filters.actor} options={actors} onChange={(actor) => change({ actor })} />
       <FilterChip
         label="Action"
         value={filters.action}
