@@ -1,6 +1,7 @@
 import { execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { registerChild } from "#testing/leftovers.ts";
@@ -25,6 +26,7 @@ test("the demo has something to show, and each thing to try works", async ({ bro
     });
   const address = await saidAs(/Address\s+(http\S+)/);
   const password = await saidAs(/Password\s+(\S+)/);
+  const folder = await saidAs(/Data\s+(.+) \(deleted/);
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   const page = await context.newPage();
   const errors = watchConsole(page);
@@ -38,8 +40,13 @@ test("the demo has something to show, and each thing to try works", async ({ bro
     (await tryIt.getByText(`$ ${program}`).textContent())?.slice(2) ?? "";
   await expect(tryIt).toBeInViewport({ ratio: 1 });
   await expect(facts).toContainText("Restore proven");
+  const cookies = (await context.cookies()).map(({ name }) => name);
+  expect(cookies.filter((name) => name.includes("session"))).toEqual(["snapkeep-demo.session_token"]);
+  expect(await (await page.request.get(new URL("/api/v1/clusters", address).href)).json()).toMatchObject({
+    clusters: [{ id: "c-environment", name: "demo", objectiveFollows: true }],
+  });
 
-  execSync(await commandOf("curl"), { stdio: "ignore" });
+  execSync(await commandOf("curl -X DELETE"), { stdio: "ignore" });
   await expect(headline).toContainText("dc1 lost payments/routes/");
   await verdict.getByRole("button", { name: "Restore 30 keys…" }).click();
   await applyPlan(page, "30 keys");
@@ -58,12 +65,25 @@ test("the demo has something to show, and each thing to try works", async ({ bro
   await expect(page.getByText("Passed").first()).toBeVisible();
 
   await page.goto(address);
+  execSync(await commandOf("curl -o"), { cwd: dirname(folder), stdio: "ignore" });
+  await tryIt.getByRole("link", { name: "history" }).click();
+  await expect(page.getByRole("row").filter({ hasText: "From a follower" })).toBeVisible();
+  await page.goto(address);
+  await tryIt.getByRole("link", { name: "upload it" }).click();
+  const upload = page.getByRole("dialog");
+  await upload.locator("input[type=file]").setInputFiles(join(dirname(folder), "demo.snap"));
+  await upload.getByRole("button", { name: /^Upload/ }).click();
+  await expect(upload).toContainText(/verified/i);
+  await page.goto(address);
+  await tryIt.getByRole("link", { name: "audit log" }).click();
+  await expect(page.getByRole("row").filter({ hasText: "admin uploaded" })).toBeVisible();
+
+  await page.goto(address);
   execSync(await commandOf("kill"));
   await expect(headline).toContainText("dc1 has no leader");
   await expect(steps).toBeVisible();
   expect(errors).toEqual([]);
   await context.close();
-  const folder = await saidAs(/Data\s+(.+) \(deleted/);
   expect(existsSync(folder)).toBe(true);
   demo.kill("SIGINT");
   await once(demo, "exit");

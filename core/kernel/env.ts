@@ -259,8 +259,8 @@ const schema = z.object({
   CONSUL_BIN: text,
   PATH: text,
   /**
-   * Set by the demo: the page of dc1 lists things to try. The value has two lines: the command that deletes a
-   * folder of keys, and the one that stops two Consul servers.
+   * Set by the demo: it has its own cookie name. With its own Consul, the value has a line for each command of "Try it":
+   * delete a folder, save a snapshot, stop two servers. Otherwise it is `true`.
    */
   SNAPKEEP_DEMO: text,
   CONSUL_HTTP_ADDR: text,

@@ -112,8 +112,8 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     version: base.version,
     baseUrl,
     dataFolder,
-    /** The commands to try in the demo, one per line; null: this is no demo. */
-    demo: env.SNAPKEEP_DEMO ?? null,
+    /** The commands to try in the demo, one per line; null: there are none. */
+    demo: env.SNAPKEEP_DEMO?.includes("\n") ? env.SNAPKEEP_DEMO : null,
     isRehearsal: env.isRehearsal,
     pageWaitMs: env.SNAPKEEP_PAGE_WAIT_MS,
     readiness: createReadiness({

@@ -48,16 +48,17 @@ async function main(): Promise<void> {
   const { nodes } = await seedCatalog(client, 4, 3);
   await seedSessions(client, nodes, 2);
   const leader = await first.leader();
+  // A follower forwards requests to the leader, but serves a snapshot in stale mode itself.
+  const follower = first.servers.find(({ name }) => name !== leader.name) ?? leader;
   tell({
     kind: "ready",
-    // Any server works, because followers forward requests to the leader.
-    address: first.servers[0]?.httpAddress ?? leader.httpAddress,
+    address: follower.httpAddress,
     token,
     datacenters: [first.datacenter, second.datacenter],
     leader: leader.name,
     // Keeps the server that Snapkeep uses, which then has no leader.
     stop: `kill ${first.servers
-      .slice(1)
+      .filter((server) => server !== follower)
       .map((server) => server.pid())
       .join(" ")}`,
   });

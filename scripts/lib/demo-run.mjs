@@ -10,7 +10,7 @@ import { findConsul } from "../../testing/consul-binary.mjs";
 import { ApiClient } from "./api-client.mjs";
 import { makeDemoFolder, removeDemoFolder } from "./demo-folder.mjs";
 import { startSnapkeep } from "./demo-server.mjs";
-import { tellStory, writeRoutes } from "./demo-story.mjs";
+import { nameCluster, tellStory, writeRoutes } from "./demo-story.mjs";
 import { isPortFree, nextFreePort, wantedAddress } from "./port.mjs";
 import { endOnSignals, start, stopAll } from "./run.mjs";
 import { progress, say, withStep } from "./say.mjs";
@@ -73,7 +73,7 @@ function startConsul(binary, { consulArguments }, folder, step) {
       if (message.kind === "ready") resolve({ ...message, version: binary.version, program: binary.path });
       if (message.kind === "failed") reject(new Trouble(`The demo's Consul did not start: ${message.text}`));
     });
-    void consul.ended.then(({ output }) => reject(new Trouble(`The demo's Consul ended.\n${output}`)));
+    void consul.ended.then(({ output }) => reject(new Trouble(`The demo's Consul exited.\n${output}`)));
   });
 }
 
@@ -85,7 +85,10 @@ async function prepareConsul(binary, programs, folder) {
   if (binary === null) {
     say(`Using the Consul server at CONSUL_HTTP_ADDR (${process.env.CONSUL_HTTP_ADDR?.trim()}).`);
     const ofConsul = Object.entries(process.env).filter(([name]) => name.startsWith("CONSUL_"));
-    return { env: { ...withoutOwnSettings(), ...Object.fromEntries(ofConsul) }, datacenters: null };
+    return {
+      env: { ...withoutOwnSettings(), ...Object.fromEntries(ofConsul), SNAPKEEP_DEMO: "true" },
+      datacenters: null,
+    };
   }
   const consul = await withStep("Starting Consul", (step) => startConsul(binary, programs, folder, step));
   say(`  Consul ${consul.version} at ${consul.address}; leader of dc1 is ${consul.leader}`);
@@ -95,11 +98,20 @@ async function prepareConsul(binary, programs, folder) {
       CONSUL_HTTP_ADDR: consul.address,
       CONSUL_HTTP_TOKEN: consul.token,
       CONSUL_BIN: consul.program,
-      SNAPKEEP_DEMO: `curl -X DELETE -H "X-Consul-Token: ${consul.token}" "${consul.address}/v1/kv/payments/routes/?recurse"\n${consul.stop}`,
+      SNAPKEEP_DEMO: commandsToTry(consul).join("\n"),
     },
     datacenters: consul.datacenters,
     consul,
   };
+}
+
+function commandsToTry({ address, token, stop }) {
+  const header = `-H "X-Consul-Token: ${token}"`;
+  return [
+    `curl -X DELETE ${header} "${address}/v1/kv/payments/routes/?recurse"`,
+    `curl -o demo.snap ${header} "${address}/v1/snapshot"`,
+    stop,
+  ];
 }
 
 async function knownDatacenters(api) {
@@ -131,8 +143,7 @@ async function takeSnapshot(api, clusterId, datacenter, step) {
 async function takeFirstSnapshots(api, datacenters) {
   const { clusters } = await api.get("/api/v1/clusters");
   const cluster = clusters.find((one) => one.source === "environment") ?? clusters[0];
-  if (cluster === undefined)
-    throw new Trouble("Snapkeep knows no cluster, although CONSUL_HTTP_ADDR is set.");
+  if (cluster === undefined) throw new Trouble("Snapkeep has no cluster, although CONSUL_HTTP_ADDR is set.");
   for (const datacenter of datacenters ?? (await knownDatacenters(api))) {
     await withStep(`Taking a snapshot of ${datacenter}`, (step) =>
       takeSnapshot(api, cluster.id, datacenter, step),
@@ -216,10 +227,11 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
   );
   // The user's own cluster isn't changed.
   const hasStory = !isOnce && consul.consul !== undefined;
+  if (consul.consul !== undefined) await nameCluster(api);
   if (hasStory) await writeRoutes(consul.consul);
   await takeFirstSnapshots(api, consul.datacenters);
   if (hasStory)
-    await withStep("Giving dc1 a past", (step) =>
+    await withStep("Creating a history for dc1", (step) =>
       tellStory({ api, consul: consul.consul, dataFolder }, (text) => step.detail(text)),
     );
   const page = consul.consul === undefined ? "/" : "/datacenters/c-environment/dc1";

@@ -60,10 +60,10 @@ export async function startSnapkeep({
   const giveUpAt = Date.now() + startTimeoutMs;
   while ((setupToken === null && !isSetUp) || !(await canConnect(port, host))) {
     for (const { output } of deaths)
-      throw new Trouble(`${lastLines(output, 20)}\n\nSnapkeep ended before it served.`);
+      throw new Trouble(`${lastLines(output, 20)}\n\nSnapkeep exited during startup.`);
     if (Date.now() > giveUpAt) {
       throw new Trouble(
-        `Snapkeep did not get ready in ${startTimeoutMs / 1_000} s (no setup token, or no port).`,
+        `Snapkeep was not ready after ${startTimeoutMs / 1_000} s (no setup token, or no port).`,
       );
     }
     await sleep(100);

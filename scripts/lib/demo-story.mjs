@@ -43,8 +43,15 @@ const days = [
   { "checkout/banner": "Last day of free shipping", "search/weights/brand": "1.5" },
 ];
 
+/** Runs before the first snapshot, because snapshots and audit entries store the cluster's name. */
+export async function nameCluster(api) {
+  const { clusters } = await api.get("/api/v1/clusters");
+  const [{ id, addresses }] = clusters;
+  await api.put(`/api/v1/clusters/${id}`, { name: "demo", addresses, objectiveFollows: true });
+}
+
 /**
- * The first snapshot has to have these keys. Otherwise they are young, and their deletion is only a notice.
+ * The first snapshot has to have these keys. Otherwise they count as new, and their deletion is only a notice.
  * @param {{ address: string, token: string }} consul
  */
 export async function writeRoutes(consul) {
@@ -52,7 +59,7 @@ export async function writeRoutes(consul) {
 }
 
 /**
- * Creates a history for dc1 of the demo: snapshots with changes, copies in a second folder, a drill, and a folder that
+ * Creates a history for dc1 of the demo: snapshots with changes, one from a follower, copies in a second folder, a drill, and a folder that
  * was deleted and restored. All of it really happens.
  * @param tell gets what is happening now
  */
@@ -71,12 +78,13 @@ export async function tellStory({ api, consul, dataFolder }, tell) {
     await write(Object.entries(keys));
     await take(api, dc, "");
   }
-  const last = await take(api, dc, "Before the clean-up");
+  await take(api, { ...dc, mode: "stale" }, "From a follower, in stale mode");
+  const last = await take(api, dc, "Before the cleanup");
   tell("a restore drill");
   await prove(api, last);
   tell("a deleted folder, and its restore");
   await askConsul(consul, "DELETE", `${folder}?recurse`);
-  await take(api, dc, "After the clean-up");
+  await take(api, dc, "After the cleanup");
   await restoreFolder(api, dc, last);
   await take(api, dc, "");
   await api.put("/api/v1/retention", { ...dc, last: 20, hourly: 24, daily: 7 });
@@ -87,7 +95,7 @@ async function restoreFolder(api, dc, { id: snapshotId }) {
   const selections = [{ prefix: folder, onlyMissing: true }];
   const { id } = await api.post("/api/v1/recoveries", { ...dc, snapshotId, selections });
   await ended(api, `/api/v1/recoveries/${id}`, ["planning"]);
-  await api.post(`/api/v1/recoveries/${id}/apply`, { reason: "The clean-up removed too much" });
+  await api.post(`/api/v1/recoveries/${id}/apply`, { reason: "The cleanup removed too much" });
   const { state, outcomeText } = await ended(api, `/api/v1/recoveries/${id}`, ["planned", "applying"]);
   if (state !== "applied") throw new Trouble(`Could not restore ${folder}. ${outcomeText ?? ""}`);
 }
@@ -99,7 +107,7 @@ async function askConsul({ address, token }, method, key, body) {
     headers: { "x-consul-token": token },
     signal: AbortSignal.timeout(30_000),
   });
-  if (!response.ok) throw new Trouble(`Consul answered ${response.status} for ${key}.`);
+  if (!response.ok) throw new Trouble(`Consul responded with ${response.status} for ${key}.`);
 }
 
 async function take(api, dc, note) {

@@ -19,9 +19,12 @@ export const callbackPath = `/api/auth/callback/${providerId}`;
 
 export type Auth = ReturnType<typeof createAuth>;
 
-/** Browsers accept a `__Host-` cookie only over HTTPS and from this host, so other hosts of the domain can't set one. */
-export const cookiePrefixOf = (baseUrl: string): string =>
-  baseUrl.startsWith("https:") ? "__Host-snapkeep" : "snapkeep";
+/**
+ * Browsers accept a `__Host-` cookie only over HTTPS and from this host, so other hosts of the domain can't set one.
+ * All ports of a host share their cookies, so the demo's would replace that of an installation beside it.
+ */
+export const cookiePrefixOf = (baseUrl: string, isDemo: boolean): string =>
+  `${baseUrl.startsWith("https:") ? "__Host-" : ""}snapkeep${isDemo ? "-demo" : ""}`;
 
 /** No request can set such a field. */
 const serverOnly = { input: false } as const;
@@ -86,6 +89,7 @@ export function createAuth(deps: {
   db: Database;
   secret: string;
   baseUrl: string;
+  cookiePrefix: string;
   provider: GenericOAuthConfig | null;
   hasher: PasswordHasher;
   policy: Policy;
@@ -126,7 +130,7 @@ export function createAuth(deps: {
     account: { accountLinking: { enabled: false }, updateAccountOnSignIn: false },
     onAPIError: { errorURL: "/sign-in" },
     advanced: {
-      cookiePrefix: cookiePrefixOf(deps.baseUrl),
+      cookiePrefix: deps.cookiePrefix,
       // The library's own switch would put `__Secure-` before the prefix.
       useSecureCookies: false,
       defaultCookieAttributes: { secure: deps.baseUrl.startsWith("https:") },

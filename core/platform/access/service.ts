@@ -7,7 +7,7 @@ import { noProxies, type Proxies } from "#core/kernel/proxies.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { createAccount } from "./account.ts";
 import type { LocalSignIn } from "./administrators.ts";
-import { createAuth } from "./auth.ts";
+import { cookiePrefixOf, createAuth } from "./auth.ts";
 import { createConfirmation } from "./confirmation.ts";
 import type { SetupInput, SignInOffer } from "./contract.ts";
 import { everywhereAdministrator, parseGrants } from "./grants.ts";
@@ -35,6 +35,7 @@ export type AccessDeps = {
   clock: Clock;
   box: SecretBox;
   baseUrl: string;
+  isDemo?: boolean;
   /** null: only local accounts. */
   oidc?: OidcSettings | null;
   /** The current secret of `oidc`, if it can be renewed. */
@@ -54,7 +55,15 @@ export function createAccessService(deps: AccessDeps) {
   const store = createAccessStore(db);
   const secret = librarySecretOf(box);
   const policy = createPolicy({ store, clock });
-  const library = { db, secret, baseUrl, policy, hasher: createPasswordHasher(deps.scryptCost) };
+  const cookiePrefix = cookiePrefixOf(baseUrl, deps.isDemo ?? false);
+  const library = {
+    db,
+    secret,
+    baseUrl,
+    cookiePrefix,
+    policy,
+    hasher: createPasswordHasher(deps.scryptCost),
+  };
   const auth = createAuth({ ...library, provider: null });
   const provider = oidc?.name ?? null;
   const throttle = createThrottle(clock);
@@ -70,7 +79,14 @@ export function createAccessService(deps: AccessDeps) {
   });
   const users = createUsers({ auth, store, clock, passwords, secondFactor, mode, provider });
 
-  const { authenticate, noteActivity, signOut } = createSessions({ auth, store, clock, policy, baseUrl });
+  const { authenticate, noteActivity, signOut } = createSessions({
+    auth,
+    store,
+    clock,
+    policy,
+    baseUrl,
+    cookiePrefix,
+  });
   const proofs = { throttle, passwords, secondFactor, passkeys };
   const confirmation = createConfirmation({ db, store, clock, policy, provider, ...proofs });
 

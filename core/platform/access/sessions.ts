@@ -1,7 +1,7 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { isLocal } from "./administrators.ts";
-import { type Auth, cookiePrefixOf } from "./auth.ts";
+import type { Auth } from "./auth.ts";
 import { strongestRole } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
 import { lackOf, type Policy } from "./policy.ts";
@@ -23,9 +23,10 @@ export function createSessions(deps: {
   clock: Clock;
   policy: Policy;
   baseUrl: string;
+  cookiePrefix: string;
 }) {
   const { auth, store, clock, policy } = deps;
-  const cookie = `${cookiePrefixOf(deps.baseUrl)}.session_token`;
+  const cookie = `${deps.cookiePrefix}.session_token`;
 
   /** The session cookies of a request, each under the name that the library expects. The current one is first. */
   function cookiesIn(headers: Headers): { only: Headers; isFormer: boolean }[] {

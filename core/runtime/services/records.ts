@@ -71,6 +71,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     clock,
     box,
     baseUrl,
+    isDemo: env.SNAPKEEP_DEMO !== undefined,
     proxies: targets.proxies,
     oidc: readOidcSettings(env),
     readClientSecret: followSecret(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),

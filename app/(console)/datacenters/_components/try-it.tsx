@@ -1,12 +1,14 @@
 "use client";
 
 import { Button } from "@mantine/core";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useStored } from "#app/_client/use-stored.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { openUpload } from "../../snapshots/index.ts";
 import css from "./try-it.module.css";
 
 /** The datacenter in which the demo tells its story. */
@@ -14,17 +16,17 @@ export const demoDatacenter = "dc1";
 
 /**
  * Things to try in the demo. Once closed, it stays closed in this browser.
- * @param demo the two commands of `SNAPKEEP_DEMO`
+ * @param demo the commands of `SNAPKEEP_DEMO`
  */
 export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
   const [isClosed, close] = useStored("snapkeep.try-it-closed", (stored) => stored === true);
   if (isClosed) return null;
-  const [deleteCommand = "", stopCommand = ""] = demo.split("\n");
+  const [deleteCommand = "", saveCommand = "", stopCommand = ""] = demo.split("\n");
   return (
     <Panel aria-label="Try it">
       <PanelHeader
         title="Try it"
-        sub="this demo has its own Consul servers"
+        sub="This demo runs its own Consul servers."
         actions={
           <Button size="xs" variant="ghost" onClick={() => close(true)}>
             Close
@@ -36,30 +38,51 @@ export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
           <li>
             <p>
               <b className="med">Delete a folder</b>{" "}
-              <span className="t2">in a terminal, and watch the headline.</span>
+              <span className="t2">in a terminal. Snapkeep then reports the missing keys.</span>
             </p>
             <CliStrip command={deleteCommand} label="Copy the command that deletes a folder" />
           </li>
           <li>
             <p>
-              <b className="med">Restore it</b>{" "}
+              <b className="med">Restore the keys</b>{" "}
               <span className="t2">
-                with the button beside the headline of{" "}
+                on the{" "}
                 <Link className="link" href={datacenterHref(dc)}>
-                  {dc.datacenter}
+                  {datacenterLabel(dc)}
+                </Link>{" "}
+                page, or restore a whole snapshot from the{" "}
+                <Link className="link" href="/snapshots">
+                  history
                 </Link>
-                . Or pick a snapshot in the timeline, and restore everything. A{" "}
+                . A{" "}
                 <Link className="link" href="/drills">
                   drill
                 </Link>{" "}
-                has proven that it works.
+                has already tested a restore.
               </span>
             </p>
           </li>
           <li>
             <p>
+              <b className="med">Save an archive</b>{" "}
+              <span className="t2">
+                and{" "}
+                <Link className="link" href="/snapshots" onClick={openUpload}>
+                  upload it
+                </Link>
+                . Then find the upload in the{" "}
+                <Link className="link" href="/audit">
+                  audit log
+                </Link>
+                .
+              </span>
+            </p>
+            <CliStrip command={saveCommand} label="Copy the command that saves an archive" />
+          </li>
+          <li>
+            <p>
               <b className="med">Stop two of the three servers</b>{" "}
-              <span className="t2">to lose the leader.</span>
+              <span className="t2">to see what happens without quorum.</span>
             </p>
             <CliStrip command={stopCommand} label="Copy the command that stops two servers" />
           </li>
