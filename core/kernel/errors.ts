@@ -77,6 +77,8 @@ export type AppErrorInit = {
   message?: string;
   /** Whether the same call can succeed later without any change. */
   retryable?: boolean;
+  /** For `internal`: the message is a fixed text that says what to do, so the browser can see it. */
+  isPublic?: boolean;
   /** For `rate_limited`: seconds until the next attempt. */
   retryAfterS?: number;
   /** The invalid input field, for forms. */
@@ -94,6 +96,7 @@ export class AppError extends Error {
   readonly userMessage: string;
   readonly said: string;
   readonly retryable: boolean;
+  readonly isPublic: boolean;
   readonly retryAfterS: number | undefined;
   readonly field: string | undefined;
   readonly [brand] = true;
@@ -105,6 +108,7 @@ export class AppError extends Error {
     this.userMessage = init.userMessage;
     this.said = init.said ?? "";
     this.retryable = init.retryable ?? false;
+    this.isPublic = init.isPublic ?? false;
     this.retryAfterS = init.retryAfterS;
     this.field = init.field;
   }
@@ -188,7 +192,7 @@ export function toPublicError(error: AppError, requestId: string): PublicError {
   const generic = "Internal error. Search Snapkeep's log for this request ID to see the details.";
   return {
     code: error.code,
-    message: errorTable[error.code].expected ? error.userMessage : generic,
+    message: errorTable[error.code].expected || error.isPublic ? error.userMessage : generic,
     retryable: error.retryable,
     requestId,
     ...(error.field === undefined ? {} : { field: error.field }),

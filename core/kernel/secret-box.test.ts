@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { isAppError } from "./errors.ts";
+import { isAppError, toPublicError } from "./errors.ts";
 import { createSecretBox } from "./secret-box.ts";
 
 const key = "a-master-key-of-at-least-32-characters";
@@ -10,7 +10,7 @@ function refusal(work: () => unknown): string {
   try {
     work();
   } catch (error) {
-    if (isAppError(error)) return `${error.code}: ${error.userMessage}`;
+    if (isAppError(error)) return `${error.code}: ${toPublicError(error, "req-1").message}`;
     throw error;
   }
   return "opened";

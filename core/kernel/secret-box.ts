@@ -42,6 +42,7 @@ export function createSecretBox(masterKey: string): SecretBox {
       } catch (cause) {
         throw new AppError({
           code: "internal",
+          isPublic: true,
           userMessage:
             "Can't decrypt a stored secret. SNAPKEEP_SECRET or the key file may have changed. Enter the secret again.",
           cause,
