@@ -31,7 +31,7 @@ async function addUser(page: Page, name: string, role: RegExp): Promise<string> 
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Username").fill(name);
   await choose(page, "Role 1", role);
-  await choose(page, "Scope of role 1", /^dc1 in /);
+  await choose(page, "Scope of role 1", /(?:^|\/)dc1$/);
   await dialog.getByRole("button", { name: "Add user" }).click();
   await expect(dialog.getByText("Copy it now. It won't be shown again.")).toBeVisible();
   const password = noteSecret((await dialog.locator("code").textContent()) ?? "");
@@ -58,7 +58,7 @@ test("a user is added for one datacenter, disabled and removed, and the last adm
   const password = await addUser(page, "screens-sam", /^restorer/);
   expect(password.length).toBeGreaterThan(11);
   const row = page.getByRole("row", { name: /screens-sam/ });
-  await expect(row).toContainText(/restorer dc1 in /);
+  await expect(row).toContainText(/restorer (?:\S+\/)?dc1/);
   await expect(row).toContainText("One-time password");
   // Neither the query cache nor a later dialog contains the password. The dialog that showed it closes after a moment.
   await expect.poll(() => page.content()).not.toContain(password);
@@ -151,8 +151,8 @@ test("a token for a backup script comes with the lines to paste, and they work",
   await page.getByRole("button", { name: "New token…" }).first().click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Name").fill("screens-cron");
-  await dialog.getByRole("button", { name: "Use role backup" }).click();
-  await choose(page, "Scope of role 1", /^dc1 in /);
+  await dialog.getByRole("button", { name: "Use the backup role" }).click();
+  await choose(page, "Scope of role 1", /(?:^|\/)dc1$/);
   await dialog.getByRole("button", { name: "Create token" }).click();
   const token = noteSecret((await dialog.locator("code").first().textContent()) ?? "");
   await dialog.getByText("curl", { exact: true }).click();

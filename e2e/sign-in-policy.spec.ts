@@ -140,10 +140,10 @@ test("a passkey confirms, and then the password is neither enough to sign in nor
   await tab.getByLabel("Username").fill(admin.username);
   await tab.getByLabel("Password", { exact: true }).fill(admin.password);
   await button("Sign in").click();
-  await expect(tab.getByText("This session didn't use it yet.")).toBeVisible();
+  await expect(tab.getByText("You signed in without two-factor authentication.")).toBeVisible();
   await expect(button("Set up authenticator app…")).toBeHidden();
   await button("Use a passkey").click();
-  await expect(tab.getByText("Required for roles that reach secrets")).toBeVisible();
+  await expect(tab.getByText("Required for roles with access to secrets")).toBeVisible();
 });
 
 test("only the user's input keeps a session from being idle, not the page's requests", async () => {
@@ -188,7 +188,7 @@ test("a user of the identity provider authenticates there in another tab", async
 
 test("an administrator states that the provider enforces two factors, and is told who depends on that", async () => {
   const statement = tab.getByRole("switch", { name: "Okta enforces two-factor authentication" });
-  const fact = tab.getByText("Enforces two factors, according to an administrator");
+  const fact = tab.getByText("Enforces two-factor authentication, according to an administrator");
   await tab.goto("/access?tab=sign-in");
   await button("Change policy…").click();
   await statement.check();
@@ -200,7 +200,7 @@ test("an administrator states that the provider enforces two factors, and is tol
   await statement.uncheck();
   await button("Save").click();
   await expect(tab.getByText("This policy can lock out grace")).toBeVisible();
-  await tab.getByLabel("Save it although it locks out users").check();
+  await tab.getByLabel("Save even though this locks out users").check();
   await button("Save").click();
   await expect(fact).toHaveCount(0);
 });

@@ -37,13 +37,13 @@ export default async function ApiReferencePage() {
         }
       />
       <Note title="Every request needs an API token.">
-        Send it as <span className="mono">Authorization: Bearer skt_…</span>. Create one under{" "}
+        Send the token as <span className="mono">Authorization: Bearer skt_…</span>. Create one under{" "}
         <Link className="link" href="/access?tab=tokens">
           API tokens
         </Link>
         . Errors are <span className="mono">application/problem+json</span>. For error handling, use{" "}
-        <span className="mono">code</span>; <span className="mono">detail</span> is for people. API requests
-        appear in the audit log just like actions in the browser.
+        <span className="mono">code</span>; <span className="mono">detail</span> is a human-readable message.
+        API requests appear in the audit log just like actions in the browser.
       </Note>
       <FindEndpoints
         sections={sections.map(({ tag, endpoints }) => ({

@@ -13,7 +13,7 @@ const manual = cache(() => openManual(manualRoot()));
 const pageAt = cache((href: string) => manual().page(href));
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
-  return { title: pageAt(await hrefIn(props))?.title ?? "Manual" };
+  return { title: pageAt(await hrefIn(props))?.title ?? "Docs" };
 }
 
 /** Needs no sign-in and no database, because it also explains what to do when those fail. */

@@ -19,7 +19,7 @@ export function ManualFrame({ href, page, chapters }: Props) {
       <header className={css.top}>
         <a href="/manual" className={css.brand}>
           <BrandMark />
-          Snapkeep manual
+          Snapkeep docs
         </a>
         <span className="t3 fs12 grow trunc">{fullVersion}</span>
         <a href="/" className="link">
@@ -29,13 +29,13 @@ export function ManualFrame({ href, page, chapters }: Props) {
       {page === null ? (
         <main className={css.contents}>
           <header>
-            <h1>Manual</h1>
-            <p>The guides say what to do, and are all you need to run Snapkeep.</p>
+            <h1>Docs</h1>
+            <p>These guides cover everything you need to run Snapkeep.</p>
           </header>
           <Chapters chapters={chapters.slice(0, 1)} href={href} />
           <header>
             <h2>Reference</h2>
-            <p>These pages have every setting, threshold and special case.</p>
+            <p>These pages describe every setting, threshold and special case.</p>
           </header>
           <Chapters chapters={chapters.slice(1)} href={href} />
         </main>

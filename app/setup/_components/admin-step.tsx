@@ -98,7 +98,7 @@ export function AdminStep() {
         <Switch
           name="withPolicy"
           label={<b className="med">Require two-factor authentication</b>}
-          description={`Recommended. It applies to roles that reach secrets, and you set it up next. Sensitive actions ask again after ${recommendedPolicy.recentMinutes} min, and idle sessions expire after ${recommendedPolicy.idleMinutes} min. Under Access, you can change this, or state that your identity provider enforces two factors.`}
+          description={`Recommended. Applies to roles with access to secrets, including yours: you set it up in the next step. Sensitive actions need a sign-in within the last ${recommendedPolicy.recentMinutes} min, and idle sessions expire after ${recommendedPolicy.idleMinutes} min. You can change this policy under Access.`}
         />
         {error !== null && (
           <ErrorNote title="Could not create the account." error={error}>

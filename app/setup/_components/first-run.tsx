@@ -91,4 +91,4 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
 
 const adminSub = "A local account with full access.";
 const clusterSub = "Snapkeep takes and restores snapshots through the Consul HTTP API.";
-const planSub = "It applies to every datacenter of the cluster. You can change it later.";
+const planSub = "The backup plan applies to every datacenter in the cluster. You can change it later.";

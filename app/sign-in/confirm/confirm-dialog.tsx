@@ -30,7 +30,9 @@ export function ConfirmDialog() {
       closeOnClickOutside={false}
     >
       <div className="stack" style={{ gap: 16 }}>
-        <p className="t2">This action requires a recent sign-in. It continues when you have confirmed.</p>
+        <p className="t2">
+          This action requires a recent sign-in. It continues after you confirm your identity.
+        </p>
         {data === undefined ? (
           <ErrorNote title="Could not load your sign-in methods." error={error} />
         ) : (

@@ -37,7 +37,7 @@ export function TwoFactorStep({ ways, hasPasskeys, next }: Props) {
 
 function todoOf({ lacks, provider }: ConfirmationView): string {
   if (lacks === "enrollment") return "Set it up to continue. This takes about a minute.";
-  if (provider === null) return "This session didn't use it yet.";
+  if (provider === null) return "You signed in without two-factor authentication.";
   return unreportedWords(provider);
 }
 

@@ -32,4 +32,4 @@ export const setupLink = (baseUrl: string, token: string): string =>
 
 /** Follows "Two-factor authentication is required." Many providers don't report it even if the user has used it. */
 export const unreportedWords = (provider: string): string =>
-  `${provider} didn't report it for this session. Sign in there with two-factor authentication. If you did, ask an administrator to state in the sign-in policy that ${provider} enforces it.`;
+  `${provider} didn't report it for this session. Sign in there with two-factor authentication. If you already did, ask an administrator to record in the sign-in policy that ${provider} enforces it.`;

@@ -96,7 +96,8 @@ export function createPasswords(deps: {
       if (Number(givenMs) + oneTimeLifeMs > clock.nowMs()) return true;
       throw new AppError({
         code: "forbidden",
-        userMessage: "This one-time password has expired after 7 days. Ask an administrator for a new one.",
+        userMessage:
+          "This one-time password has expired. It was valid for 7 days. Ask an administrator for a new one.",
       });
     },
 

@@ -44,7 +44,7 @@ export async function assertCallerStaysIn(
   const user = await store.findUser(caller.userId, tx);
   if (session?.twoFactor === true || user === null || isLocal(user)) return;
   throw conflict(
-    `${provider} didn't report two-factor authentication for your sign-in, so this would lock you out. Sign in with it first. If you did, state in the policy that the provider enforces it.`,
+    `${provider} didn't report two-factor authentication for your sign-in, so this would lock you out. Sign in with two-factor authentication first. If you already did, state in the policy that the provider enforces it.`,
   );
 }
 
@@ -62,7 +62,7 @@ export async function lockoutWarning({
     if (!(await wasReported(store, user.id, tx))) names.push(shownName(user));
   }
   if (names.length === 0) return null;
-  return `This policy can lock out ${someOf(names, 20)}. ${provider} isn't known to have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;
+  return `This policy can lock out ${someOf(names, 20)}. ${provider} may not have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;
 }
 
 /** Earlier versions only recorded it in the session. */

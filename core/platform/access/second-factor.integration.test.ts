@@ -190,7 +190,7 @@ describe("a one-time password", () => {
   it("is valid for seven days", async () => {
     fixture.pass(7 * 24 * 3_600_000);
     expect(await verdict(signIn(given, own))).toBe(
-      "forbidden: This one-time password has expired after 7 days. Ask an administrator for a new one.",
+      "forbidden: This one-time password has expired. It was valid for 7 days. Ask an administrator for a new one.",
     );
     expect(await fixture.db.prisma.session.count()).toBe(0);
   });

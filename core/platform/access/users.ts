@@ -149,7 +149,7 @@ export function createUsers(deps: {
       await localOnly(
         id,
         tx,
-        `This user signs in with ${atProvider()}, so they can't sign in when it is down.`,
+        `This user signs in with ${atProvider()}, so they can't sign in while the provider is down.`,
       );
       return guarded(id, tx, { breakGlass }, () => store.changeUser(id, { breakGlass }, tx));
     },

@@ -230,7 +230,7 @@ describe("the list", () => {
         byName: "bob",
         expiresAt: at(weekMs + 1).toISOString(),
       },
-      { text: "disable it (dc1 in prod)", byName: "ada", permission: "cluster.manage", places: [dc1] },
+      { text: "disable it (dc1)", byName: "ada", permission: "cluster.manage", places: [dc1] },
     ]);
   });
 });

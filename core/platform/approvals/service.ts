@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { ActContext } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { labelsAmong, withLabel } from "#core/kernel/datacenter-label.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
@@ -47,7 +48,7 @@ export type ApprovalService = ReturnType<typeof createApprovalService>;
 /** Holds changes until another user approves them. */
 export function createApprovalService(deps: {
   store: ApprovalStore;
-  clusters: Pick<ClusterService, "get">;
+  clusters: Pick<ClusterService, "list" | "get">;
   box: SecretBox;
   clock: Clock;
   users: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
@@ -132,6 +133,13 @@ export function createApprovalService(deps: {
 
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
       const waiting = (await store.list(oldestValid())).filter((one) => touches(reach, one));
+      const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
+      const labelOf = labelsAmong([...names.keys()].map((clusterId) => ({ clusterId })));
+      const shown = (text: string, clusterId: string, datacenter: string | null): string => {
+        if (datacenter === null) return text;
+        const dc = { clusterId, clusterName: names.get(clusterId) ?? clusterId, datacenter };
+        return withLabel(text, dc, labelOf(dc));
+      };
       return {
         waiting: waiting.map(({ id, operation, clusterId, datacenter, text, byUserId, byName, at }) => ({
           id,
@@ -140,7 +148,7 @@ export function createApprovalService(deps: {
           ...requirementOf({ operation, clusterId, datacenter }),
           text:
             refusalOf(caller, { operation, clusterId, datacenter }) === null
-              ? text
+              ? shown(text, clusterId, datacenter)
               : textForAll({ operation, text }),
           byName,
           at: at.toISOString(),

@@ -131,7 +131,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "recovery.get": "view the partial restore of {selection}",
   "recovery.items": "view the plan to restore {selection}",
   "recovery.list": "list the partial restores",
-  "recovery.plan": "plan to restore {selection}",
+  "recovery.plan": "plan a restore of {selection}",
   "recovery.undo": ({ outcome, detail }) =>
     `undo ${outcome === "ok" && /skipped|not undone/.test(detail ?? "") ? "a part of " : ""}the restore of {selection}`,
   "recovery.undo.names": "list the selections and records of the undone restore of {selection}",
@@ -192,7 +192,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "snapshot.compare": "compare {comparison}",
   "snapshot.delete": "delete {snapshot}",
   "snapshot.download": "download {snapshot}",
-  "snapshot.drill": "run a restore drill of {snapshot}",
+  "snapshot.drill": "run a restore drill on {snapshot}",
   "snapshot.exportDifferences": "export the differences between {comparison}",
   "snapshot.fetch": "fetch the archive of {snapshot} from a copy",
   "snapshot.get": "view {snapshot}",

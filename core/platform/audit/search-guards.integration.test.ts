@@ -52,7 +52,7 @@ it.each<[AuditListInput, number[]]>([
   [{ q: "Who failed to log in?" }, [9]],
   [{ q: "denied", outcome: "ok" }, []],
   [{ q: "gap in the protection" }, [10]],
-  [{ q: "Production Zürich/dc1" }, [6, 4, 2, 1]],
+  [{ q: "Production Zürich/dc1" }, [4, 2, 1]],
   [{ q: "restored" }, [6, 5]],
   [{ q: "rolled back" }, [5]],
   [{ q: "the" }, []],

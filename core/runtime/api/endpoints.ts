@@ -69,7 +69,7 @@ export const withoutEndpoint: readonly { readonly which: RegExp; readonly reason
   { which: /^tokens\.create$/, reason: "A token that could create tokens could outlive its own expiration." },
   {
     which: /^(?:snapshots\.save|clusters\.agent)$/,
-    reason: "Served at the paths of Consul's own API, for programs that were made for it.",
+    reason: "Available at Consul's own API paths, for existing Consul clients.",
   },
   { which: /^comparisons\.export$/, reason: "Use the paginated differences instead." },
 ];

@@ -36,7 +36,7 @@ function documentOf({ operations, endpoints, version, baseUrl }: Described): Jso
       title: "Snapkeep",
       version,
       description:
-        "Take, verify, inspect, compare and restore Consul snapshots. Every request needs an API token and is recorded in the audit log like the same action in the browser. Programs made for Consul can also take a snapshot at `/consul/<cluster>/v1/snapshot`, with the answers of Consul's own API.",
+        "Take, verify, inspect, compare and restore Consul snapshots. Every request needs an API token and is recorded in the audit log like the same action in the browser. Consul clients can also take a snapshot at `/consul/<cluster>/v1/snapshot`, which responds like Consul's own API.",
       license: { name: "Apache-2.0", identifier: "Apache-2.0" },
     },
     servers: [{ url: `${baseUrl}/api/v1` }],
@@ -207,7 +207,7 @@ function without(schema: JsonObject, names: readonly string[]): JsonObject {
 
 const problemSchema = {
   type: "object",
-  description: "RFC 9457 problem details. Use `code` in programs; `detail` is a message for people.",
+  description: "RFC 9457 problem details. Use `code` in programs; `detail` is a human-readable message.",
   required: ["type", "title", "status", "detail", "code", "retryable", "requestId"],
   properties: {
     type: { type: "string" },

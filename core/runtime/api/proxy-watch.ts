@@ -6,7 +6,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 const key = "proxy.untrusted";
 
 const text =
-  "Requests carry X-Forwarded-For, but no proxy is trusted. Behind a proxy, all users then share its address, and wrong passwords of one lock out all of them. Set SNAPKEEP_TRUSTED_PROXIES to the number of your proxies.";
+  "Requests carry X-Forwarded-For, but no proxy is trusted. Behind a proxy, all users then share its address, and one user's failed sign-ins lock out everyone. Set SNAPKEEP_TRUSTED_PROXIES to the number of your proxies.";
 
 /** The problem with an untrusted proxy in front of Snapkeep; null if none was seen for a day. */
 export async function untrustedProxy(

@@ -61,7 +61,7 @@ export function createReadiness({ db, snapshots, lastCheckMs, supervisor, isStop
       return [
         ...(isStuck ? ["The database has not responded for two minutes."] : []),
         ...(isLate ? ["Schedules have not been checked for two minutes."] : []),
-        ...(isHung ? [`The check of alerts has made no progress for ${stalledAfterMinutes} minutes.`] : []),
+        ...(isHung ? [`Alert checks have made no progress for ${stalledAfterMinutes} minutes.`] : []),
       ];
     },
     /** Problems that make pages fail. Without its database, an instance answers as a standby instead. */

@@ -5,14 +5,17 @@ import { severities } from "#core/monitoring/channels/names.ts";
 const timestamp = z.string().describe("The time of this attempt to send the message, in ISO 8601.");
 
 const alert = z.object({
-  key: z.string().describe("The same in all messages about one alert. Don't parse it."),
-  condition: z.string().optional().describe("What is wrong, such as `overdue`. A test has none."),
+  key: z.string().describe("Identical in all messages about the same alert. Don't parse it."),
+  condition: z
+    .string()
+    .optional()
+    .describe("The alert's condition, such as `overdue`. Test messages have none."),
   severity: z.enum(severities),
   title: z.string(),
   detail: z.string(),
   since: z.string().describe("When the alert began, in ISO 8601."),
   link: z.string().optional().describe("The page that helps with this alert."),
-  manual: z.string().optional().describe("The section of the manual. A resolved alert has none."),
+  manual: z.string().optional().describe("The matching section of the docs. Resolved alerts have none."),
 });
 
 const alertMessage = z.object({

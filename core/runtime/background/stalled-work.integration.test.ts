@@ -145,9 +145,7 @@ it("a check of alerts that hangs reaches pages, channels and /healthz", async ()
   await runUntil(() => expect(receiver.received).toEqual([saying({ kind: "raised", title })]));
   expect((await execute("alerts.list", {})).alarms).toContainEqual(saying({ title, endedAt: null }));
   expect(await verdict()).toMatchObject({ tone: "warning", label: "Background work stopped" });
-  expect(await runtime.readiness.alive()).toContain(
-    "The check of alerts has made no progress for 30 minutes.",
-  );
+  expect(await runtime.readiness.alive()).toContain("Alert checks have made no progress for 30 minutes.");
   release();
   await runUntil(() => expect(receiver.received).toMatchObject([{ kind: "raised" }, { kind: "resolved" }]));
   expect((await runtime.readiness.alive()).join()).not.toContain("alerts");

@@ -8,7 +8,7 @@ import { ownAsFolder } from "#core/kernel/owner.ts";
 
 const usedName = "postgresql.used";
 const verifiedName = "postgresql.verified";
-const earlierLine = "An earlier version has used it, which ignored ?schema= in the URL.\n";
+const earlierLine = "It was used by an earlier version, which ignored ?schema= in the URL.\n";
 const has = (env: Env, name: string): boolean => existsSync(path.resolve(env.SNAPKEEP_DATA, name));
 
 /** Earlier versions left no mark, but the address after a move, or else anchors of an audit log without a SQLite file. */

@@ -5,7 +5,7 @@ import { hasUsedPostgresql, markPostgresqlUsed } from "./postgresql-marks.ts";
 const emptyWords =
   "The database is empty, but this data folder has used one before. Snapkeep waits until its dump is restored. To start without its data, start Snapkeep once with SNAPKEEP_NEW_DATABASE=true.";
 const partialWords =
-  "The database has only a part of a dump. Snapkeep waits until all of it is restored. If the restore has failed, repeat it in an empty database.";
+  "The database has only a part of a dump. Snapkeep waits until the whole dump is restored. If the restore has failed, repeat it in an empty database.";
 export const newDatabaseWarning =
   "Remove SNAPKEEP_NEW_DATABASE. With it, Snapkeep doesn't wait while a dump is restored.";
 

@@ -39,8 +39,8 @@ const empty = "Empty, so the agent doesn't use it.";
 const notNeeded: Record<string, string> = {
   license_path: "Snapkeep doesn't need a license.",
   "log.level": "See SNAPKEEP_LOG_LEVEL.",
-  "log.enable_syslog": "Snapkeep writes JSON lines to its output.",
-  "log.syslog_facility": "Snapkeep writes JSON lines to its output.",
+  "log.enable_syslog": "Snapkeep logs JSON lines to its output.",
+  "log.syslog_facility": "Snapkeep logs JSON lines to its output.",
   "snapshot.service": "Replaced by alerts and metrics.",
   "snapshot.deregister_after": "Snapkeep doesn't register a service.",
   "snapshot.lock_key": "Only one Snapkeep process can use a data folder.",
@@ -228,7 +228,7 @@ class Translation {
   #takeInterval(minutes: number): string {
     if (minutes === 0) {
       this.#cron = null;
-      return "No schedule: the agent takes one snapshot each time it is started. Add a schedule to replace what starts it.";
+      return "No schedule: the agent takes one snapshot each time it is started. Add a schedule to replace the job that starts the agent.";
     }
     const cron = cronOf(minutes);
     this.#cron = cron.text;

@@ -6,7 +6,7 @@ export type Entry = { name: string } | { cluster: string; datacenter: string | n
 /** What an entry sets. Two entries of a kind with the same words replace each other. */
 export function subjectOf(entry: Entry): string {
   if ("name" in entry) return entry.name;
-  return entry.datacenter === null ? entry.cluster : `${entry.datacenter} in ${entry.cluster}`;
+  return entry.datacenter === null ? entry.cluster : `${entry.cluster}/${entry.datacenter}`;
 }
 
 export function repeatedEntries(

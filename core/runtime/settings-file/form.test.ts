@@ -38,7 +38,7 @@ it.each([
   ],
   [
     '{ retention: [{ cluster: "a", datacenter: "dc1" },\r\n{ cluster: "a" },\r\n{ cluster: "a", datacenter: "dc1" }] }',
-    "retention has two entries for dc1 in a, in lines 1 and 3",
+    "retention has two entries for a/dc1, in lines 1 and 3",
   ],
   [`{ clusters: [{ ${prod} }, { ${prod} }] }`, "clusters has two entries for prod, in lines 1 and 1"],
   ['{ "schedules": [], // "x": 1\n\n schedules: [] }', "schedules is set twice, in lines 1 and 3"],

@@ -278,7 +278,7 @@ it("a file with two entries for a cluster is refused, unless the installation al
   const clusters = [{ name: "prod", addresses: ["127.0.0.1:1"], tokenFile: write("token", "first") }];
   const entry = (datacenter: string, monthly: number) => ({ cluster: "prod", datacenter, monthly });
   const twice = { clusters, retention: [entry("dc1", 1), entry("dc1", 12)] };
-  const words = /retention has two entries for dc1 in prod, in lines 1 and 1/;
+  const words = /retention has two entries for prod\/dc1, in lines 1 and 1/;
   await expect(start(twice)).rejects.toThrow(words);
   await start({ clusters, retention: [entry("dc2", 1), entry("dc1", 12)] });
   await expect(start(twice)).rejects.toThrow(words);

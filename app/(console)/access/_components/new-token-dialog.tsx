@@ -61,12 +61,12 @@ export function NewTokenDialog({ grantable, opened, onClose }: Props) {
           title="For a backup script?"
           action={
             <Button size="xs" onClick={() => setGrants([draftOf("backup", grantable)])}>
-              Use role backup
+              Use the backup role
             </Button>
           }
         >
-          Scripts with <code>consul snapshot save</code> or <code>curl</code> only need another address and
-          this token. It can only take a snapshot and receive its archive.
+          Scripts that use <code>consul snapshot save</code> or <code>curl</code> only need Snapkeep's address
+          and this token. The backup role can only take a snapshot and receive its archive.
         </Note>
       )}
       <LifeField value={lifeDays} onChange={setLifeDays} error={errors.lifeDays} />

@@ -34,7 +34,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
     >
       <Select
         label="Two-factor authentication"
-        description="Restorer, administrator and backup reach secrets. Users without it can only set it up, also in open sessions."
+        description="The restorer, administrator and backup roles have access to secrets. Affected users must set up two-factor authentication before they can continue, even if they are already signed in."
         data={twoFactorScopes.map((value) => ({ value, label: scopeWords[value] }))}
         value={policy.twoFactor}
         onChange={(value) =>
@@ -47,7 +47,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
       {provider !== null && policy.twoFactor !== "off" && (
         <Switch
           label={`${provider} enforces two-factor authentication`}
-          description="Turn this on only if it does so for everyone: Snapkeep can't check it. Otherwise, the provider must report it for each sign-in, which Google, Entra and Keycloak don't by default. Local accounts always need their own."
+          description="Turn this on only if the provider enforces it for all users, because Snapkeep can't check that. Otherwise, the provider must report two-factor authentication at each sign-in. Google, Entra and Keycloak don't do that by default. This doesn't apply to local accounts."
           checked={policy.providerEnforcesTwoFactor}
           onChange={(event) =>
             setPolicy({ ...policy, providerEnforcesTwoFactor: event.currentTarget.checked })
@@ -56,21 +56,21 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
       )}
       <MinutesField
         label="Ask again before sensitive actions"
-        description="Downloading, revealing, restoring, approving, and changing tokens, users, clusters or destinations. Never for cancelling or rolling back."
+        description="Applies to downloads, revealing secrets, restores, approvals, and changes to tokens, users, clusters or destinations. Cancelling and rolling back are exempt."
         choices={[5, 15, 60, 240]}
         value={policy.recentMinutes}
         onChange={(recentMinutes) => setPolicy({ ...policy, recentMinutes })}
       />
       <MinutesField
         label="Sign out idle users"
-        description="An open page isn't activity. Every session expires after 12 h."
+        description="Leaving a page open doesn't count as activity. Every session expires after 12 h."
         choices={[15, 30, 60, 240]}
         value={policy.idleMinutes}
         onChange={(idleMinutes) => setPolicy({ ...policy, idleMinutes })}
       />
       {(locksOut || force) && (
         <Checkbox
-          label="Save it although it locks out users"
+          label="Save even though this locks out users"
           checked={force}
           onChange={(event) => setForce(event.currentTarget.checked)}
         />

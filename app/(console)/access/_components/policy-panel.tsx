@@ -50,7 +50,12 @@ function factsOf({ twoFactor, providerEnforcesTwoFactor, recentMinutes, idleMinu
   return [
     { label: "Two-factor authentication", value: scopeWords[twoFactor] },
     ...(providerEnforcesTwoFactor
-      ? [{ label: "Identity provider", value: "Enforces two factors, according to an administrator" }]
+      ? [
+          {
+            label: "Identity provider",
+            value: "Enforces two-factor authentication, according to an administrator",
+          },
+        ]
       : []),
     {
       label: "Sensitive actions",
@@ -58,7 +63,7 @@ function factsOf({ twoFactor, providerEnforcesTwoFactor, recentMinutes, idleMinu
     },
     {
       label: "Idle sessions",
-      value: idleMinutes === null ? "Don't expire early" : `Expire after ${minutesWords(idleMinutes)}`,
+      value: idleMinutes === null ? "No idle timeout" : `Expire after ${minutesWords(idleMinutes)}`,
     },
   ];
 }

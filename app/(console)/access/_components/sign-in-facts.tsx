@@ -73,7 +73,10 @@ function PasskeyState({ offer }: { offer: SignInOffer }) {
 }
 
 const variables: readonly (readonly [name: string, meaning: string])[] = [
-  ["SNAPKEEP_OIDC_ISSUER", "Issuer URL of the provider. Everything else is discovered from it."],
+  [
+    "SNAPKEEP_OIDC_ISSUER",
+    "Issuer URL of the provider. Snapkeep discovers the provider's endpoints from it.",
+  ],
   ["SNAPKEEP_OIDC_CLIENT_ID", "Client ID registered with the provider."],
   ["SNAPKEEP_OIDC_CLIENT_SECRET", "Client secret. Append _FILE to the name to read it from a file."],
   ["SNAPKEEP_OIDC_NAME", "Name on the sign-in button: Continue with …"],
@@ -81,11 +84,14 @@ const variables: readonly (readonly [name: string, meaning: string])[] = [
   ["SNAPKEEP_OIDC_GROUPS_CLAIM", "Claim that lists a user's groups. Default: groups."],
   ["SNAPKEEP_OIDC_DEFAULT_ROLE", "Role for users in none of these groups. If unset, they can't sign in."],
   ["SNAPKEEP_OIDC_ALLOWED_DOMAINS", "Allows only verified email addresses in these domains."],
-  ["SNAPKEEP_OIDC_TRUST_EMAIL", "true: treat email addresses as verified when the provider doesn't say."],
+  [
+    "SNAPKEEP_OIDC_TRUST_EMAIL",
+    "Set to true to treat email addresses as verified if the provider doesn't report their status.",
+  ],
   [
     "SNAPKEEP_OIDC_TWO_FACTOR_ACR",
-    "Values of acr that mean two-factor authentication, if amr doesn't say so.",
+    "acr values that count as two-factor authentication if the amr claim doesn't report it.",
   ],
-  ["SNAPKEEP_LOCAL_SIGN_IN", "all, or break-glass to allow only break-glass accounts to sign in locally."],
+  ["SNAPKEEP_LOCAL_SIGN_IN", "Which local accounts can sign in: all, or break-glass."],
   ["SNAPKEEP_BASE_URL", "Public URL of Snapkeep. Passkeys and the identity provider are tied to it."],
 ];

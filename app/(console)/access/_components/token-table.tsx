@@ -31,7 +31,8 @@ const columns: readonly Column<TokenView>[] = [
     sortBy: rolesOf,
   },
   {
-    head: "Created by",
+    head: "By",
+    id: "created-by",
     className: "t2",
     cell: ({ makerName }) => makerName,
     sortBy: ({ makerName }) => makerName,
@@ -99,8 +100,8 @@ function Unserved({ token: { unserved } }: { token: TokenView }) {
   if (unserved === null) return null;
   return (
     <p className="fs12 c-warn">
-      Refused <span className="mono">{unserved.request}</span> <Ago at={unserved.at} suffix=" ago" />. Its
-      script has to send that to Consul itself.
+      Refused <span className="mono">{unserved.request}</span> <Ago at={unserved.at} suffix=" ago" />. The
+      script must send this request directly to Consul.
     </p>
   );
 }

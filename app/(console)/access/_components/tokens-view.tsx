@@ -95,7 +95,7 @@ function Sub({ tokens }: { tokens: readonly TokenView[] | undefined }) {
   const everybodys = useCan("access.manage", everywhere).allowed;
   if (tokens === undefined) return null;
   const good = tokens.filter((token) => token.state === "active").length;
-  return `${countOf(good, "active token")}${everybodys ? "" : " of yours"}`;
+  return `${countOf(good, "active token")}${everybodys ? "" : " created by you"}`;
 }
 
 function Actions({ children }: { children: ReactNode }) {
@@ -117,8 +117,8 @@ function NoToken({ make }: { make: ReactNode }) {
       command={<CliStrip command="snapkeep token create --role operator --name ci" />}
       picture={false}
     >
-      Scripts and pipelines need a token to call the API. A token has a role and never more permissions than
-      you.
+      Scripts and pipelines need a token to call the API. A token has a role, and can't have more permissions
+      than you.
     </Empty>
   );
 }

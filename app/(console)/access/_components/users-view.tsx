@@ -91,8 +91,8 @@ function BreakGlassNote({ list }: { list: UserList }) {
   if (list.people.some((user) => user.breakGlass && user.disabledAt === null)) return null;
   return (
     <Note tone="warn" title="No break-glass account">
-      Until there is one, every local administrator can sign in with a password. Turn the account for outages
-      of {list.provider} into a break-glass account.
+      Until a break-glass account exists, every local administrator can sign in with a password. Choose one
+      for when {list.provider} is down.
     </Note>
   );
 }

@@ -7,7 +7,9 @@ describe("scopeWords", () => {
   it("says for every kind of scope how far it reaches", () => {
     expect(scopeWords({ clusterId: null, datacenter: null }, clusters)).toBe("all clusters");
     expect(scopeWords({ clusterId: "c-1", datacenter: null }, clusters)).toBe("all of prod-us");
-    expect(scopeWords({ clusterId: "c-1", datacenter: "dc1" }, clusters)).toBe("dc1 in prod-us");
+    expect(scopeWords({ clusterId: "c-1", datacenter: "dc1" }, clusters)).toBe("dc1");
+    const two = [...clusters, { id: "c-2", name: "lab", datacenters: [] }];
+    expect(scopeWords({ clusterId: "c-1", datacenter: "dc1" }, two)).toBe("prod-us/dc1");
   });
 
   it("shows the id of a cluster that isn't known any more", () => {

@@ -1,11 +1,14 @@
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import type { Scope } from "#core/kernel/permission.ts";
 import type { ClusterScopes } from "./use-scopes.ts";
 
-/** `all clusters`, `all of prod-us`, `dc1 in prod-us`. Removed or inaccessible clusters are shown by ID. */
+/** `all clusters`, `all of prod-us`, `prod-us/dc1`. Removed or inaccessible clusters are shown by ID. */
 export function scopeWords(scope: Scope, clusters: readonly ClusterScopes[]): string {
   if (scope.clusterId === null) return "all clusters";
   const name = clusters.find((cluster) => cluster.id === scope.clusterId)?.name ?? scope.clusterId;
-  return scope.datacenter === null ? `all of ${name}` : `${scope.datacenter} in ${name}`;
+  if (scope.datacenter === null) return `all of ${name}`;
+  const labelOf = labelsAmong(clusters.map(({ id }) => ({ clusterId: id })));
+  return labelOf({ clusterId: scope.clusterId, clusterName: name, datacenter: scope.datacenter });
 }
 
 const separator = "/";

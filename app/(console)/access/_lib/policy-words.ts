@@ -2,7 +2,7 @@ import type { TwoFactorScope } from "#core/platform/access/names.ts";
 
 export const scopeWords: Record<TwoFactorScope, string> = {
   off: "Optional",
-  secrets: "Required for roles that reach secrets",
+  secrets: "Required for roles with access to secrets",
   everyone: "Required for everyone",
 };
 

@@ -5,7 +5,7 @@ export const roleWords = {
   viewer: "can view clusters, snapshots and their contents, except values",
   operator: "can also take, upload, pin and delete snapshots",
   restorer: "can also read values, reveal secrets, download archives and restore",
-  auditor: "can view what a viewer can, plus the audit log",
+  auditor: "has a viewer's permissions, and can read the audit log",
   administrator: "can do everything",
   backup: "can only take a snapshot and receive its archive, for backup scripts",
 } as const satisfies Record<Role, string>;

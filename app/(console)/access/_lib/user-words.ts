@@ -32,7 +32,8 @@ export function refusals(user: UserView) {
     password: user.ways.password ? null : (atProvider ?? "No password set"),
     secondFactor: user.ways.code || user.ways.passkeys > 0 ? null : "Two-factor authentication isn't set up",
     sessions: user.sessions > 0 ? null : "No active sessions",
-    breakGlass: provider === null ? null : `Signs in with ${provider}, so can't sign in when it is down`,
+    breakGlass:
+      provider === null ? null : `Signs in with ${provider}, so can't sign in while the provider is down`,
     disable: disabled ? null : user.keptBecause,
     remove: user.keptBecause,
   };

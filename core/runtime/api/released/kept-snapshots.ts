@@ -20,10 +20,7 @@ export const releasedKeptSnapshots = (
     }),
   }),
   "copies.accept": operation({
-    api: [
-      "POST /destinations/{id}/accept",
-      "Apply the rules to the snapshots that were found in a destination",
-    ],
+    api: ["POST /destinations/{id}/accept", "Apply retention to the snapshots found in a destination"],
     input: destinationRef,
     output: destinationRef,
     permission: "destination.manage",

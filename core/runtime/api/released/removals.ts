@@ -17,7 +17,7 @@ export const createRemovalOperations = (deps: Deps) => ({
     ...markAsIntended({ ...deps, store: deps.stores.lossRows }, "removals.confirm", "removal"),
   }),
   "removals.list": operation({
-    api: ["GET /removals", "List the losses of a large part of a datacenter's records"],
+    api: ["GET /removals", "List large losses"],
     input: lossesInput.extend({
       cursor: z.string().max(200).optional(),
       limit: z.coerce.number().int().min(1).max(200).default(50),
