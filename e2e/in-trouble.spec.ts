@@ -21,7 +21,7 @@ test("without Consul and after a restart of Snapkeep, the overview shows what co
     await take(page, { datacenter: "dc1", note: "before the outage" });
     await page.goto("/");
     const { headline, verdict, timeline } = partsOf(page);
-    await expect(headline).toContainText("dc1 can be restored");
+    await expect(headline).toContainText("dc1 is backed up");
     await consul.stop();
     await snapkeep.restart();
     await page.goto("/");
@@ -61,13 +61,12 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
     }
     await page.goto("/");
     const attention = page.getByRole("list", { name: "Alerts by cause" });
-    await expect(attention).toContainText("dc1 in staging has no good snapshot.");
-    await expect(attention).toContainText("dc1 in default has no good snapshot.");
+    const table = page.getByRole("table", { name: "Datacenters" });
+    await expect(table).toContainText("staging/dc1 has no good snapshot.");
+    await expect(table).toContainText("default/dc1 has no good snapshot.");
     await expect(attention).toContainText("Snapkeep has never connected to typo.");
     await expect(page.getByRole("heading", { name: "Both datacenters are in trouble" })).toBeVisible();
-    await expect(
-      page.getByRole("table", { name: "Datacenters" }).getByRole("row", { name: /^dc1/ }),
-    ).toContainText(["default", "staging"]);
+    await expect(table.getByRole("rowheader")).toHaveText(["default/dc1", "staging/dc1"]);
 
     const { clusters } = await stored<{ clusters: { id: string; name: string }[] }>(page, "/api/v1/clusters");
     const clusterId = clusters.find(({ name }) => name === "staging")?.id ?? "";
@@ -135,13 +134,13 @@ test("among 37 datacenters, each of the four in trouble is found without scrolli
     await page.goto("/");
     await expect(page.getByRole("heading", { name: "4 of 37 datacenters are in trouble" })).toBeVisible();
     await expect(page.getByRole("list", { name: "Alerts by cause" }).locator("li b")).toHaveText([
-      "site-36 in default has no leader.",
       "2 datacenters in default are unreachable.",
-      "site-37 in default has no good snapshot.",
     ]);
     const table = page.getByRole("table", { name: "Datacenters" });
+    for (const sentence of ["site-36 has no leader.", "site-37 has no good snapshot."])
+      await expect(table.getByRole("listitem").filter({ hasText: sentence })).toBeInViewport();
     for (const [name, label] of troubles)
-      await expect(table.getByRole("row", { name: `${name} default ${label}` })).toBeInViewport({
+      await expect(table.getByRole("row", { name: `${name} ${label}` })).toBeInViewport({
         ratio: 0.9,
       });
 

@@ -1,5 +1,7 @@
 import type { ReactNode } from "react";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type DatacenterUrl, timelineHref } from "#app/_client/datacenter-url.ts";
+import { DatacenterLabel } from "#app/_ui/clusters/datacenter-label.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
@@ -25,19 +27,12 @@ export const fleetColumns = (
   {
     head: "Datacenter",
     rowHead: true,
-    sortBy: ({ datacenter }) => datacenter,
+    sortBy: datacenterLabel,
     cell: (row) => (
       <Link className="med" href={timelineHref(row, url)} data-opens>
-        {row.datacenter}
+        <DatacenterLabel dc={row} className={css.name ?? ""} />
       </Link>
     ),
-  },
-  {
-    head: "Cluster",
-    className: "t3",
-    phone: "value",
-    sortBy: ({ clusterName }) => clusterName,
-    cell: ({ clusterName }) => clusterName,
   },
   {
     head: "State",
@@ -91,7 +86,7 @@ function Age({ at }: { at: string }) {
 function FactCell({ fact: { state, title, short, at } }: { fact: Fact }) {
   return (
     <span className={css.fact} data-state={state} title={title}>
-      {state === "gap" && <span className="sr-only">Gap: </span>}
+      {state === "gap" && <span className="sr-only">Needs attention: </span>}
       {state === "not_needed" ? "Not needed" : short === "" ? <Ago at={at} suffix=" ago" /> : short}
     </span>
   );

@@ -10,8 +10,10 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { keyOf } from "#core/kernel/permission.ts";
-import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
+import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
+import { AlertLine } from "./alert-line.tsx";
+import { linesByDatacenter } from "./alert-lines.ts";
 import { fleetColumns } from "./columns.tsx";
 import { fleetParams, hasGap, hasStanding, type Standing, standings } from "./filters.ts";
 import css from "./fleet-table.module.css";
@@ -21,8 +23,14 @@ const filter = {
   text: ({ clusterName, datacenter }: FleetRow) => `${clusterName}/${datacenter}`,
 };
 
-/** Every datacenter with its verdict and its five facts. The filters and the order are in the address. */
-export function FleetTable({ rows: all }: { rows: readonly FleetRow[] }) {
+/** Every datacenter with its verdict, its five facts and its alerts. The filters and the order are in the address. */
+export function FleetTable({
+  rows: all,
+  groups,
+}: {
+  rows: readonly FleetRow[];
+  groups: readonly AlertGroup[];
+}) {
   const [{ state, cluster, gap, key, since }, change] = useUrlState(fleetParams);
   const inCluster = useMemo(
     () => all.filter(({ clusterId }) => cluster === null || clusterId === cluster),
@@ -49,6 +57,13 @@ export function FleetTable({ rows: all }: { rows: readonly FleetRow[] }) {
       )),
     [key, since, gap, gapCounts, change],
   );
+  const alertsBelow = useMemo(() => {
+    const lines = linesByDatacenter(groups);
+    return (row: FleetRow) => {
+      const own = lines.get(keyOf(row))?.map((line) => <AlertLine key={line.id} line={line} />);
+      return own === undefined ? null : <ul className={css.alerts}>{own}</ul>;
+    };
+  }, [groups]);
   const clusters = [...new Map(all.map((row) => [row.clusterId, row.clusterName]))]
     .map(([value, label]) => ({ value, label }))
     .sort((a, b) => compareNames(a.label, b.label));
@@ -69,7 +84,11 @@ export function FleetTable({ rows: all }: { rows: readonly FleetRow[] }) {
         />
       )}
       {gap !== null && (
-        <ToggleChip label={`Gap: ${factLabels[gap]}`} on onChange={() => change({ gap: null }, "push")} />
+        <ToggleChip
+          label={`Needs attention: ${factLabels[gap]}`}
+          on
+          onChange={() => change({ gap: null }, "push")}
+        />
       )}
     </>
   );
@@ -90,6 +109,7 @@ export function FleetTable({ rows: all }: { rows: readonly FleetRow[] }) {
           empty={<p className={css.empty}>No datacenter matches these filters.</p>}
           rows={rows}
           columns={columns}
+          below={alertsBelow}
           filter={filter}
           toolbar={toolbar}
         />
@@ -129,7 +149,7 @@ function GapCount({ name, count, isOn, onClick }: GapProps) {
       type="button"
       className={css.gaps}
       aria-label={label}
-      title={label}
+      title="Show the datacenters where this needs attention"
       aria-pressed={isOn}
       onClick={onClick}
     >

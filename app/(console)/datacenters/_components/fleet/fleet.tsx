@@ -11,14 +11,16 @@ import { Approvals } from "../approvals.tsx";
 import { demoDatacenter, TryIt } from "../try-it.tsx";
 import { VerdictHead } from "../verdict-head.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
+import { isShared } from "./alert-lines.ts";
 import { FleetTable } from "./fleet-table.tsx";
 
 type Props = { list: VerdictList; demo: string | null };
 
-/** One verdict for several datacenters, the alerts by cause, and a table with the five facts. */
+/** One verdict for several datacenters, the shared alerts, and a table with everything else. */
 export function Fleet({ list, demo }: Props) {
   const { tone, headline, sentence } = list.summary;
   const demoDc = list.datacenters.find(({ datacenter }) => datacenter === demoDatacenter);
+  const shared = list.groups.filter(isShared);
   return (
     <>
       <VerdictHead tone={tone} headline={<LocalTimes text={headline} />} sentence={sentence}>
@@ -30,8 +32,8 @@ export function Fleet({ list, demo }: Props) {
       </VerdictHead>
       {demo !== null && demoDc !== undefined && <TryIt demo={demo} dc={demoDc} />}
       <Approvals />
-      {list.groups.length > 0 && <AlertGroups groups={list.groups} />}
-      {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} />}
+      {shared.length > 0 && <AlertGroups groups={shared} />}
+      {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} groups={list.groups} />}
       <TakeHost />
     </>
   );

@@ -1,0 +1,35 @@
+"use client";
+
+import { shortTitle } from "#app/_client/alert-queries.ts";
+import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
+import { StateIcon } from "#app/_ui/status/state-text.tsx";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
+import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
+import { topicHref } from "#core/kernel/manual.ts";
+import css from "./alert-groups.module.css";
+import type { Line } from "./alert-lines.ts";
+
+/** An alert's sentence and actions, above the table or in the row of its datacenter. */
+export function AlertLine({ line }: { line: Line }) {
+  const { severity, condition, detail, since, alerts } = line;
+  const title = shortTitle(line);
+  return (
+    <li className={css.line}>
+      <StateIcon state={severity} size={14} label={severity} />
+      <p>
+        <b>
+          <LocalTimes text={title} />
+        </b>{" "}
+        <LocalTimes text={detail} /> <ManualLink href={topicHref("alert", condition)} about={title} />
+      </p>
+      <div className={css.actions}>
+        <span className={css.since}>
+          since <Time at={since} as="short" />
+        </span>
+        <ConditionAct alert={line} />
+        <SilenceButton alerts={alerts} />
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,41 @@
+import { expect, it } from "vitest";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { AlertGroup } from "#core/monitoring/datacenters/contract.ts";
+import { isShared, linesByDatacenter } from "./alert-lines.ts";
+
+const action = { kind: "link", label: "Open", href: "/" } as const;
+const alertOf = (datacenter: string | null) =>
+  ({ clusterId: "c", datacenter, detail: `Down. About ${datacenter}.`, action }) as AlertView;
+const groupOf = (alerts: AlertView[], datacenters: string[], change: Partial<AlertGroup> = {}) =>
+  ({
+    detail: "Down.",
+    action: null,
+    alerts,
+    datacenters: datacenters.map((datacenter) => ({ clusterId: "c", datacenter })),
+    ...change,
+  }) as AlertGroup;
+const both = [alertOf("dc1"), alertOf("dc2")];
+
+it.each<[string, AlertGroup, boolean, string[]]>([
+  ["of one datacenter", groupOf([alertOf("dc1")], ["dc1"], { action }), false, ["dc1: Down. Open"]],
+  ["of a cluster with one datacenter", groupOf([alertOf(null)], ["dc1"]), true, []],
+  ["of Snapkeep", groupOf([alertOf(null)], []), true, []],
+  [
+    "of two datacenters",
+    groupOf(both, ["dc1", "dc2"]),
+    true,
+    ["dc1: About dc1. Open", "dc2: About dc2. Open"],
+  ],
+  [
+    "with one action",
+    groupOf(both, ["dc1", "dc2"], { action }),
+    true,
+    ["dc1: About dc1.", "dc2: About dc2."],
+  ],
+])("each sentence and action of a cause %s has one place", (_, group, isAbove, inRows) => {
+  const lines = [...linesByDatacenter([group]).values()].flat();
+  expect(isShared(group)).toBe(isAbove);
+  expect(
+    lines.map((line) => `${line.datacenter}: ${line.detail} ${line.action?.label ?? ""}`.trim()),
+  ).toEqual(inRows);
+});

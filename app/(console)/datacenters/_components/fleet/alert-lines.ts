@@ -1,0 +1,36 @@
+import { groupBy } from "#core/kernel/group-by.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { AlertGroup } from "#core/monitoring/datacenters/contract.ts";
+
+/** What the overview says about one cause. `alerts` are those that its button silences. */
+export type Line = AlertView & { alerts: readonly AlertView[] };
+
+/** Whether a cause goes above the table: it has no datacenter, or several. */
+export const isShared = ({ datacenters, alerts }: AlertGroup): boolean =>
+  datacenters.length !== 1 || alerts[0]?.datacenter === null;
+
+/** A group has at least one alert. */
+export const lineOf = (group: AlertGroup): Line => ({ ...(group.alerts[0] as AlertView), ...group });
+
+const sentencesOf = (text: string): string[] => text.split(/(?<=\.) /);
+
+/** A datacenter's share of a cause, without the sentences and the action that the line above the table has. */
+function ownLines(group: AlertGroup): Line[] {
+  const shared = sentencesOf(group.detail);
+  return [...groupBy(group.alerts, keyOf).values()].flatMap((alerts) => {
+    const [cause] = alerts;
+    if (cause === undefined || cause.datacenter === null) return [];
+    const detail = sentencesOf(cause.detail)
+      .filter((sentence) => !shared.includes(sentence))
+      .join(" ");
+    return [{ ...cause, detail, action: group.action === null ? cause.action : null, alerts }];
+  });
+}
+
+/** The lines in the row of each datacenter, by `keyOf`, worst first. */
+export const linesByDatacenter = (groups: readonly AlertGroup[]): ReadonlyMap<string, Line[]> =>
+  groupBy(
+    groups.flatMap((group) => (isShared(group) ? ownLines(group) : [lineOf(group)])),
+    keyOf,
+  );
