@@ -24,7 +24,7 @@ export function gapsOf(known: RecordedPeriods, { from, until }: Span, now: Date)
     day(installed) > day(from) && `Snapkeep was first used on ${day(installed)}.`,
     entry !== null &&
       entry > from &&
-      `Audit entries from before ${day(entry)} are archived. Changes, deletions and partial restores until then are not listed, and the roles are those of that day.`,
+      `Audit entries from before ${day(entry)} are archived. Changes, deletions and partial restores until then are not listed, and roles are shown as of that day.`,
     run === null && "No scheduled runs are recorded.",
     run !== null &&
       run > from &&
@@ -34,8 +34,8 @@ export function gapsOf(known: RecordedPeriods, { from, until }: Span, now: Date)
       `Losses and alerts that ended before ${day(alertsSince)} are no longer recorded.`,
     until > now && "The period isn't over yet.",
     perhapsNew.length > 0 &&
-      `Snapkeep doesn't record when a datacenter joined its cluster. These have no earlier good snapshot, so they may not have existed on their first days without one: ${perhapsNew.join(", ")}.`,
+      `Snapkeep doesn't record when a datacenter joined its cluster. These datacenters have no earlier good snapshot, so they may not have existed yet on their first days without a snapshot: ${perhapsNew.join(", ")}.`,
     assumed.length > 0 &&
-      `Older versions of Snapkeep didn't record roles from groups of the identity provider. The report assumes that these users had their next known roles in the meantime, too: ${assumed.join(", ")}.`,
+      `Older versions of Snapkeep didn't record roles from identity provider groups. The report assumes that these users had their next known roles in the meantime, too: ${assumed.join(", ")}.`,
   ].filter((gap) => gap !== false);
 }

@@ -11,9 +11,10 @@ import { gatherDisclosures } from "./disclosures.ts";
 import { gapsOf } from "./gaps.ts";
 import { assumedNames, heldRoles } from "./held-roles.ts";
 import { type HolderSources, holdersOf } from "./holders.ts";
+import { labelOf } from "./labels.ts";
 import { always, type Span } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
-import { nameOf, verdictOf } from "./verdict.ts";
+import { verdictOf } from "./verdict.ts";
 
 export type EvidenceSources = HolderSources & {
   store: EvidenceStore;
@@ -62,7 +63,7 @@ export async function gatherEvidence(
     reviewer: input.reviewer,
     note: input.note,
     ...verdictOf(figures),
-    gaps: gapsOf({ ...known, perhapsNew: perhapsNew.map(nameOf) }, span, now),
+    gaps: gapsOf({ ...known, perhapsNew: perhapsNew.map(labelOf) }, span, now),
     ...figures,
     disclosures: await gatherDisclosures(store, span, scope, [...removed, ...asked.clusters]),
   };

@@ -1,4 +1,5 @@
 import type { Evidence } from "./contract.ts";
+import { labelOf } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
 import { bad, type Cell, day, span, table, time } from "./page-parts.ts";
 
@@ -8,9 +9,9 @@ type Datacenter = Evidence["datacenters"][number];
 export function datacenterPart(one: Datacenter): Markup {
   const { runs, snapshots, copies, drills, restores } = one;
   const rollbacks = restores.filter(({ rollbackOf }) => rollbackOf !== null);
-  return html`<h2>${one.datacenter} in ${one.clusterName}</h2>
+  return html`<h2>${labelOf(one)}</h2>
 ${table(
-  ["Objective", "Schedule", "Retention"],
+  ["RPO", "Schedule", "Retention"],
   [
     [
       one.objectiveMinutes === null ? "cluster removed" : span(one.objectiveMinutes),
@@ -24,7 +25,7 @@ ${table(
   [
     "Due",
     "Taken",
-    "of these late",
+    "Taken late",
     "Stale",
     "Failed",
     "Missed",
@@ -57,7 +58,7 @@ ${
 ${deletedTable(one.deleted)}
 <h3>Archives and copies</h3>
 ${table(
-  ["Location", "Good", "Damaged or missing", "Read in full in this period"],
+  ["Location", "Good", "Damaged or missing", "Fully verified in this period"],
   [
     ["Good snapshots taken", snapshots.good, "", ""],
     ["Archives on the Snapkeep host", "", bad(snapshots.corrupt), snapshots.checked],
@@ -80,7 +81,7 @@ ${restoresTable(restores.filter(({ rollbackOf }) => rollbackOf === null))}
 ${rollbacks.length === 0 ? "" : html`<h3>Rollbacks</h3>${restoresTable(rollbacks)}`}
 <h3>Partial restores</h3>
 ${table(
-  ["Time", "Action", "Selected", "Result", "Started by", "Approved by", "Reason"],
+  ["Time", "Action", "Selected", "Result", "By", "Approved by", "Reason"],
   one.partialRestores.map(({ at, action, selected, outcome, text, byName, approvedBy, reason }) => [
     time(at),
     action === "undo" ? "undo" : "restore",
@@ -95,7 +96,7 @@ ${table(
 
 export const deletedTable = (deleted: Datacenter["deleted"]): Markup =>
   table(
-    ["Deleted by", "Number", "Snapshots"],
+    ["Deleted by", "Count", "Snapshots"],
     deleted.map(({ byName, count, newest }) => [
       byName,
       count,
@@ -124,7 +125,7 @@ const seconds = (ms: number | null): string => (ms === null ? "" : `${Math.round
 const records = ({ records: found }: Datacenter["drills"][number]): string =>
   found === null
     ? "not compared"
-    : `${found.wanted}, ${found.different === 0 ? "all as in the snapshot" : `${found.different} different`}`;
+    : `${found.wanted}, ${found.different === 0 ? "all match the snapshot" : `${found.different} different`}`;
 const result = ({ state, text }: Datacenter["drills"][number]): Cell =>
   ["passed", "succeeded"].includes(state)
     ? state

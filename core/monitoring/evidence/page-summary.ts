@@ -1,5 +1,6 @@
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import type { Evidence } from "./contract.ts";
+import { labelledExceptions } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
 import { chainWords, day, lastDay, table, time } from "./page-parts.ts";
 import { isProven, missedObjective } from "./verdict.ts";
@@ -8,21 +9,21 @@ type Datacenter = Evidence["datacenters"][number];
 
 /** The first page. It has a row for each kind of exception, so it doesn't grow with the number of datacenters. */
 export function summaryPart(found: Evidence): Markup {
-  const { from, to, madeAt, madeBy, version, verdict, exceptions, gaps } = found;
+  const { from, to, madeAt, madeBy, version, verdict, gaps } = found;
   const [headline, sentence] = verdictWords(found);
-  const rows = exceptions.map(({ text, where }) => [
+  const rows = labelledExceptions(found).map(({ text, where }) => [
     text,
     html`<span class="where">${someOf(where.map(({ name }) => name))}</span>`,
   ]);
   return html`<section class="summary">
 <h1>Backup evidence</h1>
 <p>Consul snapshots from ${day(from)} to ${lastDay(to)}, all times in UTC.<br>
-<span class="n">Made on ${time(madeAt)} by ${madeBy} with Snapkeep ${version}.</span></p>
+<span class="n">Created on ${time(madeAt)} by ${madeBy} with Snapkeep ${version}.</span></p>
 <p class="verdict ${verdict}"><b>${headline}</b>${sentence}</p>
-${rows.length === 0 ? "" : html`<h2>Exceptions</h2>${table(["What", "Where"], rows)}`}
+${rows.length === 0 ? "" : html`<h2>Exceptions</h2>${table(["Exception", "Where"], rows)}`}
 <h2>The period in figures</h2>
 ${table(["Figure", "Value"], figuresOf(found))}
-<p class="n">Objectives, schedules and retention rules are those of ${day(madeAt)}. An objective counts as met within a margin of a tenth, at most 90 minutes.${gaps.length === 0 ? "" : ` The data has ${countOf(gaps.length, "limit")}: see “Not covered”, which follows.`}</p>
+<p class="n">RPOs, schedules and retention rules are shown as of ${day(madeAt)}. An RPO counts as met within a margin of 10%, up to 90 minutes.${gaps.length === 0 ? "" : ` This report has ${countOf(gaps.length, "limitation")}. See “Not covered” below.`}</p>
 </section>`;
 }
 
@@ -33,7 +34,7 @@ function verdictWords({ verdict, exceptions, datacenters }: Evidence): [headline
   const proven = formatCount(datacenters.filter(isProven).length);
   return [
     verdict === "passed" ? "No exceptions" : countOf(exceptions.length, "exception"),
-    `${formatCount(met)} of ${all} met the recovery point objective at all times. A restore was proven for ${proven}.`,
+    `${formatCount(met)} of ${all} met the recovery point objective (RPO) at all times. A restore was proven for ${proven}.`,
   ];
 }
 

@@ -1,11 +1,12 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { editText } from "#core/platform/audit/contract.ts";
 import type { Evidence } from "./contract.ts";
+import { labelledExceptions, labelOf } from "./labels.ts";
 import { html, type Markup, raw } from "./markup.ts";
 import { datacenterPart, deletedTable } from "./page-datacenter.ts";
 import { chainWords, day, lastDay, table, time } from "./page-parts.ts";
 import { summaryPart } from "./page-summary.ts";
-import { nameOf } from "./verdict.ts";
 
 /** The rules that the report supports. Only an auditor can decide about compliance. */
 const controls: readonly [control: string, figures: string][] = [
@@ -57,12 +58,12 @@ export async function evidencePage(found: Evidence): Promise<string> {
 <body>
 ${summaryPart(found)}
 ${gaps.length === 0 ? "" : html`<h2>Not covered</h2><ul>${gaps.map((gap) => html`<li>${gap}</li>`)}</ul>`}
-${exceptions.length === 0 ? "" : html`<h2>All exceptions</h2>${exceptions.map(exceptionPart)}`}
+${exceptions.length === 0 ? "" : html`<h2>All exceptions</h2>${labelledExceptions(found).map(exceptionPart)}`}
 ${alertsPart(found)}
-<h2>Evidence for</h2>
+<h2>Related controls</h2>
 <p class="n">These figures are evidence. They don't prove compliance.</p>
 ${table(["Control", "Figures"], controls)}
-<h2>Changes of rules and rights</h2>
+<h2>Changes to settings and permissions</h2>
 ${table(
   ["Entry", "Time", "Change"],
   found.changes.map((change) => [change.entry, time(change.at), changeCell(change)]),
@@ -118,8 +119,8 @@ function alertsPart({ losses, criticalAlerts }: Evidence): Markup {
 ${table(
   ["Datacenter", "Alert", "Raised", "Closed", "Marked as intended"],
   losses.map((one) => [
-    nameOf(one),
-    one.title,
+    labelOf(one),
+    withLabel(one.title, one, labelOf(one)),
     ...times(one),
     one.intended
       .map(({ byName, reason }) => `by ${byName}${reason === "" ? "" : `: ${reason}`}`)
@@ -128,8 +129,13 @@ ${table(
 )}
 <h2>Other critical alerts</h2>
 ${table(
-  ["Where", "Alert", "Times", "First from", "Last until"],
-  criticalAlerts.map((one) => [nameOf(one), one.title, one.count, ...times(one)]),
+  ["Where", "Alert", "Count", "First raised", "Last closed"],
+  criticalAlerts.map((one) => [
+    labelOf(one),
+    withLabel(one.title, one, labelOf(one)),
+    one.count,
+    ...times(one),
+  ]),
 )}`;
 }
 
@@ -157,12 +163,12 @@ function holdersPart(
   action: string,
   note: string,
 ): Markup {
-  const atEnd = to > madeAt ? "still has it" : `after ${lastDay(to)}`;
+  const atEnd = to > madeAt ? "still active" : `after ${lastDay(to)}`;
   const kindWords = { token: "API token", person: "user" };
   return html`<h2>Who could ${action}</h2>
 <p class="n">From ${day(from)} to ${lastDay(to)}. ${note}</p>
 ${table(
-  ["Name", "Kind", "Role", "From", "Until"],
+  ["Name", "Type", "Role", "From", "Until"],
   rolesHeld.map(({ name, kind, role, ...held }) => [
     name,
     kindWords[kind],
@@ -174,7 +180,7 @@ ${table(
 <h2>Who can ${action} now</h2>
 <p class="n">As of ${time(madeAt)}.</p>
 ${table(
-  ["Name", "Kind", "Roles"],
+  ["Name", "Type", "Roles"],
   holders.map(({ name, kind, roles }) => [name, kindWords[kind], roles.join(", ")]),
 )}`;
 }

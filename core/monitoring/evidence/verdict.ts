@@ -89,7 +89,7 @@ const rules: Record<ExceptionKind, Rule> = {
   },
   runs: {
     find: inEach(({ runs }) => runs.failed + runs.stale + runs.missed + runs.skipped),
-    text: (count) => `${countOf(count, "scheduled run")} took no good snapshot.`,
+    text: (count) => `${countOf(count, "scheduled run")} produced no good snapshot.`,
   },
 };
 
