@@ -34,10 +34,10 @@ test("a channel is added, tested, shown with its error, and removed", async ({ p
     expect(JSON.parse(received.pop() ?? "").text).toContain("Test notification for on call");
     status = 404;
     await saveAndTest.click();
-    await expect(dialog.getByText("The channel is saved, but its test failed.")).toBeVisible();
+    await expect(dialog.getByText("The channel was saved, but its test failed.")).toBeVisible();
     status = 200;
     await saveAndTest.click();
-    await expect(page.getByText("The channel is saved, and its test has arrived.")).toBeVisible();
+    await expect(page.getByText("Channel saved, and test notification delivered.")).toBeVisible();
     const saved = await stored<ChannelList>(page, "/api/v1/alerts/channels");
     expect(saved.channels).toMatchObject([{ last: { state: "sent" } }]);
     const channels = page.getByRole("list", { name: "Notification channels" });
@@ -125,7 +125,7 @@ test("a datacenter is silenced from its page, and the silence is ended on the al
   await expect(silence).toBeDisabled();
   await dialog.getByLabel("Reason").fill("Consul upgrade");
   await silence.click();
-  const note = page.getByText(/^Silenced until .+: all alerts of dc1 in default\.$/);
+  const note = page.getByText(/^Silenced until .+: all alerts of dc1\.$/);
   await expect(note).toBeVisible();
 
   await page.goto("/alerts");

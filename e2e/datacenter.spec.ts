@@ -53,7 +53,7 @@ test("a first snapshot isn't green while there are gaps, until an administrator 
   await expect(parts.facts.locator("[data-state=gap]")).toHaveCount(5);
   await expect(parts.facts.getByRole("button", { name: "Add destination…" })).toBeEnabled();
   await expect(parts.facts.getByRole("button", { name: "Run drill" })).toBeEnabled();
-  await expect(parts.now).toContainText(/Leader .* last contact/);
+  await expect(parts.now).toContainText(/Leader .* staleness/);
   await expectGoodLooks(page, "a datacenter with gaps", everyWidth);
 
   await page.setViewportSize(phone);
@@ -90,6 +90,9 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
     "payments/routes/",
   );
   await expectGoodLooks(page, "a datacenter with a loss", everyWidth);
+  await parts.now.getByRole("link", { name: /^Show \d loss/ }).click();
+  await expect(parts.timeline).toContainText(/\d open loss/);
+  await parts.timeline.getByRole("button", { name: "24 h" }).click();
   await press(parts.verdict.getByRole("button", { name: "Restore 30 keys…" }));
   await expect(page.getByRole("main")).toContainText(before);
   await applyPlan(page, "30 keys");
@@ -104,7 +107,7 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
   await page.keyboard.press("o");
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
   await expect(parts.timeline).toContainText("ops-primary restored 30");
-  await expect(parts.timeline).toContainText("Removed payments/routes/ 30 keys, back again");
+  await expect(parts.timeline).toContainText("payments/routes/ was deleted, and exists again 30 keys");
   await expect(parts.timeline).not.toContainText(/keys are missing/);
 });
 
@@ -118,7 +121,7 @@ test("overwritten values are compared on request, and come back from the history
   await takeCompared(page, "overwritten");
   await page.goto("/keys?name=shop/items/0");
   await parts.timeline.getByRole("button", { name: /^Changed/ }).click();
-  await expect(parts.picked).toContainText("record types that this change names");
+  await expect(parts.picked).toContainText("record types of this change");
   await parts.picked.getByRole("button", { name: "Compare with now" }).click();
   await parts.picked.getByRole("button", { name: "Review 1 change" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
@@ -144,7 +147,7 @@ test("routine deletions leave the page green, and a loss among them has the same
   await takeCompared(page, "after the loss");
   await expect(parts.timeline).toContainText("after the loss");
   await expectOneCount();
-  await parts.picked.getByRole("button", { name: "Restore part…" }).click();
+  await parts.picked.getByRole("button", { name: "Restore selected…" }).click();
   await expect(page.getByRole("heading", { name: "602 keys to create" })).toBeVisible();
 
   await page.setViewportSize(phone);

@@ -19,9 +19,9 @@ test("a deleted prefix is found and restored using only the keyboard", async ({ 
   await page.keyboard.type("gateway/");
   await page.keyboard.press("Enter");
   const { now, picked } = partsOf(page);
-  await expect(now).toContainText("It was last in the snapshot of");
+  await expect(now).toContainText("It was last seen in the");
   await expect(picked.getByRole("link", { name: "Details" })).toHaveAttribute("href", `/snapshots/${held}`);
-  await press(picked.getByRole("button", { name: "Restore part…" }));
+  await press(picked.getByRole("button", { name: "Restore selected…" }));
   await applyPlan(page, "3 keys");
   expect(await readKey(world.dc1, `${prefix}url`)).toBe("the url");
 });
@@ -48,7 +48,7 @@ test("the history of a key is accessible and fits", async ({ page }) => {
   await timeline.getByLabel("Find a key or folder").fill(` ${prefix} `);
   await page.keyboard.press("Enter");
   await expect(timeline).toContainText(/snapshots searched/);
-  await expect(timeline.getByRole("button", { name: /emoved/ })).toBeVisible();
+  await expect(timeline.getByRole("button", { name: /^Deleted/ })).toBeVisible();
   await expectGoodLooks(page, "the history of a key");
 });
 

@@ -90,8 +90,8 @@ test("the setup creates the administrator with the printed link, connects a clus
     await expect(page.getByText("takes the first snapshot of dc1")).toBeVisible();
     await page.getByRole("button", { name: "Finish setup" }).click();
     await page.waitForURL(/\/datacenters\/c-\w+\/dc1$/);
-    await expect(page.getByRole("heading", { name: /^dc1 can be restored to/ })).toBeVisible();
-    await expect(page.getByText("The objective is 2 h")).toBeVisible();
+    await expect(page.getByRole("heading", { name: /^dc1 is backed up, but/ })).toBeVisible();
+    await expect(page.getByText("RPO: 2 h")).toBeVisible();
 
     const clusters = await (await page.request.get("/api/v1/clusters")).text();
     expect(clusters).toContain("prod-us");

@@ -20,7 +20,7 @@ type Row = { address: string | ((ids: Ids) => string); says: string };
 
 /** Every page of the console, by its folder. This test fails if a new one is missing here. */
 const pages: Record<string, Row> = {
-  "": { address: "", says: "Copy off this host" },
+  "": { address: "", says: "Off-host copy" },
   access: { address: "access", says: "ops-primary" },
   account: { address: "account", says: "this session" },
   alerts: { address: "alerts", says: "Notification channels" },
@@ -40,7 +40,10 @@ const pages: Record<string, Row> = {
   "destinations/copies": { address: "destinations/copies", says: "No copies yet" },
   drills: { address: "drills", says: "dc1" },
   "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Drill Consul version" },
-  keys: { address: "keys?cluster=c-environment&datacenter=dc1&name=removed/", says: "Would come back" },
+  keys: {
+    address: "keys?cluster=c-environment&datacenter=dc1&name=removed/",
+    says: "Deleted since this snapshot",
+  },
   "recoveries/[id]": {
     address: ({ recovery: partialRestore }) => `recoveries/${partialRestore}`,
     says: "read/without/scripts",

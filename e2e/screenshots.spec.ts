@@ -37,7 +37,7 @@ async function setUp(page: Page, consulAddress: string): Promise<void> {
   await expect(page.getByRole("switch", { checked: true })).toHaveCount(3);
   await shoot(page, "setup", { x: 280, y: 28, width: 720, height: 576 });
   await press(page, "Finish setup");
-  await expect(partsOf(page).headline).toContainText("can be restored to");
+  await expect(partsOf(page).headline).toContainText("is backed up, but");
   await expect(partsOf(page).now).toContainText("3 of 3 servers");
   await expect(partsOf(page).picked).toContainText("Verified");
   await shoot(page, "gaps");
@@ -94,7 +94,7 @@ test("the guides lead from the setup to a restored key", async ({ browser }) => 
         .first(),
     ).toBeChecked();
     await shoot(page, "missing");
-    await press(page, "Restore part…");
+    await press(page, "Restore selected…");
     await applyPlan(page, "1 key");
     expect(await readKey(consul, key)).toBe("hello");
 

@@ -39,7 +39,7 @@ test("one click from the page of dc1 shows where its copies are, and which snaps
     await expect.poll(async () => (await coverage())?.copies[0]?.state).toBe("good");
 
     await page.goto(dc1Page);
-    await partsOf(page).facts.getByRole("link", { name: "No copy off this host" }).click();
+    await partsOf(page).facts.getByRole("link", { name: "No off-host copy" }).click();
     const table = page.getByRole("table", { name: "If this host is lost" });
     const row = table.getByRole("row", { name: /^dc1/ });
     await expect(table).toContainText("second folder, on the same disk");
@@ -52,7 +52,7 @@ test("one click from the page of dc1 shows where its copies are, and which snaps
     await page.request.post(`/api/v1/destinations/${away}/copy-older`, { headers, data: {} });
     await expect.poll(async () => (await coverage())?.onlyHere).toBe(0);
     await page.goto(dc1Page);
-    await partsOf(page).facts.getByRole("link", { name: "Copied off this host" }).click();
+    await partsOf(page).facts.getByRole("link", { name: "Off-host copy", exact: true }).click();
     await expect(page.getByRole("heading", { name: "dc1 has an off-host copy" })).toBeVisible();
     const { takenAt } = await stored<{ takenAt: string }>(page, `/api/v1/snapshots/${id}`);
     const time = `${takenAt.slice(11, 16)} UTC`;

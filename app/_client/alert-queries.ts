@@ -1,4 +1,5 @@
 import type { AlertList, AlertView } from "#core/monitoring/alerts/contract.ts";
+import { titleWithLabel } from "#core/monitoring/alerts/names.ts";
 import { apiQuery } from "./api-query.ts";
 import { datacenterLabel } from "./datacenter-label.ts";
 
@@ -6,10 +7,4 @@ import { datacenterLabel } from "./datacenter-label.ts";
 export const alertsQuery = apiQuery<AlertList>("alerts", "/alerts", { every: 15_000 });
 
 /** The title with the datacenter named as on other pages. */
-export const shortTitle = ({ title, clusterId, clusterName, datacenter }: AlertView): string =>
-  clusterId === null || datacenter === null
-    ? title
-    : title.replace(
-        `${datacenter} in ${clusterName}`,
-        datacenterLabel({ clusterId, clusterName, datacenter }),
-      );
+export const shortTitle = (alert: AlertView): string => titleWithLabel(alert, datacenterLabel);

@@ -10,12 +10,15 @@ export type Period = (typeof periods)[number];
 /** The state of a datacenter's page: the period, the key whose history is shown, and the picked snapshot and row. */
 export const datacenterParams = {
   since: oneOf(periods),
+  only: oneOf(["losses"] as const),
   key: fieldParam,
   snapshot: textParam,
   row: textParam,
 };
 export type DatacenterUrl = {
   since: Period | null;
+  /** The open losses instead of a period. */
+  only: "losses" | null;
   key: string;
   snapshot: string | null;
   row: string | null;

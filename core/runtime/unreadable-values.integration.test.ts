@@ -48,7 +48,7 @@ it("Snapkeep starts with unreadable values, reports them, keeps its snapshots an
   expect(await second.snapshotRow(earlier.id)).toMatchObject({ loadProblem: { isCertain: false } });
   const alerts = JSON.stringify((await second.execute("alerts.list", {})).alarms);
   expect(alerts).toContain("the silences");
-  expect(alerts).toContain("1 earlier snapshot is kept from retention");
+  expect(alerts).toContain("1 earlier snapshot is exempt from retention");
   expect(second.logLines.filter((line) => line.includes('"value":"the silences"'))).toHaveLength(1);
   expect(second.logLines.filter((line) => /s3cret|"err":/.test(line))).toEqual([]);
 });

@@ -59,7 +59,7 @@ async function checkRetention(
   { snapkeep }: OrdinaryWorld,
   { before, says }: { before: number; says: (text: string) => boolean },
 ) {
-  const isEarlierKept = says("kept from retention") || says("has lost");
+  const isEarlierKept = says("exempt from retention") || says("has lost");
   const waitsForCopies = ["Copies to ", "can't be used"].some(says);
   if (waitsForCopies) return;
   for (const { id } of model.taken.slice(isEarlierKept ? before : 0)) {

@@ -9,13 +9,14 @@ import type { PickedSnapshot, Timeline } from "#core/monitoring/datacenters/cont
 /** @param cursor of a folded row, for its snapshots */
 export const timelineQuery = (
   dc: Datacenter,
-  { since, key }: Pick<DatacenterUrl, "since" | "key">,
+  { since, only, key }: Pick<DatacenterUrl, "since" | "only" | "key">,
   timeZone: string,
   cursor?: string,
 ) =>
   infiniteQueryOptions({
     ...apiPagesQuery<Timeline>("verdicts", `${datacenterPath(dc)}/timeline`, {
       since: since ?? periods[0],
+      only: only ?? undefined,
       key,
       timeZone,
       cursor,

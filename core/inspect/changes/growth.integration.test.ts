@@ -56,7 +56,7 @@ it("steady growth raises an alert that names the record type and the folder, alt
     title: expect.stringMatching(
       /^The snapshots of dc1 in default have grown from 1\.\d MB to 2\.\d MB since /,
     ),
-    detail: expect.stringMatching(/^Keys take (99|100)% of it \(342 records\)/),
+    detail: expect.stringMatching(/^Keys take up (99|100)% of the snapshot \(342 records\)/),
     action: { label: "Open vault/sys/expire/" },
   });
 });

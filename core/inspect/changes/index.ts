@@ -7,6 +7,7 @@ export {
   isNews,
   isNotice,
   keptMs as lossKeptMs,
+  newsMs as lossNewsMs,
   originalPartsOf,
   type StoredLoss,
 } from "./losses/loss.ts";

@@ -11,6 +11,6 @@ export const auditFeedProblems = ({ ask, nowMs }: ConditionContext): AlertFindin
     const key = `audit-feed/${name}`;
     if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs) return { key, said: "as before" };
     const title = `Audit entries since ${utc(fault.since)} could not be sent to ${name}.`;
-    const detail = `${fault.text} Snapkeep keeps them, and tries again every minute.`;
+    const detail = `${fault.text} Snapkeep keeps the entries and retries every minute.`;
     return { key, said: { severity: "warning", title, detail, action: link("Audit log", "/audit") } };
   });

@@ -18,16 +18,16 @@ export async function backupProblems({ ask, nowMs }: ConditionContext): Promise<
     const title = `Snapkeep's database could not be backed up to ${name}${since}.`;
     const detail =
       fault ??
-      "A backup is still running, or hasn't started. After a restore of Snapkeep, backups wait until it has run for 15 minutes.";
+      "A backup is still running, or hasn't started. After Snapkeep's database is restored, backups resume after 15 minutes.";
     return [{ key, said: { severity: "warning", title, detail, action: toDestinations } }];
   });
   if (all.length === 0) return withoutBackup(ask);
   if (all.some(({ needs }) => needs !== "key")) return found;
   const said = {
     severity: "notice",
-    title: "If this host is lost, the stored Consul tokens can't be recovered.",
+    title: "If the Snapkeep host is lost, the stored Consul tokens can't be recovered.",
     detail:
-      "They are encrypted with a key that only this host has. Encrypt a destination: its backups then include the key, and the recovery kit opens them.",
+      "They are encrypted with a key that only exists on that host. Encrypt a destination: its backups then include the key, and the recovery kit opens them.",
     action: link("Encrypt…", "/destinations"),
     canWait: true,
   } as const;

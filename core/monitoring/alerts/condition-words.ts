@@ -25,7 +25,7 @@ export const nameOf = ({ datacenter, clusterName }: { datacenter: string; cluste
 export const link = (label: string, href: string): ConditionAction => ({ kind: "link", label, href });
 
 export const importedText = (takenAt: string): string =>
-  `It only has imported or uploaded snapshots. The latest good one is from ${utc(takenAt)}.`;
+  `There are only imported or uploaded snapshots. The latest good one is from ${utc(takenAt)}.`;
 
 /** Describes a missing leader or an unreachable datacenter, and the consequence for its data. */
 export function troubled(which: "no_leader" | "unreachable"): Judge {
@@ -34,8 +34,11 @@ export function troubled(which: "no_leader" | "unreachable"): Judge {
     if (state === "unknown") return "as before";
     if (state !== which) return null;
     const isYoung = since !== null && nowMs - Date.parse(since) < patienceMs;
-    const servers = serversTotal === null ? "" : `${serversHealthy ?? 0} of ${serversTotal} servers respond.`;
-    const why = state === "no_leader" ? (isYoung ? "The servers may be electing one." : servers) : problem;
+    const servers =
+      serversTotal === null
+        ? ""
+        : `${serversHealthy ?? 0} of ${serversTotal} servers ${serversHealthy === 1 ? "is" : "are"} responding.`;
+    const why = state === "no_leader" ? (isYoung ? "An election may be in progress." : servers) : problem;
     const loss =
       facts.lastGood !== null
         ? `Restoring now would lose all writes since ${utc(facts.lastGood.takenAt)}.`

@@ -54,7 +54,7 @@ export const conditions = {
         importedAt === undefined
           ? {
               title: `${name} has no good snapshot.`,
-              detail: "Until there is one, a restore needs an uploaded or imported snapshot.",
+              detail: "Until Snapkeep takes one, you can only restore from an uploaded or imported snapshot.",
             }
           : { title: `Snapkeep has taken no good snapshot of ${name}.`, detail: importedText(importedAt) };
       return { severity: isNew ? "notice" : "critical", ...words, action: wayOut(facts) };
@@ -74,7 +74,7 @@ export const conditions = {
       return {
         severity: "critical",
         title: `${name} has had no good snapshot since ${utc(lastGood.takenAt)}.`,
-        detail: `The objective is ${objectiveWords(objectiveMinutes)}.`,
+        detail: `RPO: ${objectiveWords(objectiveMinutes)}.`,
         action: wayOut(facts),
       };
     }),
@@ -168,7 +168,7 @@ export const conditions = {
           severity: "warning",
           title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : failed}.`,
           // Only the drill's page shows Consul's own words.
-          detail: "Its page says why.",
+          detail: "Open the drill for details.",
           action: link("Open", `/drills/${last.id}`),
         } as const;
         return [{ clusterId, clusterName, datacenter, said }];
@@ -181,7 +181,7 @@ export const conditions = {
     find: overdueDrills,
   },
   restore: {
-    label: "Unknown outcome of a restore",
+    label: "Restore outcome unknown",
     worst: "critical",
     seenWith: "restore.read",
     find: async ({ ask, nowMs }) =>
@@ -214,7 +214,7 @@ export const conditions = {
           nodes !== null
             ? { title: `${nodes.title} in the catalog of ${name}.`, detail: nodes.detail }
             : {
-                title: `Snapshots of ${name} fail since its restore.`,
+                title: `Snapshots of ${name} have been failing since its restore.`,
                 detail: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
               };
         const severity = nodes?.isCritical || open?.isTokenRejected ? "critical" : "warning";
@@ -254,7 +254,7 @@ export const conditions = {
   },
   copies: { label: "Copies can't be used", find: copyProblems },
   locks: {
-    label: "Object Lock of copies expiring",
+    label: "Object Lock expiring",
     find: inEach(({ unlocked: { count, text } }, name) => {
       if (count === 0) return null;
       const whose = count === 1 ? "The Object Lock of a copy" : `The Object Locks of ${count} copies`;
@@ -314,8 +314,8 @@ export const conditions = {
       }
       const old = await ask.oldDatabase.view();
       if (old !== null) {
-        const title = `${countOf(old.snapshots, "earlier snapshot is", "earlier snapshots are")} kept from retention.`;
-        const detail = `${old.text} This database may lack later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
+        const title = `${countOf(old.snapshots, "earlier snapshot is", "earlier snapshots are")} exempt from retention.`;
+        const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
         found.push({
           key: "old",
           said: { severity: "warning", title, detail, action: toRelease, canWait: true },
@@ -327,7 +327,7 @@ export const conditions = {
         severity: "warning",
         title: `${unlisted === 1 ? "1 archive is" : `${unlisted} archives are`} not in the history.`,
         detail:
-          "Snapkeep's database is older than they are. Run `snapkeep import` on the archive folder to add them.",
+          "They are newer than Snapkeep's database. Run `snapkeep import` on the archive folder to add them.",
         action: link("Snapshots", "/snapshots"),
         canWait: true,
       } as const;
@@ -335,7 +335,7 @@ export const conditions = {
     },
   },
   backup: {
-    label: "Backup of Snapkeep's database",
+    label: "Snapkeep database backup",
     isShared: true,
     find: backupProblems,
   },
@@ -344,7 +344,7 @@ export const conditions = {
     seenWith: "audit.read",
     find: auditFeedProblems,
   },
-  exposure: { label: "Readable data in a destination", seenWith: "destination.manage", find: exposures },
+  exposure: { label: "Exposed data in a destination", seenWith: "destination.manage", find: exposures },
   certificate: {
     label: "CA certificate expiring",
     find: ({ own, nowMs }) =>
@@ -366,8 +366,8 @@ export const conditions = {
       const doubt = ask.managed.doubt();
       const said = {
         severity: "warning",
-        title: "A part of the settings file has no effect.",
-        detail: `${doubt} Correct that with your next change of the file, or Snapkeep won't start.`,
+        title: "Part of the settings file has no effect.",
+        detail: `${doubt} Fix this when you next edit the file, or Snapkeep won't start.`,
         action: link("Schedules", "/schedules"),
         canWait: true,
       } as const;

@@ -99,7 +99,7 @@ async function reportTo(client: ConsulClient, service: string, fault: string | n
   const update = async (check: typeof alive | typeof saving) =>
     put(`/v1/agent/check/update/${encodeURIComponent(check.CheckID)}`, {
       Status: check.fault === null ? "passing" : "critical",
-      Output: check.fault ?? "All datacenters meet their objective.",
+      Output: check.fault ?? "All datacenters meet their RPO.",
     });
   const first = await update(alive);
   if (first.status !== 200) {

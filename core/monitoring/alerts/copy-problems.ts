@@ -38,7 +38,7 @@ export async function copyProblems(known: ConditionContext): Promise<AlertFindin
   }
   for (const { id, name, unaccepted, fault, unchecked } of known.own.listings) {
     if (fault !== null) {
-      const detail = `${fault} Copying goes on, but Snapkeep deletes nothing there until it can list the files.`;
+      const detail = `${fault} Copying continues, but Snapkeep deletes nothing there until it can list the files.`;
       found.push(warning(`listing/${id}`, { title: `The files in ${name} can't be listed.`, detail }));
     }
     if (unchecked > 0) {
@@ -51,7 +51,7 @@ export async function copyProblems(known: ConditionContext): Promise<AlertFindin
     const words = {
       title: `${countOf(unaccepted, "unknown snapshot was", "unknown snapshots were")} found in ${name}.`,
       detail:
-        "They may be newer than Snapkeep's database, or belong to a lost installation. You can restore them, but no rule counts or deletes them until you release them.",
+        "They may be newer than Snapkeep's database, or belong to a lost installation. You can restore them, but retention ignores them until you release them.",
     };
     found.push({
       key: `unaccepted/${id}`,

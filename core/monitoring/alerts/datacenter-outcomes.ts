@@ -33,8 +33,8 @@ export const afterOutage = (past: string): OutcomeRule =>
     // The remedy for the outage, such as a stale snapshot, no longer fits.
     const actionJson = JSON.stringify(link("Open", datacenterHref(facts)));
     const stays = (detail: string) => ({ stays: { title: `${nameOf(facts)} ${past}.`, detail, actionJson } });
-    if (health.state === "unreachable") return stays("Now none of its servers responds.");
-    if (health.state === "no_leader") return stays("Servers respond again, but they have no leader.");
+    if (health.state === "unreachable") return stays("None of its servers is responding now.");
+    if (health.state === "no_leader") return stays("Its servers are responding again, but have no leader.");
     if (health.tokenProblem !== undefined)
       return stays("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
     const backMs = Date.parse(health.since ?? "");
@@ -51,7 +51,7 @@ export const afterOutage = (past: string): OutcomeRule =>
     if (doubt !== null) return stays(doubt);
     const isCheckDue = check.checkedAt !== null && Math.abs(nowMs - backMs) < liveCheckWaitMs;
     return severity !== "notice" && isCheckDue
-      ? stays("It has a leader again. Snapkeep has yet to check its records.")
+      ? stays("It has a leader again. Snapkeep hasn't checked its records yet.")
       : "works";
   });
 
@@ -60,7 +60,7 @@ export function doubtAfterOutage(
   { unclearAnswer, newServersSince }: DatacenterStatus["health"],
   since: Date,
 ): string | null {
-  const proof = "The next good snapshot shows whether it has its data.";
+  const proof = "The next good snapshot will show whether its data is intact.";
   if (unclearAnswer !== undefined)
     return `It has a leader again, but a request failed: ${sentence(unclearAnswer)} ${proof}`;
   const hasNewServers = newServersSince !== undefined && new Date(newServersSince) >= since;
@@ -86,7 +86,7 @@ export const afterRejection = inDatacenter(async (facts, { since }, { ask }) => 
 
 /** Deleting a failed snapshot makes an older one the latest, which proves nothing. */
 export const afterFailure = inDatacenter(({ lastGood }, { since, actionJson }, { nowMs }) => {
-  const stays = { stays: { detail: "No snapshot has succeeded since." } };
+  const stays = { stays: { detail: "No snapshot has succeeded since then." } };
   if (lastGood === null) return stays;
   // The alert links to its snapshot.
   const isRepaired = actionJson?.includes(lastGood.id);

@@ -124,7 +124,7 @@ export function createDeliveries(deps: {
         const fault = waiting.find((row) => row.id === id)?.text ?? "";
         return finish({ id }, "failed", { text: `${why} ${fault}`.trim() }, tx);
       };
-      for (const one of settleReplaced(waiting)) await shorten(one, "A later notification has replaced it.");
+      for (const one of settleReplaced(waiting)) await shorten(one, "Replaced by a later notification.");
       const ended = waiting
         .filter(({ kind }) => kind === "resolved")
         .flatMap((row) => readMessage(row)?.alarms ?? []);

@@ -15,7 +15,7 @@ async function subjectOf({ key, since }: OpenAlert, { ask }: ConditionContext) {
     destination: (await ask.copies.destinations()).find(({ id }) => id === targetId),
     async endedBy(act: string): Promise<Outcome> {
       const who = await ask.alerts.actorOf(changeActions, since, { targetId });
-      return { why: `${who ?? "A change of the settings"} ${act}.` };
+      return { why: `${who ?? "A settings change"} ${act}.` };
     },
   };
 }
@@ -32,7 +32,7 @@ export const afterCopies: OutcomeRule = async (alert, known) => {
   if (topic === "disabled")
     return destination.enabled
       ? endedBy("enabled the destination")
-      : { why: "No archive is stored only there any more." };
+      : { why: "The destination no longer has the only copy of any archive." };
   if (!destination.enabled) return endedBy("disabled the destination");
   if (topic === "listing") return worksIf(isRight(destination) && listingTimes.hasSucceeded(destination));
   const isBehind = await alerts.hasPendingCopies(
@@ -66,7 +66,7 @@ export const afterLocks: OutcomeRule = async (alert, known) => {
   if (await arePending(alert, known)) return { stays: {} };
   const who = await known.ask.alerts.actorOf(changeActions, alert.since);
   const change = who === null ? "" : ` ${who} changed or removed a destination.`;
-  return { why: `Each of these locks was extended, or is no longer wanted.${change}` };
+  return { why: `Each of these locks was extended, or is no longer needed.${change}` };
 };
 
 export const afterBackups: OutcomeRule = async (alert, known) => {
@@ -75,7 +75,7 @@ export const afterBackups: OutcomeRule = async (alert, known) => {
   if (topic !== "backup") {
     if ((await known.ask.copies.destinations()).length > 0) return worksIf(backups.length > 0);
     const who = await known.ask.alerts.actorOf(["destination.remove"], alert.since);
-    return { why: `${who ?? "A change of the settings"} removed the last destination.` };
+    return { why: `${who ?? "A settings change"} removed the last destination.` };
   }
   if (destination === undefined) return endedBy("removed the destination");
   if (!destination.enabled || !getsDatabase(destination))

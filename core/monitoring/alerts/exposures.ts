@@ -13,14 +13,14 @@ function databaseSaid({ name, use, isRefused, fault }: Use): Said | null {
     return {
       severity: "warning",
       title: `${name} gets Snapkeep's database, although it isn't for all clusters.`,
-      detail: `${contents} Decide whether the destination should get it. Until then, backups go on, and the earlier ones stay.`,
+      detail: `${contents} Decide whether the destination should get it. Until then, backups continue, and earlier backups are kept.`,
       action: decide,
       canWait: true,
     };
   if (use !== "left") return null;
   const title = `${name} still has backups of Snapkeep's database.`;
   if (!isRefused) {
-    const detail = `The destination is no longer for all clusters, so it gets no new ones. ${contents} Decide whether to delete the backups.`;
+    const detail = `The destination is no longer for all clusters, so it gets no new backups. ${contents} Decide whether to delete the backups.`;
     return { severity: "warning", title, detail, action: decide, canWait: true };
   }
   const detail = fault ?? "Snapkeep deletes them as soon as it can use the destination.";
@@ -63,7 +63,7 @@ export async function withoutBackup(ask: ConditionContext["ask"]): Promise<Alert
     severity: "notice",
     title: "No destination gets Snapkeep's database.",
     detail:
-      "If this host is lost, so are users, schedules and the audit log. Add a destination for all clusters, or choose one of the others.",
+      "If the Snapkeep host is lost, so are users, schedules and the audit log. Add a destination for all clusters, or back up the database to an existing destination.",
     action: toDestinations,
     canWait: true,
   } as const;

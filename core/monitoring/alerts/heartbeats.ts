@@ -1,4 +1,5 @@
 import type { Clock } from "#core/kernel/clock.ts";
+import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { conflict, fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
@@ -36,14 +37,18 @@ export function createHeartbeats(deps: {
   const services = createConsulServices(deps);
 
   /** @returns a warning about a successful ping, or null. @throws the reason if nothing was sent. */
-  async function ping(channel: ChannelRecord, its: readonly DatacenterStatus[]): Promise<string | null> {
+  async function ping(
+    channel: ChannelRecord,
+    its: readonly DatacenterStatus[],
+    labelOf: LabelOf,
+  ): Promise<string | null> {
     // The pings of a copy would hide that production is dead.
     if (deps.isRehearsal) throw notInRehearsal("messages");
     const yielded = await deps.yieldedDestination();
     if (yielded !== null)
       throw conflict(`Ping not sent: Another instance with a copy of this database is using ${yielded}.`);
-    if (its.length === 0) throw conflict("Ping not sent: It doesn't monitor any datacenter.");
-    const why = faultOf(its, clock.nowMs());
+    if (its.length === 0) throw conflict("Ping not sent: This channel doesn't monitor any datacenter.");
+    const why = faultOf(its, labelOf, clock.nowMs());
     const config = deliveries.configOf(channel);
     if (config.kind === "consul") {
       // The service's two checks distinguish a dead Snapkeep from one without good snapshots.
@@ -68,7 +73,7 @@ export function createHeartbeats(deps: {
         (channel.clusterId ?? clusterId) === clusterId && (channel.datacenter ?? datacenter) === datacenter,
     );
     await lanes.begin(channel.id, async () => {
-      const outcome = await ping(channel, its).then(
+      const outcome = await ping(channel, its, labelsAmong(datacenters)).then(
         (text) => ({ state: "sent" as const, text }),
         (error: unknown) => ({ state: "failed" as const, text: fullText(toAppError(error)) }),
       );
@@ -93,20 +98,19 @@ export function createHeartbeats(deps: {
 export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
 
 /** Why a datacenter doesn't meet its objective, with or without a leader, or null. */
-function faultOf(its: readonly DatacenterStatus[], nowMs: number): string | null {
+function faultOf(its: readonly DatacenterStatus[], labelOf: LabelOf, nowMs: number): string | null {
   const late = its.filter(({ health, objectiveMinutes, removal, lastGood }) => {
     const now = { state: health.state, objectiveMinutes, removal };
     const { ageMs, overdueMs } = conditionOf(now, lastGood?.takenAt ?? null, nowMs);
     return ageMs === null || overdueMs !== null;
   });
-  const said =
-    late.length === 0 ? [] : [`Objective missed: ${late.map(({ datacenter }) => datacenter).join(", ")}.`];
+  const said = late.length === 0 ? [] : [`RPO missed: ${late.map(labelOf).join(", ")}.`];
   // A large loss can stay open for weeks. It must hide neither the other datacenters nor a dead Snapkeep.
   if (
     its.every(
       ({ removal }) => removal !== null && Math.abs(nowMs - Date.parse(removal.before)) < lossUrgentMs,
     )
   )
-    said.push(...its.map(({ datacenter, removal }) => `${datacenter} has lost ${removal?.lost}.`));
+    said.push(...its.map((dc) => `${labelOf(dc)} has lost ${dc.removal?.lost}.`));
   return said.length === 0 ? null : said.join(" ");
 }

@@ -71,7 +71,7 @@ export const afterLoss: OutcomeRule = async (alert, known) => {
 
 type AlertedLoss = StoredLoss & { isRestorable: boolean };
 
-const noSnapshotText = "The last snapshot that had them was deleted or is damaged.";
+const noSnapshotText = "The last snapshot with these records was deleted or is damaged.";
 
 async function endWords(loss: AlertedLoss, known: ConditionContext): Promise<string> {
   // An unreadable plan must not keep the alert open.
@@ -80,7 +80,7 @@ async function endWords(loss: AlertedLoss, known: ConditionContext): Promise<str
   const oldValues =
     snapshotAt === null || !isRestorable
       ? noSnapshotText
-      : `The snapshot of ${utc(snapshotAt.toISOString())} has the old values.`;
+      : `The ${utc(snapshotAt.toISOString())} snapshot has the old values.`;
   // Without parts, only counts have shown the loss and its end.
   return parts.length === 0
     ? `There are about as many records as before, but their names and values weren't compared. ${oldValues}`
@@ -89,9 +89,9 @@ async function endWords(loss: AlertedLoss, known: ConditionContext): Promise<str
 
 function lastingWords(loss: AlertedLoss): string {
   const why = isNotice(loss.currentLevel)
-    ? "The rest of this loss needs no alert"
+    ? "The remaining loss doesn't need an alert"
     : "This alert closes after three days";
-  return `${why}, but ${loss.datacenter} still lacks ${missingWords(loss)}. ${holdWords(loss)}`;
+  return `${why}, but the datacenter is still missing ${missingWords(loss)}. ${holdWords(loss)}`;
 }
 
 function holdWords({ snapshotAt, isRestorable, level, grewAt }: AlertedLoss): string {
@@ -100,12 +100,13 @@ function holdWords({ snapshotAt, isRestorable, level, grewAt }: AlertedLoss): st
     level === "critical"
       ? "the records are back or you mark the loss as intended"
       : utc(new Date(grewAt.getTime() + lossKeptMs).toISOString());
-  return `The snapshot of ${utc(snapshotAt.toISOString())} is the last one that has them. Snapkeep keeps it until ${until}.`;
+  return `The ${utc(snapshotAt.toISOString())} snapshot is the last one with these records. Snapkeep keeps it until ${until}.`;
 }
 
 function detailOf(loss: AlertedLoss): string {
   const seen = utc(loss.startedAt.toISOString());
+  const saved = loss.snapshotAt && utc(loss.snapshotAt.toISOString());
   const when =
-    loss.snapshotAt === null ? `before ${seen}` : `between ${utc(loss.snapshotAt.toISOString())} and ${seen}`;
-  return `They were removed ${when}. ${holdWords(loss)}`;
+    saved === null ? `before ${seen}` : saved === seen ? `at ${seen}` : `between ${saved} and ${seen}`;
+  return `The deletion happened ${when}. ${holdWords(loss)}`;
 }

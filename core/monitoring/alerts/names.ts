@@ -1,6 +1,7 @@
 // Without zod, because the browser imports this file.
 
 import { compareNames } from "#core/kernel/compare-names.ts";
+import { type LabelOf, withLabel } from "#core/kernel/datacenter-label.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { type Severity, worstFirst } from "#core/monitoring/channels/names.ts";
 
@@ -29,6 +30,15 @@ export function commonScope([first, ...others]: readonly Scope[]): Scope {
 
 /** The same for all alerts with one cause. A destination that doesn't work fails copies, listings and backups. */
 export const causeOf = (key: string): string => key.replace(/^(listing|backup)\//, "destination/");
+
+/** A stored title says `dc1 in production`, so that it stays clear when clusters are added or removed. */
+export function titleWithLabel(
+  alert: Scope & { clusterName: string; title: string },
+  labelOf: LabelOf,
+): string {
+  const { title, datacenter } = alert;
+  return datacenter === null ? title : withLabel(title, alert, labelOf({ ...alert, datacenter }));
+}
 
 type Worded = { severity: Severity; title: string; detail: string };
 

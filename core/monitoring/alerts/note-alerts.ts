@@ -15,7 +15,7 @@ type Words = Partial<Pick<AlertRecord, "condition" | "title" | "detail" | "sever
 /** Past alerts keep the details of the fault, which are no longer true for a channel. */
 const worksText = "Snapkeep has checked again, and the problem is gone.";
 const waitsForOthers: Outcome = {
-  stays: { severity: "notice", detail: "This has ended, but the destination had other problems, too." },
+  stays: { severity: "notice", detail: "This problem is over, but the destination had other problems, too." },
 };
 
 /** The outcomes of the open alerts that were no longer found, by key. Those of one cause end together. */

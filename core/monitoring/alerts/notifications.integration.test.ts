@@ -254,7 +254,7 @@ it("a heartbeat is only sent while the objective is met", async () => {
   const { channels } = await snapkeep.execute("alerts.channels", {});
   expect(channels[0]?.last).toMatchObject({
     state: "failed",
-    text: "Ping not sent: Objective missed: dc1.",
+    text: "Ping not sent: RPO missed: dc1.",
   });
   await snapkeep.take();
   await look();

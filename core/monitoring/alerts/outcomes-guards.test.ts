@@ -171,7 +171,7 @@ const lossRow = (loss: object): Row => ({
     "a partial restore has written all": [endedLoss(allWritten), "are back"],
     "an application has written the names": [
       endedLoss([]),
-      "compared. The snapshot of 2027-03-01 07:00 UTC has",
+      "compared. The 2027-03-01 07:00 UTC snapshot has",
     ],
     "an application has written one key": [endedLoss(allWritten.slice(1)), "names exist again"],
     "one key was restored twice": [endedLoss([key("shop/b"), ...allWritten.slice(1)]), "names exist again"],
@@ -212,7 +212,10 @@ const table: Record<ConditionName, Row[]> = {
   size: [
     {
       fault: { facts: { sizes: [2e10, 2e9, 2e9, 2e9, 2e9] } },
-      ends: { "it is usual": [{}, "no longer stands out"], "no snapshot is left": [noSnapshot, "stays"] },
+      ends: {
+        "it is usual": [{}, "in line with recent snapshots"],
+        "no snapshot is left": [noSnapshot, "stays"],
+      },
     },
   ],
   clock: [
@@ -227,10 +230,13 @@ const table: Record<ConditionName, Row[]> = {
     {
       fault: asked("restores", { unsettled: gives(restore) }),
       ends: {
-        "it has succeeded": [settled({ state: "succeeded" }), "has succeeded: dc1 has the restored data"],
-        "it has replaced nothing": [settled({ state: "failed" }), "has failed, and hasn't replaced"],
+        "it has succeeded": [
+          settled({ state: "succeeded" }),
+          "succeeded: the datacenter has the restored data",
+        ],
+        "it has replaced nothing": [settled({ state: "failed" }), "failed, and didn't replace"],
         "the data was the same": [settled({ verdict: "both" }), "makes no difference"],
-        "a later restore has run": [settled({}), "stays unknown, but a later restore"],
+        "a later restore has run": [settled({}), "still unknown, but a later restore"],
         "a week passes": [
           asked("restores", { unsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
           "no message",
@@ -244,7 +250,7 @@ const table: Record<ConditionName, Row[]> = {
       fault: asked("restores", { waiting: gives(restore) }),
       ends: {
         "it is approved": [{}, "ada approved"],
-        "it expires": [asked("alerts", {}), "no longer waits"],
+        "it expires": [asked("alerts", {}), "no longer pending"],
       },
     },
   ],
@@ -389,8 +395,9 @@ describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name,
 
     it("links to its remedy, reminds unless it can wait, and names who removed its cluster", async () => {
       const alert = await raise(name, fault);
-      const { link } = toMessage("raised", [alert], "https://snapkeep.test/alerts");
+      const { link, alarms } = toMessage("raised", [alert], "https://snapkeep.test/alerts", () => "prod/dc1");
       expect(link).not.toMatch(alert.datacenter === null ? /\/alerts$/ : /\/(alerts|clusters)$/);
+      expect(alarms[0]?.title).not.toContain("dc1 in prod");
       expect(alert.canWait).toBe(canWait);
       const end = await endOf(alert, { datacenters: [], ...asked("clusters", {}) });
       expect(end.startsWith("ada removed the cluster")).toBe(alert.clusterId !== null);

@@ -38,9 +38,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
   loss: afterLoss,
   async size(alert, known) {
     const outcome = await hasGoodSnapshot(alert, known);
-    return outcome === "works"
-      ? { why: "The size no longer stands out from that of recent snapshots." }
-      : outcome;
+    return outcome === "works" ? { why: "The size is in line with recent snapshots now." } : outcome;
   },
   clock: () => ({ why: "No snapshot has a timestamp in the future any more." }),
   drill: seen,
@@ -63,14 +61,14 @@ const rules: Record<ConditionName, OutcomeRule> = {
       const who = await ask.alerts.actorOf(actions, alert.since, { targetId: lastPart(alert) });
       if (who !== null) return { why: `${who} ${verb} the request.` };
     }
-    return { why: "The request no longer waits. The audit log has its outcome." };
+    return { why: "The request is no longer pending. The audit log has its outcome." };
   },
   copies: afterCopies,
   locks: afterLocks,
   store: seen,
   async records({ key, since }, { ask }) {
     if (key === "unreadable")
-      return { why: "Snapkeep has met no unreadable value for a day, or since its start." };
+      return { why: "Snapkeep has found no unreadable value in the last day, or since it started." };
     if (key !== "old") return "works";
     const who = await ask.alerts.actorOf(releaseActions, since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
@@ -88,14 +86,14 @@ const rules: Record<ConditionName, OutcomeRule> = {
   proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),
 };
 
-function settledWords({ state, verdict, returnOf, datacenter }: RestoreRecord): string {
+function settledWords({ state, verdict, returnOf }: RestoreRecord): string {
   const what = returnOf === null ? "restore" : "rollback";
-  if (state === "succeeded") return `The ${what} has succeeded: ${datacenter} has the restored data.`;
+  if (state === "succeeded") return `The ${what} succeeded: the datacenter has the restored data.`;
   if (state !== "unknown" && state !== "interrupted")
-    return `The ${what} has failed, and hasn't replaced the data of ${datacenter}.`;
+    return `The ${what} failed, and didn't replace the datacenter's data.`;
   if (verdict === "both")
-    return `${datacenter} has the data of the snapshot, as it had before. Whether the ${what} was applied makes no difference.`;
-  return `The outcome stays unknown, but a later restore was sent to ${datacenter}. See the result of that restore.`;
+    return `The datacenter matches the snapshot, as it did before. It makes no difference whether the ${what} was applied.`;
+  return "The outcome is still unknown, but a later restore was sent to the datacenter. See the result of that restore.";
 }
 
 /** Decides what becomes of an open alert whose problem is no longer found. */
@@ -114,7 +112,7 @@ async function afterRemoval(alert: OpenAlert, known: ConditionContext): Promise<
   const rest = "from Snapkeep. The problem may still exist.";
   if (!(await clusters.list()).some(({ id }) => id === clusterId)) {
     const who = await alerts.actorOf(["cluster.remove"], since, { targetId: clusterId });
-    return { why: `${who ?? "A change of the settings"} removed the cluster ${rest}` };
+    return { why: `${who ?? "A settings change"} removed the cluster ${rest}` };
   }
   if (datacenter === null) return null;
   const who = await alerts.actorOf(["cluster.remove_datacenter"], since, { clusterId, datacenter });

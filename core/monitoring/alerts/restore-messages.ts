@@ -1,8 +1,10 @@
 import type { Clock } from "#core/kernel/clock.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { RestoreNews } from "#core/restore/full/index.ts";
 import { removedUnknownText } from "#core/restore/full/names.ts";
 import type { Deliveries } from "./deliveries.ts";
@@ -25,6 +27,7 @@ const isFor = ({ clusterId, datacenter }: RestoreNews, channel: ChannelRecord): 
 export function createRestoreMessages(deps: {
   store: Pick<AlertStore, "channels">;
   deliveries: Pick<Deliveries, "send" | "write">;
+  clusters: Pick<ClusterService, "list">;
   /** The URL of the console. */
   link: string;
   clock: Clock;
@@ -32,11 +35,12 @@ export function createRestoreMessages(deps: {
   const { store, deliveries, clock } = deps;
   return async (restore: RestoreNews): Promise<void> => {
     const now = new Date(clock.nowMs());
+    const labelOf = labelsAmong((await deps.clusters.list()).map(({ id }) => ({ clusterId: id })));
     const text = {
       key: restore.id,
       severity: "notice",
       since: now.toISOString(),
-      ...wordsOf(restore, now),
+      ...wordsOf(restore, labelOf(restore), now),
     } as const;
     const link = `${deps.link}/restores/${restore.id}`;
     const channels = (await store.channels()).filter((channel) => isFor(restore, channel));
@@ -46,11 +50,12 @@ export function createRestoreMessages(deps: {
   };
 }
 
-function wordsOf(restore: RestoreNews, now: Date): { title: string; detail: string } {
-  const { byName, datacenter, clusterName, snapshotTakenAt, returnOf, removed, reason } = restore;
-  const to = snapshotTakenAt === null ? "" : ` to ${utcShort(snapshotTakenAt, now.getTime())} UTC`;
+function wordsOf(restore: RestoreNews, label: string, now: Date): { title: string; detail: string } {
+  const { byName, snapshotTakenAt, returnOf, removed, reason } = restore;
+  const to =
+    snapshotTakenAt === null ? "" : ` to the ${utcShort(snapshotTakenAt, now.getTime())} UTC snapshot`;
   return {
-    title: `${byName} ${returnOf === null ? "restored" : "rolled back"} ${datacenter} in ${clusterName}${to}.`,
+    title: `${byName} ${returnOf === null ? "restored" : "rolled back"} ${label}${to}.`,
     detail: `${removed?.text ?? removedUnknownText} Reason: ${sentence(reason)}`,
   };
 }

@@ -49,6 +49,7 @@ const silence = silenceOfAlert.extend({
   places: z.array(
     z.object({
       clusterId: z.string().nullable(),
+      clusterName: z.string(),
       datacenter: z.string().nullable(),
       condition: z.string().nullable(),
     }),

@@ -95,7 +95,7 @@ export function createSilences(deps: {
       const nowMs = clock.nowMs();
       const startsMs = startsAt === undefined ? nowMs : Date.parse(startsAt);
       const endsMs = startsMs + minutes * minuteMs;
-      if (endsMs <= nowMs) throw badStart("This silence would be over already. Enter a later start.");
+      if (endsMs <= nowMs) throw badStart("This silence would already be over. Enter a later start.");
       if (startsMs > nowMs + silenceLimits.daysAhead * dayMs)
         throw badStart(`A silence can start at most ${silenceLimits.daysAhead} days from now.`);
       const times = { startsMs: Math.max(startsMs, nowMs), endsMs, clockOffsetMs: nowMs - clock.seenMs() };

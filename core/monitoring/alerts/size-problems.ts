@@ -19,12 +19,12 @@ export async function sizeProblems({
     const cause =
       largest === null
         ? ""
-        : `${kindWords(largest.kind, "Other records").title} take ${largest.percent}% of it (${formatCount(largest.count)} records). `;
+        : `${kindWords(largest.kind, "Other records").title} take up ${largest.percent}% of the snapshot (${formatCount(largest.count)} records). `;
     const folder = largest?.folder ?? null;
     const said = {
       severity: "warning",
       title: titleOf(change, nameOf({ clusterName, datacenter })),
-      detail: `${cause}Check whether something writes too much.`,
+      detail: `${cause}Check whether an application is writing too much.`,
       // Only pages show the action, so only it can name a folder.
       action:
         folder === null

@@ -1,7 +1,9 @@
 import type { SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { changeWords } from "#core/inspect/changes/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Deliveries } from "./deliveries.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 
@@ -12,6 +14,7 @@ import type { AlertStore, ChannelRecord } from "./store.ts";
 export function createSnapshotSummaries(deps: {
   store: AlertStore;
   deliveries: Deliveries;
+  clusters: Pick<ClusterService, "list">;
   /** The URL of the console. */
   link: string;
   clock: Clock;
@@ -26,7 +29,11 @@ export function createSnapshotSummaries(deps: {
     const { snapshotId, takenAt, clusterId, datacenter, before, added, changed, removed } = change;
     const counts = { added, changed, removed };
     const kinds = change.kinds.map(({ churn: _, ...kind }) => kind);
-    const title = `Snapshot of ${datacenter}: ${changeWords(counts)}`;
+    const clusters = (await deps.clusters.list()).map(({ id, name }) => ({
+      clusterId: id,
+      clusterName: name,
+    }));
+    const title = `Snapshot of ${labelsAmong(clusters)(change)}: ${changeWords(counts)}`;
     const channels = (await store.channels()).filter(
       (channel) =>
         (channel.clusterId === null || channel.clusterId === clusterId) &&

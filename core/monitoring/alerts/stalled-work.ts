@@ -3,7 +3,10 @@ import type { WorkerName } from "#core/kernel/worker-names.ts";
 import type { OutcomeRule, Said } from "./condition.ts";
 import { link } from "./condition-words.ts";
 
-/** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */
+/**
+ * Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. Never reword them:
+ * `namesTask` looks for them in stored alerts and messages, and would send an open alert again.
+ */
 const tasks: Record<WorkerName, string> = {
   schedules: "take scheduled snapshots",
   alerts: "keep its alerts up to date",

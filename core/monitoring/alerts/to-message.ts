@@ -1,16 +1,22 @@
+import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { topicHref } from "#core/kernel/manual.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { alertAction } from "./contract.ts";
-import { commonScope } from "./names.ts";
+import { commonScope, titleWithLabel } from "./names.ts";
 import type { AlertRecord } from "./store.ts";
 
 export const storedAction = storedJson("the action of an alert", alertAction);
 
 /** @param alertsUrl the page with all alerts. */
-export function toMessage(kind: Message["kind"], alerts: readonly AlertRecord[], alertsUrl: string): Message {
+export function toMessage(
+  kind: Message["kind"],
+  alerts: readonly AlertRecord[],
+  alertsUrl: string,
+  labelOf: LabelOf,
+): Message {
   return {
     id: newDeliveryId(),
     kind,
@@ -19,7 +25,7 @@ export function toMessage(kind: Message["kind"], alerts: readonly AlertRecord[],
       key: alert.key,
       condition: alert.condition,
       severity: alert.severity,
-      title: alert.title,
+      title: titleWithLabel(alert, labelOf),
       detail: alert.detail,
       since: alert.since.toISOString(),
       link: linkOf([alert], alertsUrl),

@@ -1,5 +1,6 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -49,6 +50,7 @@ export function createWatch(deps: WatchDeps) {
   let news: NodeJS.Timeout | null = null;
   let isStopped = false;
   let tookMs = 0;
+  let labelOf = labelsAmong([]);
 
   /** One check at a time: an older one must not overwrite the result of a newer one. */
   function check(): Promise<SystemStatus> {
@@ -70,6 +72,7 @@ export function createWatch(deps: WatchDeps) {
       log.warn({ err: error, condition }, failure);
     });
     const outcomes = await judgeOpenAlerts(deps, found, known);
+    labelOf = labelsAmong([...facts.datacenters, ...facts.own.unreached]);
     await store.transaction(async (tx) => {
       await planAll(await noteAlerts(deps, { ...found, outcomes, now }, tx), now, tx);
     });
@@ -116,7 +119,7 @@ export function createWatch(deps: WatchDeps) {
     if (!channel.enabled || isHeartbeat(channel.kind)) return;
     const receiptOf = await readReceipts(store, { channel, open: alerts.open, now }, tx);
     for (const { kind, alarms: its } of pendingMessages(channel, alerts, receiptOf, now)) {
-      await deliveries.write(channel, toMessage(kind, its, deps.link), now, tx);
+      await deliveries.write(channel, toMessage(kind, its, deps.link, labelOf), now, tx);
       const sent = new Map(its.map(({ id, severity }) => [id, severity]));
       for (const alert of alerts.open.filter(({ id }) => sent.has(id))) {
         const { received } = receiptOf(alert);

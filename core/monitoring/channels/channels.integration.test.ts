@@ -14,7 +14,7 @@ const alert = {
   key: "c-1/dc1/overdue",
   severity: "critical" as const,
   title: "dc1 in <prod> & *co* has no good snapshot.",
-  detail: "The objective is 1 h.",
+  detail: "RPO: 1 h.",
   since: "2026-12-19T02:00:00.000Z",
 };
 const message: Message = { id: "nd-1", kind: "raised", link: "https://snapkeep.test", alarms: [alert] };
@@ -84,7 +84,7 @@ describe("every channel", () => {
 it("Slack gets text in which nothing has a meaning", async () => {
   const [body] = await bodyOf("slack");
   expect(body.mrkdwn).toBe(false);
-  expect(body.text).toContain("dc1 in &lt;prod&gt; &amp; *co* has no good snapshot.\nThe objective is 1 h.");
+  expect(body.text).toContain("dc1 in &lt;prod&gt; &amp; *co* has no good snapshot.\nRPO: 1 h.");
 });
 
 it("Teams gets an adaptive card without markdown", async () => {
@@ -183,7 +183,7 @@ describe("e-mail", () => {
   it("arrives as plain text with the alert as its subject", async () => {
     await send(config(), { ...message, alarms: [{ ...alert, title: "dc1 has no good snapshot." }] }, open);
     expect(mails[0]).toMatch(/^Subject: Critical: dc1 has no good snapshot\.\r$/m);
-    expect(mails[0]).toContain("The objective is 1 h.");
+    expect(mails[0]).toContain("RPO: 1 h.");
   });
 
   it("isn't sent in clear when it must not be, nor to a refused address", async () => {

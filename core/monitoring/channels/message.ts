@@ -8,7 +8,7 @@ export type AlertText = {
   /** What is wrong, by its name in the API. Tests, and messages that older versions stored, have none. */
   condition?: string;
   severity: Severity;
-  /** "dc1 in prod has no good snapshot since 14:32" */
+  /** "prod/dc1 has no good snapshot since 14:32" */
   title: string;
   detail: string;
   /** ISO 8601 */
@@ -58,7 +58,7 @@ const kinds = {
 const criticalKinds = { ...kinds, raised: "Critical: ", repeated: "Critical (reminder): " } as const;
 const lineCharsMax = 1_000;
 
-/** "dc1 in prod has no leader and 29 more" */
+/** "prod/dc1 has no leader and 29 more" */
 export function titleOf(alerts: readonly Pick<AlertText, "title">[]): string {
   const [first] = alerts;
   if (first === undefined) return "";
@@ -109,7 +109,7 @@ export const manualOf = ({ alarms: alerts }: Message): string | undefined =>
 /** The last lines of a message in plain text. */
 export function linkLines(message: Message): string[] {
   const manual = manualOf(message);
-  return manual === undefined ? [message.link] : [message.link, `Manual: ${manual}`];
+  return manual === undefined ? [message.link] : [message.link, `Docs: ${manual}`];
 }
 
 /** The cut can fall between the two halves of a surrogate pair. */

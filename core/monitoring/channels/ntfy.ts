@@ -26,7 +26,7 @@ export const ntfy: Channel<{ url: string; token?: string | undefined }> = (
     ...(below === "" ? { message: title } : { title, message: below }),
     priority: isQuiet ? 3 : Math.max(3, ...message.alarms.map(({ severity }) => priorities[severity])),
     click: message.link,
-    ...(manual === undefined ? {} : { actions: [{ action: "view", label: "Manual", url: manual }] }),
+    ...(manual === undefined ? {} : { actions: [{ action: "view", label: "Docs", url: manual }] }),
   };
   const headers: Record<string, string> = token ? { authorization: `Bearer ${token}` } : {};
   // The name of a topic is enough to read it.

@@ -23,7 +23,7 @@ export const pagerduty: Channel<{ url: string; routingKey: string }> = async (
       event_action: kind === "resolved" ? "resolve" : "trigger",
       client: "Snapkeep",
       client_url: alert.link ?? link,
-      ...(manual === undefined ? {} : { links: [{ href: manual, text: "Manual" }] }),
+      ...(manual === undefined ? {} : { links: [{ href: manual, text: "Docs" }] }),
       payload: {
         summary: cut(title, summaryMax),
         source: key,

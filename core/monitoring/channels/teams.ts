@@ -22,7 +22,7 @@ export const teams: Channel<{ url: string }> = ({ url, caFile }, message, target
     ],
     actions: [
       { type: "Action.OpenUrl", title: "Open Snapkeep", url: message.link },
-      ...(manual === undefined ? [] : [{ type: "Action.OpenUrl", title: "Manual", url: manual }]),
+      ...(manual === undefined ? [] : [{ type: "Action.OpenUrl", title: "Docs", url: manual }]),
     ],
   };
   const attachments = [{ contentType: "application/vnd.microsoft.card.adaptive", content: card }];

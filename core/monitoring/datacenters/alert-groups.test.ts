@@ -42,7 +42,7 @@ it("joins failed and overdue snapshots to the outage behind them, and to no othe
     ),
   ).toEqual([
     "critical 1: a/1 no-leader. Snapshots are overdue.",
-    "critical 1: a/2 no-leader. Snapshots fail.",
+    "critical 1: a/2 no-leader. Snapshots are failing.",
     "critical 1: a/3 overdue.",
   ]);
 });

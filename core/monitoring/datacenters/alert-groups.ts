@@ -19,19 +19,19 @@ type Members = readonly [AlertView, ...AlertView[]];
 const titles: Partial<Record<ConditionName, (who: string) => string>> = {
   unreachable: (who) => `${who} are unreachable.`,
   "no-snapshot": (who) => `${who} have no good snapshot.`,
-  overdue: (who) => `The snapshots of ${who} are overdue.`,
-  failing: (who) => `The latest snapshots of ${who} aren't good.`,
+  overdue: (who) => `Snapshots are overdue for ${who}.`,
+  failing: (who) => `The latest snapshot failed, or is stale or damaged, for ${who}.`,
   servers: (who) => `${who} have unhealthy servers.`,
-  size: (who) => `The snapshots of ${who} have an unusual size.`,
+  size: (who) => `Snapshots have an unusual size for ${who}.`,
   clock: (who) => `${who} have a snapshot dated in the future.`,
-  drill: (who) => `The latest restore drills of ${who} didn't pass.`,
-  proof: (who) => `The restore drills of ${who} are overdue.`,
+  drill: (who) => `The latest restore drill didn't pass for ${who}.`,
+  proof: (who) => `Restore drills are overdue for ${who}.`,
   copies: (who) => `Copies of ${who} can't be used.`,
-  locks: (who) => `The Object Locks of copies of ${who} can't be extended.`,
+  locks: (who) => `Object Lock can't be extended for copies of ${who}.`,
 };
 /** What follows from an outage or a rejected token. */
 const consequences: Partial<Record<ConditionName, string>> = {
-  failing: "Snapshots fail.",
+  failing: "Snapshots are failing.",
   overdue: "Snapshots are overdue.",
   "no-snapshot": "",
   token: "",
@@ -39,8 +39,8 @@ const consequences: Partial<Record<ConditionName, string>> = {
 /** The datacenter's page has more help for these than their own action. */
 const pageLabels: Partial<Record<ConditionName, string>> = {
   "no-leader": "Show next steps",
-  removal: "Show what is lost",
-  loss: "Show what is lost",
+  removal: "Show what is missing",
+  loss: "Show what is missing",
 };
 /** The order among groups of one severity. All others follow. */
 const urgent: readonly ConditionName[] = [

@@ -21,7 +21,7 @@ it.each([
   const kinds = [{ kind: "kv" as const, count: 40 }];
   const change = { keyPaths: paths.map(toPath), kinds, count: 40, leads: true };
   const { title, focus } = changeRow("removed", change, between);
-  expect(textOf(title)).toBe(`40 keys removed${words}`);
+  expect(textOf(title)).toBe(`40 keys deleted${words}`);
   expect(focus).toEqual({ changedIn: "s-2", within: toWithin(selected.map(toPath)) });
 });
 

@@ -48,7 +48,7 @@ export function changeRow(
   kind: "removed" | "added" | "changed",
   change: Unusual,
   between: Between,
-  verb: string = kind,
+  verb: string = kind === "removed" ? "deleted" : kind,
 ): TimelineRow {
   const keys = change.kinds.filter((counts) => counts.kind === "kv");
   const others = lossWords(change.kinds.filter((counts) => counts.kind !== "kv"));

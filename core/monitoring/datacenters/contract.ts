@@ -47,13 +47,15 @@ export type OutageStep = z.infer<typeof outageStep>;
 /** The first row of the timeline. */
 export const liveState = z.object({
   tone: z.enum(tones),
-  /** "No losses since 02:32", "30 keys are missing", "Not checked", "1 of 3 servers responds". */
+  /** "Nothing missing", "30 keys are missing", "Not checked", "1 of 3 servers is responding". */
   title: z.string(),
-  /** Why it wasn't checked, or how many servers a leader needs. Otherwise empty. */
+  /** What was deleted, why it wasn't checked, or how many servers a quorum needs. Otherwise empty. */
   detail: z.string(),
+  /** How many open losses are from the last three days or still urgent, and how many are older. */
+  losses: z.object({ recent: z.number(), older: z.number() }),
   checkedAt: z.string().nullable(),
   keys: z.number().nullable(),
-  /** "Leader consul-1 · 3 of 3 servers healthy · last contact 12 ms · Consul 1.21.3" */
+  /** "Leader consul-1 · 3 of 3 servers healthy · staleness 12 ms · Consul 1.21.3" */
   healthText: z.string(),
   /** Only without a leader, after `datacenters.check`. */
   servers: z.array(serverState),

@@ -53,7 +53,7 @@ export function fold(
       const detail = `${run.length} attempts since ${utcShort(oldest.at, nowMs)}. ${newest.detail}`;
       return { row: { ...newest, detail }, oldestMs };
     }
-    const title = say(`${countOf(run.length, "snapshot")} with routine changes`);
+    const title = say(`${countOf(run.length, "snapshot")} with no unusual changes`);
     const cursor = toCursor({ fromMs: oldestMs, untilMs: Date.parse(newest.at) + 1, isUnfolded: true });
     // The oldest one names it, so that an unfolded row stays open when a snapshot joins it.
     return {

@@ -33,7 +33,7 @@ const withinOf = ({ kind, keyId }: KeyHistory): string => toWithin([{ keyId, isF
 function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): TimelineRow {
   const { kind, keyId } = history;
   const { change, keys, valueBytes, modifyIndex, before, takenAt } = step;
-  const word = { first: "Present", added: "Added", changed: "Changed", removed: "Removed" }[change];
+  const word = { first: "Present", added: "Added", changed: "Changed", removed: "Deleted" }[change];
   // The link shows a removed key in the last snapshot that has it.
   const shownId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
   const facts = [
@@ -56,7 +56,7 @@ function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Timelin
 }
 
 function nowPhrase(name: Phrase, presence: Presence | null, existsNow: boolean | null): Phrase {
-  if (existsNow === null) return say("It isn't known whether ", name, " exists now.");
+  if (existsNow === null) return say("Snapkeep doesn't know whether ", name, " exists now.");
   if (presence === null || presence.isKey)
     return say(name, ` ${existsNow ? "exists" : "doesn't exist"} now.`);
   const { keys, present, missing } = presence;
@@ -71,13 +71,14 @@ function nowPhrase(name: Phrase, presence: Presence | null, existsNow: boolean |
 
 /** Which snapshot has it. */
 function heldText({ kind, last, snapshots, missing }: KeyHistory, nowMs: number): string {
-  if (last === null) return snapshots === 0 ? "There is no good snapshot to search." : "No snapshot has it.";
+  if (last === null)
+    return snapshots === 0 ? "There is no good snapshot to search." : "It isn't in any snapshot.";
   if (missing !== null)
-    return `The snapshot of ${utcShort(missing.last.takenAt, nowMs)} has ${countOf(missing.keys, "key")} of it that the latest one lacks.`;
-  const keys = kind === "key" ? "" : ` with ${countOf(last.keys, "key")}`;
+    return `In this folder, the ${utcShort(missing.last.takenAt, nowMs)} snapshot has ${countOf(missing.keys, "key")} that the latest snapshot doesn't.`;
+  const keys = kind === "key" ? "" : `, with ${countOf(last.keys, "key")}`;
   return last.isNewest
     ? `It is in the latest snapshot${keys}.`
-    : `It was last in the snapshot of ${utcShort(last.takenAt, nowMs)}${keys}.`;
+    : `It was last seen in the ${utcShort(last.takenAt, nowMs)} snapshot${keys}.`;
 }
 
 const skippedText = ({ unread, unchecked }: KeyHistory): string =>

@@ -6,25 +6,25 @@ import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterVerdict } from "./contract.ts";
 import { agentAdvice, intendedAction, lossPhrase, restoreActions, restoreAll } from "./loss-words.ts";
 import { say, sentences } from "./phrase.ts";
-import { leadingLoss, type Situation } from "./situation.ts";
+import { leadingLoss, recentLosses, type Situation } from "./situation.ts";
 import { type Rule, type RuleResult, time, withSentences } from "./verdict-rule.ts";
 
 function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
   const what = lossWords(loss.parts);
   const seenMs = all.nowMs - Date.parse(loss.firstSeenAt);
-  const others = all.live.losses.filter((one) => one !== loss);
+  const others = recentLosses(all).filter((other) => other !== loss);
   const actions = restoreActions(loss);
   return {
     label: `Lost ${what}`,
     headline: say(`${all.name} lost `, lossPhrase(loss)),
     sentence: sentences(
-      `Snapkeep noticed it ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
+      `Detected ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
       loss.isRestorable
-        ? `The snapshot of ${time(loss.snapshot.takenAt, all)} has the ${what}.`
-        : "The last snapshot that had the records was deleted or is damaged.",
+        ? `The ${time(loss.snapshot.takenAt, all)} snapshot has the ${what}.`
+        : "The last snapshot with these records was deleted or is damaged.",
       agentAdvice(loss),
       others.some(({ leads }) => leads)
-        ? `The datacenter has ${countOf(others.length, "more loss", "more losses")}.`
+        ? `There ${others.length === 1 ? "is" : "are"} ${countOf(others.length, "more loss", "more losses")}.`
         : "",
     ),
     actions: actions.length > 0 ? actions : [intendedAction(loss)],
@@ -38,8 +38,8 @@ function countsFound(large: LargeLoss, all: Situation): Omit<RuleResult, "tone">
     headline: say(`${all.name} lost ${large.words}`),
     sentence:
       snapshot === null
-        ? "No snapshot that has them is left."
-        : `The snapshot of ${time(snapshot.takenAt, all)} is the last one that has them.`,
+        ? "No remaining snapshot has these records."
+        : `The ${time(snapshot.takenAt, all)} snapshot is the last one with these records.`,
     actions: [...(snapshot === null ? [] : [restoreAll(snapshot.snapshotId)]), intendedAction(large)],
   };
 }
@@ -66,7 +66,7 @@ export function withNotice(found: DatacenterVerdict, all: Situation): Datacenter
   const notice = all.live.losses.find(({ leads }) => leads);
   if (notice?.severity !== "notice" || found.tone === "bad") return found;
   const text = say(
-    `At ${time(notice.firstSeenAt, all)}, Snapkeep noticed the removal of `,
+    `At ${time(notice.firstSeenAt, all)}, Snapkeep detected the deletion of `,
     lossPhrase(notice),
     ".",
   );

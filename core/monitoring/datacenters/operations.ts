@@ -77,13 +77,10 @@ function pageOperations({ datacenters, clusters }: Deps) {
       input: timelineInput,
       output: timeline,
       ...one,
-      run: (_, input) => datacenters.timeline(input),
+      run: ({ caller }, input) => datacenters.timeline(viewerOf(caller), input),
     }),
     "datacenters.pick": operation({
-      api: [
-        `GET ${path}/snapshots/{snapshotId}`,
-        "Get what a restore of a snapshot would bring back and revert",
-      ],
+      api: [`GET ${path}/snapshots/{snapshotId}`, "Get what a restore of a snapshot would add and revert"],
       uses: "contents",
       input: pickInput,
       output: pickedSnapshot,

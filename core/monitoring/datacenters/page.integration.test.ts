@@ -64,10 +64,10 @@ describe("the page of a datacenter", () => {
     expect(verdict).toMatchObject({
       kind: "gap",
       tone: "warning",
-      headline: expect.stringContaining("but only from this host"),
+      headline: expect.stringContaining("but has no off-host copy"),
     });
     expect(facts.map(({ state }) => state)).toEqual(Array(5).fill("gap"));
-    expect([now.title, pickedId]).toEqual([expect.stringMatching(/^No losses since/), fixture.snapshotId]);
+    expect([now.title, pickedId]).toEqual(["Nothing missing", fixture.snapshotId]);
     expect((await snapkeep().execute("clusters.datacenters", {})).datacenters).toMatchObject([
       { state: "ok", verdict: "gap" },
     ]);
@@ -108,7 +108,8 @@ describe("the page of a datacenter", () => {
     await writeKey(fixture.target, "checkout/flags/k1", "overwritten");
     await snapkeep().take();
     expect(await look()).toMatchObject({ verdict: { kind: "loss" }, pickedId: fixture.snapshotId });
-    expect(await titles()).toEqual(["Snapshot", "Removed payments/routes/", "Snapshot"]);
+    expect(await titles()).toEqual(["Snapshot", "payments/routes/ was deleted", "Snapshot"]);
+    expect(await titles({ only: "losses" })).toEqual(["payments/routes/ was deleted"]);
     expect((await pick(fixture.snapshotId)).reverted).toMatchObject([
       { count: 1, names: ["k1"], isPreselected: false, selections: [{ prefix: "checkout/flags/" }] },
     ]);
@@ -121,7 +122,7 @@ describe("the page of a datacenter", () => {
     expect(await titles()).toEqual([
       "ada restored 30 records: payments/routes/*",
       "Snapshot",
-      "30 keys removed from payments/routes/",
+      "30 keys deleted from payments/routes/",
       "Snapshot",
     ]);
     expect((await pick(fixture.snapshotId)).comesBack).toEqual([]);

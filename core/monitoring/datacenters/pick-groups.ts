@@ -12,10 +12,10 @@ function noteOf({ kind, selections }: MissingPart): string {
   if (selections.length === 0)
     return kind === "acl-token"
       ? "Management tokens and issued tokens may have been revoked on purpose. Select the tokens that you need under Details."
-      : "Only a full restore brings them back.";
+      : "These records need a full restore.";
   if (kind === "acl-token" && selections[0]?.lossId !== undefined)
     return "Management tokens stay invalid, even if they are selected here.";
-  return kind === "acl-policy" || kind === "acl-role" ? "The plan also restores the links to it." : "";
+  return kind === "acl-policy" || kind === "acl-role" ? "The plan also restores links to these records." : "";
 }
 
 /** Only the parts of a loss's own snapshot select exactly its records. */
@@ -78,10 +78,10 @@ export function missingGroups(
     ),
     ...joined(
       "others",
-      "Other removals",
+      "Other deletions",
       rest.filter((part) => !apart.includes(part)),
     ),
-    ...joined("routine", "Routine removals", routine),
+    ...joined("routine", "Recurring deletions", routine),
   ];
 }
 
@@ -103,7 +103,9 @@ function joined(id: string, title: string, parts: readonly MissingPart[]): PickG
     count: parts.reduce((sum, { count }) => sum + count, 0),
     countText: lossWords(parts),
     selections: isTooMany ? [] : selections,
-    note: isTooMany ? "They are in too many folders for one plan. Find a key or folder to restore it." : "",
+    note: isTooMany
+      ? "These keys are in too many folders for one plan. Search for a key or folder to restore it."
+      : "",
   };
   return [group];
 }

@@ -51,13 +51,13 @@ afterAll(() => snapkeep?.remove());
 
 describe("without a live check", () => {
   it.each(["app/kept", "app/"])("%s is neither called present nor missing", async (name) => {
-    const text = expect.stringContaining("It isn't known whether");
+    const text = expect.stringContaining("doesn't know whether");
     expect((await timeline(name)).key).toMatchObject({ existsNow: null, text });
   });
 
   it("a picked snapshot claims no result of one", async () => {
     const { note, everythingText } = await pick("latest");
-    expect(`${note} ${everythingText}`).not.toContain("The live check found");
+    expect(`${note} ${everythingText}`).not.toMatch(/is missing in Consul|no newer keys/);
   });
 });
 
@@ -68,11 +68,11 @@ describe("with a live check", () => {
   });
 
   it.each([
-    ["latest", "", /found nothing missing/],
+    ["latest", "", /Nothing from this snapshot is missing/],
     ["full", "", /^Keys have changed in more than 20 folders/],
-    ["latest", "app/gone", /doesn't have it/],
-    ["unreadable", "", /can't be read/],
-    ["unreadable", "app/kept", /can't be read/],
+    ["latest", "app/gone", /isn't in this snapshot/],
+    ["unreadable", "", /Could not read/],
+    ["unreadable", "app/kept", /Could not read/],
   ] as const)("the note of the %s snapshot for the key %j says %s", async (name, key, note) => {
     expect((await pick(name, key)).note).toMatch(note);
   });
@@ -86,7 +86,7 @@ describe("with a live check", () => {
 
   it.each([
     ["app/kept", "latest", "It is in the latest snapshot"],
-    ["app/gone", "full", "It was last in the snapshot of"],
+    ["app/gone", "full", "It was last seen in the"],
     ["app/", "full", "1 of 2 keys in app/ is missing"],
   ] as const)("the timeline of %s offers the %s snapshot, and says: %s", async (key, name, words) => {
     expect((await timeline(key)).key).toMatchObject({

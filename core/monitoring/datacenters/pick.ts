@@ -35,7 +35,7 @@ const foldersMax = 20;
 const pairsKept = 16;
 const unreadable: Lists = {
   comesBack: [],
-  note: "The names in this snapshot can't be read right now. Open its details to see its contents.",
+  note: "Could not read the key names in this snapshot. Open Details to see its contents.",
 };
 
 /** What a restore of one snapshot would change. Reads only indexes and the stored live check. */
@@ -72,10 +72,10 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const unlisted = (changed?.changed ?? 0) - listed;
     const isLive = back.comparedWith === "live";
     const note = sentences(
-      isLive ? "" : "What was removed after the latest snapshot isn't listed yet.",
-      isLive && back.count === 0 ? "The live check found nothing missing from this snapshot." : "",
+      isLive ? "" : "Keys deleted since the latest snapshot aren't listed yet.",
+      isLive && back.count === 0 ? "Nothing from this snapshot is missing in Consul." : "",
       unlisted > 0 ? `Keys have changed in more than ${foldersMax} folders.` : "",
-      "Compare with now to see everything that was overwritten.",
+      "To see changed values, use Compare with now.",
     );
     return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs), rowId), changed, note };
   }
@@ -90,7 +90,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       present,
       missing,
     } = await presenceOf(index, name, (key) => losses.hasKey(dc, key));
-    if (count === 0) return { comesBack: [], note: "This snapshot doesn't have it." };
+    if (count === 0) return { comesBack: [], note: "This key or folder isn't in this snapshot." };
     const selection = isKey ? { keyId: Buffer.from(name).toString("base64url") } : { prefix: name };
     const whole: PickGroup = {
       id: "key",
@@ -105,7 +105,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     };
     const selections = [{ ...selection, onlyMissing: true }];
     if (missing === count) return { comesBack: [{ ...whole, selections }], note: "" };
-    const note = "Compare with now to see which values differ.";
+    const note = "To see changed values, use Compare with now.";
     if (missing === 0) return { comesBack: [], existing: whole, note };
     const onlyMissing: PickGroup = {
       ...whole,
@@ -135,7 +135,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
         ? await listsOf({ ...dc, rowId }, snapshot.takenAt, back, changed)
         : await listsOfKey({ ...dc, rowId }, id, key);
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
-    const everythingText = `Reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes${removesWords(back, changed)}`;
+    const everythingText = `A full restore reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes${removesWords(back, changed)}`;
     return { snapshot, ...lists, everythingText };
   };
 }
@@ -143,9 +143,10 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
 /** Only the live check knows how many newer keys there are now. */
 function removesWords(back: ComingBack | null, changed: ChangedData | null): string {
   const newerKeys = back?.newerKeys ?? null;
-  if (newerKeys === 0) return ". The live check found no newer keys.";
+  if (newerKeys === 0) return ". There are no newer keys to remove.";
   if (newerKeys !== null) return ` and removes ${countOf(newerKeys, "newer key")}.`;
   const added = changed?.added ?? 0;
-  const latest = added === 0 ? "" : ` The latest snapshot has ${countOf(added, "key")} that this one lacks.`;
+  const latest =
+    added === 0 ? "" : ` The latest snapshot has ${countOf(added, "key")} that this one doesn't.`;
   return ` and removes newer keys.${latest}`;
 }

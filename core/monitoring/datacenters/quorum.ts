@@ -68,7 +68,7 @@ export function peersOf(
 const unasked = {
   httpAddress: null,
   answers: false,
-  answerText: "no response, and not known to gossip",
+  answerText: "no response, and not in the gossip pool",
   index: null,
   knownLeader: null,
   lastContactMs: null,

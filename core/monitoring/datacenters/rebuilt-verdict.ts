@@ -18,7 +18,7 @@ export function rebuiltVerdict(all: Situation): VerdictWords | null {
   const mustChoose = toRestore?.pick === "none";
   const reason = toRestore?.reason ?? "";
   const { snapshotId, takenAt } = rebuild.snapshot;
-  const snapshot = `snapshot of ${utcShort(takenAt, nowMs)} UTC`;
+  const snapshot = `${utcShort(takenAt, nowMs)} UTC snapshot`;
   if (rebuild.lacking === null)
     return {
       tone: "bad",
@@ -34,7 +34,7 @@ export function rebuiltVerdict(all: Situation): VerdictWords | null {
   return {
     tone: "bad",
     label: "New servers",
-    headline: say(`${name} has new servers, which lack ${rebuild.lacking.words}`),
+    headline: say(`${name} has new servers that are missing ${rebuild.lacking.words}`),
     sentence: mustChoose ? reason : `The ${snapshot} has the data of the old servers.`,
     actions: [
       { kind: "restoreAll", label: restoreOntoLabel, snapshotId },

@@ -59,9 +59,10 @@ export function createDatacenterService(deps: Deps) {
       deps.losses.watch(dc);
       return page;
     },
-    async timeline(input: z.output<typeof timelineInput>) {
+    async timeline(viewer: Rights | null, input: z.output<typeof timelineInput>) {
       const { key = "" } = input;
-      return key === "" ? timeline(input, await situations.suggested(input)) : keyTimeline(input, key);
+      if (key !== "") return keyTimeline(input, key);
+      return timeline(input, await situations.suggested(input), (await situations.labels(viewer))(input));
     },
     pick: async (input: z.output<typeof pickInput>) => pick(input, await situations.lastGood(input)),
   };

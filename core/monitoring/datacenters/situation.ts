@@ -1,5 +1,6 @@
 import type { Loss } from "#core/inspect/changes/contract.ts";
 import type { LossState } from "#core/inspect/changes/index.ts";
+import { lossNewsMs } from "#core/inspect/changes/index.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -20,7 +21,7 @@ export type Situation = {
   live: Pick<LossState, "check" | "losses" | "large">;
   /** The open alerts of the datacenter, of its cluster and of Snapkeep itself, in this order. */
   alerts: readonly AlertView[];
-  facts: readonly Pick<Fact, "name" | "state" | "title">[];
+  facts: readonly Pick<Fact, "at" | "name" | "state">[];
   quorum: Quorum | null;
   nowMs: number;
 };
@@ -31,3 +32,7 @@ export function leadingLoss({ losses, large }: Situation["live"]): Loss | undefi
     large === null ? one.leads && one.severity !== "notice" : one.severity === "critical",
   );
 }
+
+/** The losses of the last three days, and older ones that still lead, such as a critical one. */
+export const recentLosses = ({ live, nowMs }: Situation): Loss[] =>
+  live.losses.filter(({ leads, firstSeenAt }) => leads || nowMs - Date.parse(firstSeenAt) < lossNewsMs);

@@ -60,11 +60,16 @@ export function createSituations(deps: SituationDeps) {
   const asking = new Map<string, Promise<void>>();
 
   /** @param viewer null: Snapkeep itself, which can see everything */
-  async function read(viewer: Rights | null, only?: Datacenter) {
+  async function listFor(viewer: Rights | null) {
     const reach = viewer === null ? null : reachOf(viewer, "snapshot.read");
     const list = await deps.health.datacenters();
     const seen = list.datacenters.filter((one) => touches(reach, one));
     const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
+    return { list, seen, unreached, labelOf: labelsAmong([...seen, ...unreached]) };
+  }
+
+  async function read(viewer: Rights | null, only?: Datacenter) {
+    const { list, seen, unreached, labelOf } = await listFor(viewer);
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
     const nowMs = clock.nowMs();
@@ -90,7 +95,6 @@ export function createSituations(deps: SituationDeps) {
     const facts = await deps.protection.factsOf(statuses);
     const liveOf = new Map(lives.map((one) => [keyOf(one), one]));
     const alertsOf = groupBy(alerts, (alert) => keyOf(alert));
-    const nameOf = labelsAmong([...seen, ...unreached]);
     const situations = wanted.map((health, at): FullSituation => {
       const asked = quorums.get(keyOf(health));
       const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
@@ -100,7 +104,7 @@ export function createSituations(deps: SituationDeps) {
       const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
       const scopes = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
       return {
-        name: nameOf(health),
+        name: labelOf(health),
         health,
         nowMs,
         lastGood,
@@ -140,6 +144,7 @@ export function createSituations(deps: SituationDeps) {
     /** @throws AppError `not_found` */
     of: async (viewer: Rights | null, dc: Datacenter) =>
       (await read(viewer, dc)).situations[0] as FullSituation,
+    labels: async (viewer: Rights | null) => (await listFor(viewer)).labelOf,
     lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(keyOf(dc)) ?? null,
     suggested: async (dc: Datacenter) => (await deps.snapshots.lastSuggested([dc])).get(keyOf(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */

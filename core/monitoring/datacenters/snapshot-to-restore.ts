@@ -22,7 +22,7 @@ export function withSnapshotToRestore(verdict: Verdict, all: Situation): Verdict
   const { id, takenAt } = toRestore.complete;
   if (id === full.snapshotId) return verdict;
   return {
-    ...withSentences(verdict, `A full restore uses the last complete snapshot, of ${time(takenAt, all)}.`),
+    ...withSentences(verdict, `A full restore uses the last complete snapshot (${time(takenAt, all)}).`),
     actions: replaced({ ...full, snapshotId: id }),
   };
 }

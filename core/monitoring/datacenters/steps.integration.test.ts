@@ -85,7 +85,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     await open("three healthy servers", ({ health }) => health.serversHealthy === 3);
     const { name } = await cluster.leader();
     expect(page.now.healthText).toMatch(
-      new RegExp(`^Leader ${name} · 3 of 3 servers healthy · last contact [\\d,]+ ms · Consul \\d`),
+      new RegExp(`^Leader ${name} · 3 of 3 servers healthy · staleness [\\d,]+ ms · Consul \\d`),
     );
     expect(page.steps).toEqual([]);
   });
@@ -95,10 +95,10 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     await openWithFile();
     expect(page.verdict).toMatchObject({
       kind: "no_leader",
-      headline: "dc1 has no leader: dc1-server-2 and dc1-server-3 don't respond",
+      headline: "dc1 has no leader: dc1-server-2 and dc1-server-3 aren't responding",
     });
     expect(page.now).toMatchObject({
-      title: "1 of 3 servers responds",
+      title: "1 of 3 servers is responding",
       servers: [{ name: "dc1-server-1", state: "responds" }, { state: "silent" }, { state: "silent" }],
     });
     expect(page.steps.map(({ name }) => name)).toEqual(["stale", "start", "peers", "new_servers"]);

@@ -50,7 +50,7 @@ const startAny: OutageStep = {
 
 function staleStep({ responding }: Voters): OutageStep {
   const who = responding.length === 0 ? "a server" : anyOf(namesOf(responding));
-  const text = `It saves what ${who} has now, before you change anything.`;
+  const text = `This saves the current data of ${who} before you change anything.`;
   return { ...plain, name: "stale", title: "Take a stale snapshot", text, action: takeStale };
 }
 
@@ -58,12 +58,12 @@ function quorumSteps(voters: Voters, wasAsked: boolean): OutageStep[] {
   const { all, responding, silent, unknown, needed } = voters;
   if (all.length === 0) {
     const why = wasAsked
-      ? "No server tells its raft configuration, which needs operator:read."
+      ? "No server returned its raft configuration. Reading it needs operator:read."
       : "Snapkeep hasn't asked the servers yet.";
     return [startAny, withoutFile(why)];
   }
   if (responding.length >= needed) {
-    const text = `Enough servers respond, so an election should take seconds. If it doesn't end, read the logs of ${allOf(namesOf(responding))}, and check their disks and the network between them.`;
+    const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${allOf(namesOf(responding))}, and check their disks and the network between them.`;
     return [{ ...plain, name: "wait", title: "Wait for the election", text }];
   }
   const down = [...silent, ...unknown];
@@ -72,7 +72,7 @@ function quorumSteps(voters: Voters, wasAsked: boolean): OutageStep[] {
     missing === down.length
       ? `Start ${allOf(namesOf(down))}`
       : `Start ${missing === 1 ? anyOf(namesOf(down)) : `${missing} of ${allOf(namesOf(down))}`}`;
-  const text = `A leader needs ${countOf(missing, "more server")}. Keep the data folders, and no confirmed write is lost.`;
+  const text = `Quorum needs ${countOf(missing, "more server")}. If you keep the data folders, no committed write is lost.`;
   return [{ ...startAny, title, text }, peersStep(voters)];
 }
 
@@ -85,7 +85,7 @@ const withoutFile = (why: string): OutageStep => ({
 
 function peersStep({ responding, silent, unknown }: Voters): OutageStep {
   if (unknown.length > 0) return withoutFile(`The state of ${allOf(namesOf(unknown))} is unknown.`);
-  if (responding.length === 0) return withoutFile("No voting server responds.");
+  if (responding.length === 0) return withoutFile("No voting server is responding.");
   // Before raft protocol 3, the ID is the address, and the file has another format.
   if (responding.some(({ id, serverAddress }) => id === serverAddress))
     return withoutFile("The servers use a raft protocol before version 3.");

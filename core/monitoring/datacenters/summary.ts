@@ -19,7 +19,7 @@ export function countTones(verdicts: readonly Ranked[]): Counts {
 const predicates: Record<Tone, readonly [one: string, more: string]> = {
   bad: ["is in trouble", "are in trouble"],
   warning: ["has warnings", "have warnings"],
-  neutral: ["isn't checked yet", "aren't checked yet"],
+  neutral: ["hasn't been checked yet", "haven't been checked yet"],
   good: ["is protected", "are protected"],
 };
 

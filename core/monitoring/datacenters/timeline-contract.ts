@@ -11,6 +11,8 @@ export const timelineInput = datacenterRef.extend({
   since: changesInput.shape.since,
   /** Only the history of this key or folder, in all snapshots. `since` is ignored. */
   key: z.string().max(2_000).optional(),
+  /** Only the open losses, of any age and on one page. */
+  only: z.enum(["losses"]).optional(),
   /** The `nextCursor` or `earlierCursor` of another page, or the `cursor` of a folded row. */
   cursor: z.string().max(300).optional(),
   /** A folded row ends with the day in this zone, or in UTC if the zone is missing or unknown. Times stay in UTC. */
@@ -123,7 +125,7 @@ export const pickedSnapshot = z.object({
   comesBack: z.array(pickGroup),
   /** What the lists don't cover, or that they are empty. */
   note: z.string(),
-  /** "Reverts 42 min of writes and removes 3 newer keys." */
+  /** "A full restore reverts 42 min of writes and removes 3 newer keys." */
   everythingText: z.string(),
 });
 export type PickedSnapshot = z.infer<typeof pickedSnapshot>;

@@ -13,5 +13,5 @@ it("doesn't name a selected record as restored, because the plan may have skippe
     selectionJson: JSON.stringify([{ prefix: "web/" }, entry]),
     countsJson: JSON.stringify({ create: 3, applied: 3 }),
   });
-  expect(textOf(title)).toMatch(/^ada restored 3 records from the selection web\/\*.*service-defaults\/web$/);
+  expect(textOf(title)).toMatch(/^ada restored 3 records from web\/\*.*service-defaults\/web$/);
 });

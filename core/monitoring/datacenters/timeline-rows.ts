@@ -1,5 +1,6 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
@@ -67,12 +68,17 @@ function sizeWords(loss: Loss): string {
   return removed.count > 1 && lossPhrase(removed)[0]?.isName ? lossWords(removed.parts) : "";
 }
 
+/** A whole folder is one thing, too: `payments/routes/ was deleted`. */
+function isSingular(loss: Loss): boolean {
+  const removed = loss.original ?? loss;
+  return removed.count === 1 || lossPhrase(removed).every(({ isName }) => isName);
+}
+
 export function lossRow(loss: Loss): TimelineRow {
-  const title = say("Removed ", lossPhrase(loss.original ?? loss));
   return row({
     id: loss.id,
     kind: "loss",
-    title,
+    title: say(lossPhrase(loss.original ?? loss), isSingular(loss) ? " was deleted" : " were deleted"),
     snapshotId: loss.isRestorable ? loss.snapshot.snapshotId : null,
     action: intendedAction(loss),
     at: new Date(removedByMs(loss)),
@@ -94,7 +100,8 @@ export function endedLossRow(loss: Loss): TimelineRow {
     kind: "removed",
     tone: "neutral",
     action: null,
-    detail: listed(sizeWords(loss), "back again"),
+    title: say(open.title, isSingular(loss) ? ", and exists again" : ", and exist again"),
+    detail: sizeWords(loss),
   };
 }
 
@@ -110,16 +117,14 @@ export const uncheckedRow = ({ id, takenAt }: { id: string; takenAt: Date }): Ti
     detail: "The earlier snapshot wasn't available. To see what is missing, compare it with now.",
   });
 
-export function alertRow(one: AlertEntry, nowMs: number): TimelineRow {
+export function alertRow(one: AlertEntry, label: string, nowMs: number): TimelineRow {
   const open = { notice: "neutral", warning: "warning", critical: "bad" } as const;
   return row({
     id: one.id,
     kind: "alert",
     at: one.since,
     href: "/alerts",
-    title: say(
-      withoutStop(one.title).replace(`${one.datacenter} in ${one.clusterName}`, () => one.datacenter ?? ""),
-    ),
+    title: say(withLabel(withoutStop(one.title), one, label)),
     tone: one.endedAt === null ? open[one.severity] : "neutral",
     detail: one.endedAt === null ? "" : `Alert resolved at ${utcShort(one.endedAt.getTime(), nowMs)}`,
   });
@@ -171,7 +176,7 @@ export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
 
 const partialWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
   applying: "in progress",
-  partial: "some were skipped",
+  partial: "some records were skipped",
   failed: "failed",
   interrupted: "interrupted",
   undoing: "being undone",
@@ -183,7 +188,7 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
   const selected = selectionNames(parseSelections(one));
   const { applied, delete: deleted } = parseFacts(one).counts;
   // A plan skips what already matches, and the counts don't say which selection that was.
-  const what = say(selected.length > 1 ? " from the selection " : ": ", named(someOf(selected, namedMax)));
+  const what = say(selected.length > 1 ? " from " : ": ", named(someOf(selected, namedMax)));
   return row({
     id: one.id,
     kind: "partialRestore",

@@ -102,10 +102,15 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     };
   }
 
-  async function eventRows(dc: Datacenter, period: Period, take: number): Promise<TimelineRow[]> {
+  async function eventRows(
+    dc: Datacenter,
+    label: string,
+    period: Period,
+    take: number,
+  ): Promise<TimelineRow[]> {
     const nowMs = clock.nowMs();
     return [
-      ...(await store.alerts(dc, period, take)).map((one) => alertRow(one, nowMs)),
+      ...(await store.alerts(dc, period, take)).map((one) => alertRow(one, label, nowMs)),
       ...(await losses.backBeforeSnapshot(dc, period, take)).map(endedLossRow),
       ...(await store.drills(dc, period, take)).map(drillRow),
       ...(await store.restores(dc, period, take)).map((one) => restoreRow(one, nowMs)),
@@ -117,7 +122,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     dc: Datacenter,
     at: Position,
     limit: number,
-    now: { latestId?: string | undefined; losses: Loss[]; zone: Zone },
+    now: { latestId?: string | undefined; losses: Loss[]; zone: Zone; label: string },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
     const { period, snapshots, changes, next, uncompared } = await scan(dc, wanted);
@@ -145,7 +150,9 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     const isIn = ({ at: time }: TimelineRow) =>
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
     const others = [...now.losses.map(lossRow), ...unusual, ...uncompared.map(uncheckedRow)].filter(isIn);
-    const rows = [...own, ...others, ...(await eventRows(dc, period, limit + 1))].sort(newestFirst);
+    const rows = [...own, ...others, ...(await eventRows(dc, now.label, period, limit + 1))].sort(
+      newestFirst,
+    );
     // Changes that weren't compared yet can't be called routine.
     const isCompared = (one: SnapshotEntry) => one.state === "failed" || keys.has(one.id);
     const folded = new Set(
@@ -160,10 +167,15 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
   return async function timeline(
     input: z.output<typeof timelineInput>,
     latest: { id: string; takenAt: string } | null,
+    label: string,
   ): Promise<Timeline> {
     const { cursor, limit } = input;
     const since = sinceOf(input.since, clock.nowMs());
     const open = (await losses.of(input)).losses;
+    if (input.only === "losses") {
+      const rows = open.map(lossRow).sort(newestFirst);
+      return { rows, nextCursor: null, earlierCursor: null, snapshots: 0, key: null };
+    }
     // The period always reaches back to the snapshots that the page offers.
     const offered = [
       ...(latest === null ? [] : [latest]),
@@ -175,7 +187,12 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     );
     const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
     const zone = createZone(usableZone(input.timeZone));
-    const { period, all } = await rowsAt(input, at, limit, { latestId: latest?.id, losses: open, zone });
+    const { period, all } = await rowsAt(input, at, limit, {
+      latestId: latest?.id,
+      losses: open,
+      zone,
+      label,
+    });
     const page = firstRows(all, limit);
     const untilMs = (page.length < all.length ? page.at(-1)?.oldestMs : undefined) ?? period.from.getTime();
     const hasMore = untilMs > at.fromMs;

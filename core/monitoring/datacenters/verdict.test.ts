@@ -40,7 +40,7 @@ const fine: Situation = {
     large: null,
   },
   alerts: [],
-  facts: [{ name: "drill", state: "not_needed", title: "No restore proven yet" }],
+  facts: [{ name: "drill", state: "not_needed", at: null }],
   quorum: null,
   nowMs: Date.parse(at("03:14")),
 };
@@ -79,7 +79,15 @@ const lossOf = (...parts: MissingPart[]): Loss => ({
 });
 const large = { id: "m-1", words: "180 of 180 keys", snapshot };
 const alert = (condition: string, severity: string, title: string) =>
-  ({ condition, severity, title, detail: "", action: null }) as AlertView;
+  ({
+    clusterName: "prod",
+    datacenter: "dc1",
+    condition,
+    severity,
+    title,
+    detail: "",
+    action: null,
+  }) as AlertView;
 const live = (change: Partial<Situation["live"]>, all = fine): Situation => ({
   ...all,
   live: { ...all.live, ...change },
@@ -92,7 +100,7 @@ it("is the first one that applies, and only the last is green", () => {
   const worse: ((all: Situation) => Situation)[] = [
     (all) => all,
     () => checked("failed"),
-    (all) => ({ ...all, facts: [{ name: "copy", state: "gap", title: "No copy off this host" }] }),
+    (all) => ({ ...all, facts: [{ name: "copy", state: "gap", at: null }] }),
     (all) => ({
       ...all,
       alerts: [alert("drill", "warning", "The latest restore drill of dc1 in prod failed.")],
@@ -112,8 +120,8 @@ it("is the first one that applies, and only the last is green", () => {
   expect(verdicts.map(({ kind }) => kind)).toEqual(verdictKinds.toReversed());
   expect(verdicts.map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
     "good: dc1 is protected",
-    "warning: dc1 can be restored to 02:32 UTC, but isn't checked for losses",
-    "warning: dc1 can be restored to 02:32 UTC, but only from this host",
+    "warning: dc1 is backed up, but hasn't been checked for losses",
+    "warning: dc1 is backed up, but has no off-host copy",
     "warning: The latest restore drill of dc1 failed",
     "warning: dc1 lost payments/routes/ and 1 ACL policy",
     "bad: dc1 has had no good snapshot since 02:32 UTC",
@@ -149,21 +157,34 @@ it("ignores small losses, notices, and a saved alert whose cause has ended", () 
   );
 });
 
-it("counts the other losses without promising that the timeline shows them", () => {
-  const all = live({ losses: [lossOf(keys), lossOf(policy), { ...lossOf(keys), leads: false }] });
-  expect(verdictOf(all).sentence).toContain("The datacenter has 2 more losses.");
-  expect(nowOf(all).detail).toBe("The datacenter also has 2 other losses.");
+const small = { ...lossOf(keys), severity: "notice", leads: false } as const;
+const old = { ...small, firstSeenAt: "2026-07-20T03:13:00.000Z" };
+
+it("counts the other losses of the last three days", () => {
+  const all = live({ losses: [lossOf(keys), lossOf(policy), small, old] });
+  expect(verdictOf(all).sentence).toContain("There are 2 more losses.");
+  expect(nowOf(all).detail).toBe("Deleted: payments/routes/. There are 2 more losses.");
 });
 
-it("says how old a loss is that can lie before the timeline's period", () => {
-  const old = { ...lossOf(keys), leads: false, firstSeenAt: "2026-07-13T12:00:00.000Z" };
-  expect(nowOf(live({ losses: [old] }))).toMatchObject({
-    title: "30 keys are missing",
-    detail: "The loss is at least 9 days old.",
+it.each<[string, Loss[], string, number, number]>([
+  ["no loss", [], "Nothing missing", 0, 0],
+  ["new and old losses", [small, small, old], "60 keys are missing", 2, 1],
+  ["only an old loss", [old], "No new losses in three days", 0, 1],
+  ["an old critical loss", [{ ...old, severity: "critical", leads: true }], "30 keys are missing", 1, 0],
+])("Now is about the last three days, with %s", (_, losses, title, recent, older) => {
+  expect(nowOf(live({ losses }))).toMatchObject({ title, losses: { recent, older } });
+});
+
+it("doesn't rule out new losses while the check fails", () => {
+  expect(nowOf(live({ losses: [old] }, checked("failed")))).toMatchObject({
+    title: "Could not check for losses",
+    losses: { older: 1 },
   });
-  expect(nowOf(live({ losses: [lossOf(policy), old] })).detail).toBe(
-    "The datacenter also has 1 other loss. The oldest loss is at least 9 days old.",
-  );
+});
+
+it("doesn't call an old off-host copy missing", () => {
+  const facts = [{ name: "copy", state: "gap", at: at("00:00") }] as const;
+  expect(verdictOf({ ...fine, facts }).headline).toBe("dc1 is backed up, but its off-host copy is too old");
 });
 
 it("offers the plan of a loss, and after it a full restore if nodes are lost", () => {
@@ -189,7 +210,7 @@ it("stays green with a notice, and adds its sentence and its button", () => {
   const all = live({ losses: [{ ...lossOf(keys), severity: "notice" }] });
   expect(verdictOf(all)).toMatchObject({
     kind: "protected",
-    sentence: expect.stringContaining("At 03:11 UTC, Snapkeep noticed the removal of payments/routes/."),
+    sentence: expect.stringContaining("At 03:11 UTC, Snapkeep detected the deletion of payments/routes/."),
     sentenceParts: expect.arrayContaining([{ text: folder.text, isName: true }]),
     actions: [{ kind: "take" }, { label: "Restore 30 keys…" }],
   });
@@ -212,7 +233,7 @@ it("offers no restore from a snapshot that is gone", () => {
 it("names a rejected ACL token, and is never green with one", () => {
   const all = [denied, { ...denied, lastGood: null }, { ...denied, nowMs: Date.parse(at("05:00")) }];
   expect(all.map(verdictOf).map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
-    "warning: dc1 can be restored to 02:32 UTC, but Consul rejected the ACL token of cluster prod",
+    "warning: dc1 is backed up, but Consul rejected the ACL token of cluster prod",
     "bad: Snapkeep has taken no good snapshot of dc1: Consul rejected the ACL token of cluster prod",
     "bad: dc1 has had no good snapshot since 02:32 UTC: Consul rejected the ACL token of cluster prod",
   ]);
@@ -220,7 +241,7 @@ it("names a rejected ACL token, and is never green with one", () => {
 
 it("writes the objective as its form does", () => {
   const { sentence } = verdictOf({ ...fine, health: { ...fine.health, objectiveMinutes: 24 * 60 } });
-  expect(sentence).toContain("The objective is 24 h.");
+  expect(sentence).toContain("RPO: 24 h.");
 });
 
 it("sums up several datacenters by the worst of them", () => {

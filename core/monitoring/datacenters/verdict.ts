@@ -1,4 +1,5 @@
 import { lossWords } from "#core/inspect/changes/contract.ts";
+import { withLabel } from "#core/kernel/datacenter-label.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { ageWords, objectiveWords } from "#core/kernel/time-words.ts";
@@ -29,10 +30,11 @@ function unsavedText(all: Situation): string {
   return `The latest good snapshot is from ${time(all.lastGood.takenAt, all)}.`;
 }
 
-function ageText({ lastGood, health, nowMs }: Situation): string {
-  const ageMs = nowMs - Date.parse(lastGood?.takenAt ?? "");
+function ageText(all: Situation): string {
+  const takenAt = all.lastGood?.takenAt ?? "";
+  const ageMs = all.nowMs - Date.parse(takenAt);
   const age = ageMs < minuteMs ? "less than a minute" : ageWords(ageMs);
-  return `The latest good snapshot is ${age} old. The objective is ${objectiveWords(health.objectiveMinutes)}.`;
+  return `The latest good snapshot is from ${time(takenAt, all)}, ${age} ago. RPO: ${objectiveWords(all.health.objectiveMinutes)}.`;
 }
 
 const unreachable: Rule = (all) => {
@@ -52,8 +54,8 @@ const noLeader: Rule = (all) => {
   if (health.state !== "no_leader") return null;
   const silent = quorum === null ? [] : votersOf(quorum).silent.map((one) => one.name);
   const why =
-    silent.length === 0 ? "" : `: ${allOf(silent)} ${silent.length === 1 ? "doesn't" : "don't"} respond`;
-  const since = health.since === null ? "" : `Snapkeep has seen none since ${time(health.since, all)}.`;
+    silent.length === 0 ? "" : `: ${allOf(silent)} ${silent.length === 1 ? "isn't" : "aren't"} responding`;
+  const since = health.since === null ? "" : `No leader since ${time(health.since, all)}.`;
   return {
     tone: "bad",
     label: "No leader",
@@ -82,7 +84,7 @@ const none: Rule = (all) => {
     label: "No good snapshot",
     actions: [take],
     headline: say(`Snapkeep has taken no good snapshot of ${all.name}`),
-    sentence: "Until there is a good snapshot, a restore needs an uploaded or imported one.",
+    sentence: "Until it takes one, you can only restore from an uploaded or imported snapshot.",
   };
   return withDenial(found, all);
 };
@@ -116,11 +118,11 @@ const warning: Rule = (all) => {
   if (all.denial !== null && (worst?.severity !== "critical" || worst.condition === "token")) {
     // Servers that don't know the token at all may have lost everything else, too.
     const tone = health.tokenProblem === undefined ? "warning" : "bad";
-    const headline = say(tone === "bad" ? `Snapkeep can't read ${name}` : restorable(all));
+    const headline = say(tone === "bad" ? `Snapkeep can't read ${name}` : backedUp(all));
     return withDenial({ tone, label: "", headline, sentence: ageText(all), actions: [take] }, all);
   }
   if (worst === undefined) return null;
-  const title = withoutStop(worst.title).replace(`${health.datacenter} in ${health.clusterName}`, () => name);
+  const title = withLabel(withoutStop(worst.title), worst, name);
   const isThisPage = worst.action?.kind === "link" && worst.action.href === datacenterHref(health);
   const action = isThisPage ? checkCluster : worst.action;
   // The servers can be rebuilt while an earlier restore still has its alert.
@@ -138,26 +140,25 @@ const warning: Rule = (all) => {
 
 /** The worst gap first. */
 const gapWords: Record<FactName, string> = {
-  copy: "only from this host",
+  copy: "has no off-host copy",
   schedule: "its schedule needs attention",
-  notified: "alerts may not reach anyone",
-  drill: "no recent drill proves it",
+  notified: "its alerts may not reach anyone",
+  drill: "no restore was tested recently",
   retention: "retention is off",
 };
-const restorable = (all: Situation): string =>
-  `${all.name} can be restored to ${time(all.lastGood?.takenAt ?? "", all)}`;
+const backedUp = ({ name }: Situation): string => `${name} is backed up`;
 
 const gap: Rule = (all) => {
-  const gaps = Object.keys(gapWords).flatMap((name) =>
+  const [worst] = Object.keys(gapWords).flatMap((name) =>
     all.facts.filter((fact) => fact.name === name && fact.state === "gap"),
   );
-  const [worst] = gaps;
   if (worst === undefined) return null;
-  const headline = say(`${restorable(all)}, but ${gapWords[worst.name]}`);
+  const hasOldCopy = worst.name === "copy" && worst.at !== null;
+  const problem = hasOldCopy ? "its off-host copy is too old" : gapWords[worst.name];
   return {
     tone: "warning",
-    label: countOf(gaps.length, "gap"),
-    headline,
+    label: "Not fully protected",
+    headline: say(`${backedUp(all)}, but ${problem}`),
     sentence: ageText(all),
     actions: [take],
   };
@@ -185,7 +186,7 @@ const unknown: Rule = (all) => {
     ...common,
     tone: state === "waiting" ? "neutral" : "warning",
     label: `Not ${how}`,
-    headline: say(`${restorable(all)}, but isn't ${how}`),
+    headline: say(`${backedUp(all)}, but hasn't been ${how}`),
     sentence: sentences(problem ?? "", common.sentence),
   };
 };

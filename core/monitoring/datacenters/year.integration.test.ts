@@ -114,8 +114,8 @@ it.each([
     );
     // The first three removals have no history that makes them routine.
     expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => textOf(title))).toEqual([
-      "30 keys removed from payments/routes/",
-      ...Array(3).fill("2 keys removed from deploy/locks/"),
+      "30 keys deleted from payments/routes/",
+      ...Array(3).fill("2 keys deleted from deploy/locks/"),
     ]);
   },
 );

@@ -89,7 +89,7 @@ export const datacenterMetrics: Record<string, { help: string; of: Of }> = {
     of: ({ objectiveSeconds }) => objectiveSeconds,
   },
   snapkeep_recoverable: {
-    help: "1 if there is a leader and the latest verified snapshot meets the objective, else 0",
+    help: "1 if there is a leader and the latest verified snapshot meets the RPO, else 0",
     of: ({ isRecoverable }) => isRecoverable,
   },
 };

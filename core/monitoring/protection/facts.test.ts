@@ -54,7 +54,7 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     "the copy is older than the objective and its margin",
     {},
     copied(1.2 * hourMs),
-    ["The latest copy off this host is too old"],
+    ["The off-host copy is too old"],
   ],
   [
     "an old copy is the latest snapshot",
@@ -62,7 +62,7 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     { ...copied(dayMs), lastGood: { id: "s-1", takenAt: ago(dayMs).toISOString() } },
     [],
   ],
-  ["a destination has no copy", {}, { latestOffHost: null }, ["No copy off this host"]],
+  ["a destination has no copy", {}, { latestOffHost: null }, ["No off-host copy"]],
   ["retention is disabled", { retention: retention({ enabled: false }) }, {}, ["Retention is off"]],
   ["the proof is too old", {}, { nowMs: nowMs + 1, ...copied(0) }, ["No restore proven for over 35 days"]],
   [
@@ -76,7 +76,7 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     "an alert is left out",
     { channels: [getting("n", critical.slice(1))] },
     {},
-    ["Some critical alerts reach no channel"],
+    ["Some critical alerts have no channel"],
   ],
   [
     "two channels share the alerts",
@@ -98,11 +98,11 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
 });
 
 it.each<[Partial<Protection>, string]>([
-  [{ channels: [channel({ kind: "heartbeat", alerts: new Set() })] }, "A heartbeat gets no alerts"],
-  [{ channels: [channel({ enabled: false })] }, "Its channels are disabled"],
-  [{ channels: [getting("n", ["size warning"])] }, "Its channels get only other alerts"],
-  [{ destinations: [destination({ enabled: false })] }, "Its destinations are disabled"],
-  [{ destinations: [destination({ id: "local" })] }, "would be lost with the Snapkeep host"],
+  [{ channels: [channel({ kind: "heartbeat", alerts: new Set() })] }, "Only a heartbeat is set up"],
+  [{ channels: [channel({ enabled: false })] }, "All channels are disabled"],
+  [{ channels: [getting("n", ["size warning"])] }, "The channels only get other alerts"],
+  [{ destinations: [destination({ enabled: false })] }, "All destinations are disabled"],
+  [{ destinations: [destination({ id: "local" })] }, "All copies are on the Snapkeep host"],
 ])("a gap that stays says why (%#)", (settings, reason) => {
   const facts = factsOf({ ...protection, ...settings }, { ...state, latestOffHost: null }, {});
   expect(facts.map(({ detail }) => detail)).toContainEqual(expect.stringContaining(reason));

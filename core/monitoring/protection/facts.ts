@@ -88,9 +88,9 @@ function copyFact({ destinations }: Protection, state: State): FactContent {
     const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
     const common = { detail: destinationName, at: takenAt };
     return isLatest || nowMs - takenAt.getTime() <= overdueAfterMs(state.objectiveMinutes)
-      ? { title: "Copied off this host", short: destinationName, ...common }
+      ? { title: "Off-host copy", short: destinationName, ...common }
       : {
-          title: "The latest copy off this host is too old",
+          title: "The off-host copy is too old",
           short: "Too old",
           ...common,
           action: toDestinations("View destinations"),
@@ -98,7 +98,7 @@ function copyFact({ destinations }: Protection, state: State): FactContent {
   }
   const used = destinations.filter(({ enabled }) => enabled);
   const offHost = used.filter(({ id }) => offHostIds.has(id));
-  const title = "No copy off this host";
+  const title = "No off-host copy";
   if (offHost.length > 0) {
     const detail = `No good copy in ${someOf(offHost.map(({ name }) => name))}`;
     return { title, short: "No good copy", detail, action: toDestinations("View destinations") };
@@ -107,10 +107,10 @@ function copyFact({ destinations }: Protection, state: State): FactContent {
     return {
       title,
       short: "None",
-      detail: "Its destinations are disabled",
+      detail: "All destinations are disabled",
       action: toDestinations("View destinations"),
     };
-  const detail = used.length === 0 ? "" : "Its destinations would be lost with the Snapkeep host";
+  const detail = used.length === 0 ? "" : "All copies are on the Snapkeep host";
   return { title, short: "None", detail, action: toDestinations("Add destination…", "destination") };
 }
 
@@ -125,7 +125,11 @@ function retentionFact({ retention }: Protection): FactContent {
   const kept = rules.map((name) =>
     name === "last" ? `last ${retention.last}` : `${retention[name]} ${name}`,
   );
-  return { title: "Retention is on", short: kept.at(-1) ?? "On", detail: kept.join(", ") };
+  return {
+    title: "Retention is on",
+    short: kept.at(-1) ?? "On",
+    detail: kept.length === 0 ? "" : `Keeps ${kept.join(", ")}`,
+  };
 }
 
 function drillFact(_: Protection, { lastProven, lastGood, nowMs }: State): FactContent {
@@ -161,10 +165,10 @@ const getAll = (channels: readonly ChannelSettings[]): boolean =>
 function whyUntold(channels: readonly ChannelSettings[]): string {
   if (channels.length === 0) return "";
   const alerting = channels.filter(({ kind }) => kind !== "heartbeat" && kind !== "consul");
-  if (alerting.length === 0) return "A heartbeat gets no alerts, so it can't say what is wrong";
+  if (alerting.length === 0) return "Only a heartbeat is set up, which gets no alerts";
   return alerting.some(({ enabled }) => enabled)
-    ? "Its channels get only other alerts"
-    : "Its channels are disabled";
+    ? "The channels only get other alerts"
+    : "All channels are disabled";
 }
 
 function notifiedFact({ channels }: Protection, { lastDeliveries }: State): FactContent {
@@ -180,14 +184,14 @@ function notifiedFact({ channels }: Protection, { lastDeliveries }: State): Fact
     };
   const action = toChannels("View channels");
   if (!getAll(told))
-    return { title: "Some critical alerts reach no channel", short: "Partly", detail: kindsOf(told), action };
+    return { title: "Some critical alerts have no channel", short: "Partial", detail: kindsOf(told), action };
   const broken = told.filter(({ id, recipient }) => recipient === null || lastDeliveries.get(id)?.hasFailed);
   const working = told.filter((one) => !broken.includes(one));
   if (getAll(working)) {
     const untested = working.filter(({ id }) => !lastDeliveries.has(id));
     const tested = working.filter((one) => !untested.includes(one));
     const detail = [kindsOf(tested), kindsOf(untested, " (untested)")].filter(Boolean).join(", ");
-    return { title: "Someone is notified", short: kindsOf(working), detail };
+    return { title: "Notifications are on", short: kindsOf(working), detail };
   }
   const at = broken.map(({ id }) => lastDeliveries.get(id)).find((last) => last?.hasFailed)?.at;
   const title = at === undefined ? "A channel can't send notifications" : "The last notification failed";

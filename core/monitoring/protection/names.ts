@@ -9,10 +9,10 @@ export const factStates = ["ok", "gap", "not_needed"] as const;
 
 export const factLabels: Record<FactName, string> = {
   schedule: "Schedule",
-  copy: "Copy off this host",
+  copy: "Off-host copy",
   retention: "Retention",
   drill: "Restore drill",
-  notified: "Notified",
+  notified: "Notifications",
 };
 
 /** The forms that close a gap on the page of its datacenter. */

@@ -27,7 +27,7 @@ export function createProtectionOperations(deps: {
     "protection.markNotNeeded": operation({
       api: [
         "PUT /clusters/{clusterId}/not-needed/{fact}",
-        "Mark a gap in protection as not needed for a cluster",
+        "Mark a missing protection as not needed for a cluster",
       ],
       ...common,
       input: markNotNeededInput,
@@ -41,7 +41,7 @@ export function createProtectionOperations(deps: {
       },
     }),
     "protection.markNeeded": operation({
-      api: ["DELETE /clusters/{clusterId}/not-needed/{fact}", "Count a gap in protection again"],
+      api: ["DELETE /clusters/{clusterId}/not-needed/{fact}", "Mark a protection as needed again"],
       ...common,
       input: gapRef,
       auditAction: "cluster.needed",

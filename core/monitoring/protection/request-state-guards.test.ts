@@ -41,6 +41,14 @@ it.each<[string, Partial<Settings>, string[], boolean]>([
   expect(stateWith(meanwhile, texts) === stateWith({}, ["one", "other"])).toBe(isValid);
 });
 
+it.each([
+  ["raise the objective from 1 hour to 2 hours", "raise the RPO from 1 hour to 2 hours"],
+  ["turn off the live check", "stop checking for deletions between snapshots"],
+])("a request of 1.2.0 to %s can still be approved", (released, current) => {
+  const settings = settingsWith({});
+  expect(stateOf(settings, settings, [current])).toBe(stateOf(settings, settings, [released]));
+});
+
 const at = "@2027-01-01T00:00:00.000Z";
 it.each<[string, object, string, boolean]>([
   ["schedules.save", { clusterId: "c" }, `s${at}`, true],

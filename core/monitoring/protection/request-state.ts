@@ -11,6 +11,12 @@ export const versionsOf = (rows: readonly Stored[]): string =>
     .sort()
     .join(" ") || "none";
 
+/** A waiting request has a hash of its texts, so a reworded text must count as it was released. */
+const asHashed = (text: string): string =>
+  text
+    .replace("raise the RPO from", "raise the objective from")
+    .replace("stop checking for deletions between snapshots", "turn off the live check");
+
 /**
  * Identifies what a request asks for: the versions of the rows that it changes, and what it weakens. An approval only
  * applies while both are the same, so it does what its text says. Changes to other rows don't end it.
@@ -20,7 +26,7 @@ export function stateOf(before: Settings, after: Settings, texts: readonly strin
   const changed = rowsOf(before).filter(
     (row) => !isDeepStrictEqual(row, { ...next.get(row.id), updatedAt: row.updatedAt }),
   );
-  const asked = JSON.stringify([versionsOf(changed), [...new Set(texts)].sort()]);
+  const asked = JSON.stringify([versionsOf(changed), [...new Set(texts.map(asHashed))].sort()]);
   return `effect ${createHash("sha256").update(asked).digest("hex")}`;
 }
 

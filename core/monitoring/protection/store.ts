@@ -16,7 +16,7 @@ import { factNames } from "./names.ts";
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const marksKey = "gaps-not-needed";
 const marks = z.record(z.string(), z.partialRecord(z.enum(factNames), notNeeded));
-const storedMarks = storedJson("the gaps that are marked as not needed", marks);
+const storedMarks = storedJson("the protections that are marked as not needed", marks);
 /** The gaps that are not needed, by cluster ID. */
 export type Marks = z.infer<typeof marks>;
 

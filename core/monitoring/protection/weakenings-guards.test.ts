@@ -28,12 +28,12 @@ it.each<[Row<typeof cluster>, string | null]>([
   [{ addresses: ["b:8500"] }, null],
   [{ tlsServerName: "other" }, "expect the TLS server name other"],
   [{ tlsVerify: false }, "stop verifying Consul's certificate"],
-  [{ objectiveMinutes: 525_600 }, "raise the objective from 1 hour to 365 days"],
+  [{ objectiveMinutes: 525_600 }, "raise the RPO from 1 hour to 365 days"],
   [{ objectiveMinutes: 59 }, null],
   [{ removalPercent: 0 }, "turn off the alert for removed records"],
   [{ removalPercent: 49 }, "alert only when less than 49% of the records are left, instead of 50%"],
   [{ removalPercent: 51 }, null],
-  [{ liveCheck: false }, "turn off the live check"],
+  [{ liveCheck: false }, "stop checking for deletions between snapshots"],
   [{ watchedFolders: ["app/"] }, "stop watching a folder"],
   [{ watchedFolders: ["app/", "vault/"] }, null],
 ])("a cluster with %o is weaker: %s", (change, text) => {
@@ -43,7 +43,7 @@ it.each<[Row<typeof cluster>, string | null]>([
 it("an objective that follows the schedule is judged by what it comes to", () => {
   const clusters = [cluster({ objectiveFollows: true })];
   const schedules = [schedule()];
-  const raised = "raise the objective from 1 hour to 90 minutes";
+  const raised = "raise the RPO from 1 hour to 90 minutes";
   expect(words({ schedules }, { schedules, clusters })).toBe(raised);
   expect(words({ clusters, schedules: [] }, { clusters, schedules })).toBe(raised);
   expect(words({ schedules, clusters }, { schedules })).toBeNull();

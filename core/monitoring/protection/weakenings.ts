@@ -95,7 +95,7 @@ function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
       (removalPercent === 0
         ? "turn off the alert for removed records"
         : `alert only when less than ${removalPercent}% of the records are left, instead of ${before.removalPercent}%`),
-    before.liveCheck && !after.liveCheck && "turn off the live check",
+    before.liveCheck && !after.liveCheck && "stop checking for deletions between snapshots",
     // Without its name, because the text is sent to notification channels.
     before.watchedFolders.some((folder) => !after.watchedFolders.includes(folder)) &&
       "stop watching a folder",
@@ -105,7 +105,7 @@ function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
 function ofObjective(before: Protection, after: Protection, now: Date): Texts {
   const old = objectiveOf(before.cluster, before.schedule, now);
   const next = objectiveOf(after.cluster, after.schedule, now);
-  return [next > old && `raise the objective from ${durationText(old)} to ${durationText(next)}`];
+  return [next > old && `raise the RPO from ${durationText(old)} to ${durationText(next)}`];
 }
 
 function durationText(minutes: number): string {

@@ -222,7 +222,9 @@ describe("a restore onto new servers with the old names", () => {
     const later = await createToken(consul(), "later", rules);
     await snapkeep.execute("clusters.update", { id: clusterId, ...connection(rebuilt, later) });
     const row = await words.restore({ clusterId, snapshotId });
-    expect(await repairAlerts()).toEqual(["critical: Snapshots of dc1 in prod fail since its restore."]);
+    expect(await repairAlerts()).toEqual([
+      "critical: Snapshots of dc1 in prod have been failing since its restore.",
+    ]);
     await snapkeep.execute("restores.usePreviousToken", { id: row.id });
     expect(await repairAlerts()).toEqual([]);
 

@@ -78,7 +78,7 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
     await snapkeep.take(dc);
     await expect
       .poll(verdict)
-      .toMatchObject({ ...offer, headline: "dc1 has new servers, which lack 30 of 30 keys" });
+      .toMatchObject({ ...offer, headline: "dc1 has new servers that are missing 30 of 30 keys" });
     await save(tokens.documented);
   });
 

@@ -69,7 +69,7 @@ export function ChannelDialog({ saved, ...common }: Props) {
           </Button>
         )
       }
-      failed={hasFailedTest ? "The channel is saved, but its test failed." : "Could not save the channel."}
+      failed={hasFailedTest ? "The channel was saved, but its test failed." : "Could not save the channel."}
       blocked={missing.length > 0 ? "Enter the saved secrets again." : null}
     >
       <div className={css.two}>
@@ -155,7 +155,7 @@ function configOf(kind: ChannelKind, typed: Record<string, string>): Config {
 const severityChoices: { value: Severity; label: string }[] = [
   { value: "critical", label: "Critical alerts" },
   { value: "warning", label: "Critical alerts and warnings" },
-  { value: "notice", label: "Everything, with notices" },
+  { value: "notice", label: "All alerts, including notices" },
 ];
 
 type OnlyProps = {
@@ -169,7 +169,7 @@ function OnlyFields({ all, only, onChange }: OnlyProps) {
   const chosen = names.filter((name) => isChosen(only, name));
   const hints: Partial<Record<ConditionName, string>> = {
     removal: chosen.includes("loss") ? "Included in “Records missing”." : "",
-    loss: only.includes("loss") ? "Counts its notices as warnings." : "",
+    loss: only.includes("loss") ? "Its notices are sent like warnings." : "",
   };
   return (
     <Fold look="section" title={only.length === 0 ? "All alerts" : `${only.length} of ${all.length} alerts`}>

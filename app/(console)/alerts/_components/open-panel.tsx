@@ -83,7 +83,7 @@ function Told({ alert: { told } }: { alert: AlertView }) {
     <>
       {latest !== undefined && (
         <>
-          {sent.map(({ channelName }) => channelName).join(", ")} at <Time at={latest} as="short" />
+          sent to {sent.map(({ channelName }) => channelName).join(", ")} at <Time at={latest} as="short" />
         </>
       )}
       {missed.length > 0 && (
@@ -103,7 +103,7 @@ function NothingOpen() {
   return (
     <AnswerPanel tone={count === 0 ? "warn" : "good"} title="No open alerts">
       {count === 0
-        ? "Nobody is notified of new ones. Add a notification channel."
+        ? "New alerts won't reach anyone. Add a notification channel."
         : `Snapkeep checks every minute${count === undefined ? "" : ` and notifies ${countOf(count, "channel")}`}.`}
     </AnswerPanel>
   );

@@ -56,8 +56,8 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
   const example = `${times.dayKey(nowMs)} 22:00`;
   const lacks = [
     scope === undefined && "Select what to silence",
-    typed.kind === "skipped" && "The clocks skip this time. Enter another start",
-    startsAt === null && start.trim() !== "" && `Enter a start like ${example}`,
+    typed.kind === "skipped" && "This time is skipped by a clock change. Enter another start time",
+    startsAt === null && start.trim() !== "" && `Enter a start time like ${example}`,
     reason.trim() === "" && "Enter a reason",
   ];
   return (
@@ -107,8 +107,8 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
       </div>
       <ReasonField value={reason} onChange={setReason} />
       <p className="t2">
-        Notifications stop for everyone. Pages still show the alerts, and a new alert that is still open at
-        the end is sent then. Heartbeats aren't silenced.
+        Notifications stop for everyone. Alerts still show in the console, and new alerts are sent when the
+        silence ends if they are still open. Heartbeats aren't silenced.
       </p>
     </ActionDialog>
   );

@@ -2,6 +2,7 @@
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -9,6 +10,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { covers, type Scope } from "#core/kernel/permission.ts";
 import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
+import { titleWithLabel } from "#core/monitoring/alerts/names.ts";
 import { endSilence } from "../actions.ts";
 import { silencesQuery } from "../queries.ts";
 
@@ -21,8 +23,12 @@ export function SilenceNotes({ scope }: { scope?: Scope }) {
   return data?.silences.filter(concerns).map((one) => <SilenceNote key={one.id} silence={one} />);
 }
 
+function scopeWords({ scope, places: [first] }: SilenceView): string {
+  return first === undefined ? scope : titleWithLabel({ ...first, title: scope }, datacenterLabel);
+}
+
 function SilenceNote({ silence }: { silence: SilenceView }) {
-  const { id, state, scope, startsAt, endsAt, byName, reason, places: scopes } = silence;
+  const { id, state, startsAt, endsAt, byName, reason, places: scopes } = silence;
   const end = useAction(endSilence);
   const isPlanned = state === "planned";
   const button = (
@@ -44,7 +50,7 @@ function SilenceNote({ silence }: { silence: SilenceView }) {
             ) : (
               "Silenced"
             )}{" "}
-            until <Time at={endsAt} as="short" />: {scope}.
+            until <Time at={endsAt} as="short" />: {scopeWords(silence)}.
           </>
         }
         action={mayEnd ? button : undefined}

@@ -1,6 +1,7 @@
 "use client";
 import { IconCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -25,7 +26,7 @@ export function WatchedPanel() {
   const conditions = [...data.conditions].sort(worstFirst);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (
-    <Fold title="What is monitored" sub={countOf(conditions.length, "kind of alert", "kinds of alerts")}>
+    <Fold title="What is monitored" sub={countOf(conditions.length, "alert type")}>
       <SortableTable
         label="What is monitored"
         name="monitored"
@@ -36,8 +37,8 @@ export function WatchedPanel() {
       <PanelFooter>
         <span className="grow">
           {isLimited
-            ? "In every datacenter. Some channels are notified of certain datacenters only."
-            : "In every datacenter."}
+            ? "These checks cover every datacenter. Some channels only get alerts for certain datacenters."
+            : "These checks cover every datacenter."}
         </span>
       </PanelFooter>
     </Fold>
@@ -63,7 +64,8 @@ const columnsOf = (channels: readonly ChannelView[]): Column<Watched>[] => [
     cell: (one: Watched) => <Notified isOn={hears(channel, one)} />,
   })),
   {
-    head: "Last time",
+    id: "last-time",
+    head: "Last raised",
     cell: ({ last }) => <Last last={last} />,
     sortBy: ({ last }) => last && (last.endedAt === null ? Number.POSITIVE_INFINITY : Date.parse(last.since)),
     sortFirst: "descending",
@@ -82,7 +84,8 @@ function Notified({ isOn }: { isOn: boolean }) {
 
 function Last({ last }: Pick<Watched, "last">) {
   if (last === null) return <span className="t3">never</span>;
-  const where = last.datacenter ?? last.clusterName;
+  const { clusterName, datacenter } = last;
+  const where = datacenter === null ? clusterName : datacenterLabel({ clusterName, datacenter });
   const suffix = where === "" ? "" : `, ${where}`;
   if (last.endedAt === null) return <b className="med">now{suffix}</b>;
   return (

@@ -1,5 +1,7 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { isChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
@@ -22,7 +24,7 @@ export const kindWords = {
   webhook: { name: "Webhook", help: "JSON POST request, signed according to Standard Webhooks." },
   heartbeat: {
     name: "Heartbeat",
-    help: "Snapkeep pings this URL every minute while every datacenter meets its objective. When the pings stop, your monitoring service (Healthchecks, Uptime Kuma) alerts you, even if Snapkeep itself is down.",
+    help: "Snapkeep pings this URL every minute while every datacenter meets its RPO. When the pings stop, your monitoring service (Healthchecks, Uptime Kuma) alerts you, even if Snapkeep itself is down.",
   },
   consul: {
     name: "Consul service",
@@ -77,12 +79,12 @@ export const hears = (
 ): boolean => severities.indexOf(severity) >= severities.indexOf(leastSeverity) && isChosen(only, name);
 
 /** A short description of a channel's alerts. */
-export function scopeWords({ kind, leastSeverity, only, datacenter }: ChannelView): string {
-  const where = datacenter === null ? "" : ` of ${datacenter}`;
-  if (kind === "heartbeat") return `pinged every minute while all is well${where}`;
+export function scopeWords({ kind, leastSeverity, only, clusterId, datacenter }: ChannelView): string {
+  const where = datacenter === null ? "" : ` for ${datacenterLabel({ clusterId, datacenter })}`;
+  if (kind === "heartbeat") return `pinged every minute while the RPO is met${where}`;
   if (kind === "consul") return `updated every minute${where}`;
-  const what = { critical: "critical alerts", warning: "alerts and warnings", notice: "all alerts" }[
+  const what = { critical: "critical alerts", warning: "critical alerts and warnings", notice: "all alerts" }[
     leastSeverity
   ];
-  return `${only.length === 0 ? what : `${only.length} of the ${what}`}${where}`;
+  return `${what}${where}${only.length === 0 ? "" : `, limited to ${countOf(only.length, "alert type")}`}`;
 }

@@ -1,3 +1,4 @@
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { commonScope } from "#core/monitoring/alerts/names.ts";
 
@@ -9,7 +10,7 @@ export type SilenceChoice = { label: string; scope: { alerts: string[] } | Scope
 
 /** The datacenter, its cluster and the installation, as far as they apply. */
 export function scopeChoices({ clusterId, clusterName, datacenter }: NamedScope) {
-  const all = { label: "All alerts, also those about Snapkeep", scope: everywhere };
+  const all = { label: "All alerts, including those about Snapkeep", scope: everywhere };
   if (clusterId === null) return [all];
   const cluster = {
     label: `All alerts of the cluster ${clusterName}`,
@@ -17,7 +18,10 @@ export function scopeChoices({ clusterId, clusterName, datacenter }: NamedScope)
   };
   if (datacenter === null) return [cluster];
   return [
-    { label: `All alerts of ${datacenter} in ${clusterName}`, scope: { clusterId, datacenter } },
+    {
+      label: `All alerts of ${datacenterLabel({ clusterId, clusterName, datacenter })}`,
+      scope: { clusterId, datacenter },
+    },
     cluster,
   ];
 }

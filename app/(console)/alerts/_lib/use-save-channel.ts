@@ -19,7 +19,7 @@ export function useSaveChannel(input: SaveChannelInput, onDone: () => void) {
     setSaved(channel);
     const test = await testChannel(channel);
     setHasFailedTest(!test.ok);
-    if (test.ok) toast({ tone: "good", title: "The channel is saved, and its test has arrived." });
+    if (test.ok) toast({ tone: "good", title: "Channel saved, and test notification delivered." });
     return test;
   }, onDone);
   return { save, hasFailedTest };

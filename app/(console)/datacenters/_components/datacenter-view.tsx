@@ -2,6 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { isGone } from "#app/_client/api.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { WrittenAt } from "#app/_ui/text/local-times.tsx";
@@ -30,9 +31,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
   return (
     <WrittenAt value={dataUpdatedAt}>
       <LeftOutTokensProvider>
-        <Crumbs
-          items={[{ label: "Overview", href: "/" }, { label: `${page.datacenter} in ${page.clusterName}` }]}
-        />
+        <Crumbs items={[{ label: "Overview", href: "/" }, { label: datacenterLabel(page) }]} />
         <VerdictHead
           tone={verdict.tone}
           headline={<PhraseText phrase={verdict.headlineParts} />}

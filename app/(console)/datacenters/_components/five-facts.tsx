@@ -59,14 +59,14 @@ export function FiveFacts({ row }: { row: DatacenterRow }) {
                     fact.state === "gap" ? dialog.open(fact) : unmark.mutate({ clusterId, fact: fact.name })
                   }
                 >
-                  {fact.state === "gap" ? "Not needed…" : "Count as a gap"}
+                  {fact.state === "gap" ? "Not needed…" : "Mark as needed"}
                 </Button>
               )}
             </div>
           </li>
         ))}
       </ul>
-      {unmark.isError && <ErrorNote title="Could not remove the mark." error={unmark.error} />}
+      {unmark.isError && <ErrorNote title="Could not mark it as needed." error={unmark.error} />}
       {test.isError && (
         <ErrorNote title="The destination was saved, but its test failed." error={test.error} />
       )}
@@ -93,15 +93,26 @@ function Title({ fact: { name, title }, onOpen }: { fact: Fact; onOpen: OpenForm
   );
 }
 
-function Detail({ fact: { detail, at, notNeeded } }: { fact: Fact }) {
+/** What happened at the time of a fact. */
+const timeWords: Partial<Record<Fact["name"], string>> = {
+  schedule: "last run",
+  copy: "snapshot taken",
+  drill: "Last tested",
+};
+
+function Detail({ fact: { name, detail, at, notNeeded } }: { fact: Fact }) {
   if (notNeeded !== null)
     return <span title={`${notNeeded.byName}: ${notNeeded.reason || "no reason given"}`}>Not needed</span>;
   if (detail === "" && at === null) return null;
   return (
     <span>
       {detail}
-      {detail !== "" && at !== null && ", "}
-      {at !== null && <Ago at={at} suffix=" ago" />}
+      {detail !== "" && at !== null && " · "}
+      {at !== null && (
+        <>
+          {timeWords[name]} <Ago at={at} suffix=" ago" />
+        </>
+      )}
     </span>
   );
 }

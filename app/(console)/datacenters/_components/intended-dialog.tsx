@@ -35,8 +35,8 @@ export function IntendedDialog({ action: { id, count, what }, dc, ...common }: P
       onAct={() => mark.mutate({ id, reason: reason.trim(), ...(count === null ? {} : { count }) })}
     >
       <p className="t2">
-        You confirm that the removal of {what} was on purpose. Snapkeep stops warning about it, and changes
-        nothing in Consul. The last snapshot with these records is kept for up to 30 more days.
+        Confirm that the deletion of {what} was intended. Snapkeep then stops alerting on it. Nothing changes
+        in Consul. The last snapshot with these records is kept for up to 30 more days.
       </p>
       <ReasonField value={reason} onChange={setReason} />
     </ActionDialog>

@@ -41,7 +41,8 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
   return (
     <>
       <Groups
-        title="Would come back"
+        title="Deleted since this snapshot"
+        label="Would come back"
         groups={comesBack}
         isChosen={isChosen}
         onToggle={toggle}
@@ -50,7 +51,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
       {note !== "" && <p className={split.note}>{note}</p>}
       {comesBack.length > 0 && (
         <div className={css.way}>
-          <p>Writes only what is selected. You see a plan first, and can undo it.</p>
+          <p>Restores only the selected items. You review a plan first, and can undo the restore.</p>
           <GuardedButton
             permission="restore.run"
             scopes={[dc]}
@@ -62,7 +63,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
               plan.mutate({ ...dc, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
             }
           >
-            Restore part…
+            Restore selected…
           </GuardedButton>
           {/* The saved token may have lost its permissions with the ACL records. */}
           {(token !== "" || selections.some((one) => "kind" in one && isAclKind(one.kind))) && (

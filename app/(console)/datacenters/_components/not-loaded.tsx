@@ -33,7 +33,7 @@ export function NotLoaded({ title, error, onRetry }: Props) {
       <PageHead title={title} />
       <ErrorPanel
         title={
-          isGone(error) ? `Snapkeep knows no datacenter ${title} in this cluster` : "Could not load this page"
+          isGone(error) ? `Datacenter ${title} was not found in this cluster` : "Could not load this page"
         }
         error={error}
         actions={snapshots}

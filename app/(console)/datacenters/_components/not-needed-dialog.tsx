@@ -19,12 +19,12 @@ export function NotNeededDialog({ fact, row: { clusterId, clusterName }, ...comm
       title={`${factLabels[fact.name]}: not needed in ${clusterName}`}
       act={mark}
       verb="Mark as not needed"
-      failed="Could not save the mark."
+      failed="Could not mark it as not needed."
       onAct={() => mark.mutate({ clusterId, fact: fact.name, reason })}
     >
       <p className="t2">
-        This gap then no longer counts in any datacenter of the cluster {clusterName}, which can be green
-        without it. Use it for a lab, or if another tool does the job. Alerts don't change.
+        Datacenters in the cluster {clusterName} then count as protected without it. Use this for a lab, or if
+        another tool does the job. Alerts aren't affected.
       </p>
       <ReasonField value={reason} onChange={setReason} />
     </ActionDialog>

@@ -1,11 +1,12 @@
 import { IconActivity } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtc, markUtcIn } from "#app/_ui/text/server-times.ts";
+import { markUtcIn } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { countOf } from "#core/kernel/words.ts";
@@ -24,22 +25,36 @@ function Row({ children }: { children: ReactNode }) {
   );
 }
 
+const lossesWords = ({ recent, older }: LiveState["losses"]): string =>
+  [
+    ...(recent > 0 ? [countOf(recent, "loss", "losses")] : []),
+    ...(older > 0 ? [countOf(older, "older loss", "older losses")] : []),
+  ].join(" and ");
+
 /** The stored result of the live check with its age, and Consul's health. */
-export function Now({ now: { title, detail, checkedAt, keys, healthText, servers } }: { now: LiveState }) {
+export function Now({ now, lossesHref }: { now: LiveState; lossesHref: string }) {
+  const { tone, title, detail, losses, checkedAt, keys, healthText, servers } = now;
   return (
     <Row>
       <span className={css.text}>
-        <b className="med">
-          <LocalTimes text={markUtc(title)} />
-        </b>{" "}
+        <b className="med">{title}</b>{" "}
         {checkedAt !== null && (
           <span className={`nowrap ${css.detail}`}>
-            as of <Ago at={checkedAt} suffix=" ago" />
+            · {tone === "good" ? "checked" : "last checked"} <Ago at={checkedAt} suffix=" ago" />
           </span>
         )}
       </span>
       <span className={css.end}>{keys !== null && countOf(keys, "key")}</span>
-      {detail !== "" && <span className={css.below}>{detail}</span>}
+      {(detail !== "" || losses.recent + losses.older > 0) && (
+        <span className={css.below}>
+          {detail}{" "}
+          {losses.recent + losses.older > 0 && (
+            <Link className="link" href={lossesHref}>
+              Show {lossesWords(losses)}
+            </Link>
+          )}
+        </span>
+      )}
       {healthText !== "" && <span className={css.below}>{healthText}</span>}
       {servers.length > 0 && (
         <ul className={css.servers} aria-label="Servers">
@@ -63,7 +78,7 @@ function Server({ server }: { server: ServerState }) {
       {serverAddress !== name && <span className="mono t2">{serverAddress}</span>}
       <StateText
         state={serverStates[state]}
-        word={state === "responds" ? "Responds" : answerText.replace(/^./, (first) => first.toUpperCase())}
+        word={state === "responds" ? "Responding" : answerText.replace(/^./, (first) => first.toUpperCase())}
       />
       {lastContactMs !== null && lastContactMs > 0 && (
         <span className={css.contact}>

@@ -25,14 +25,15 @@ const hasOnlyTokens = ({ selections }: PickGroup): boolean =>
 
 export function Groups({
   title,
+  label,
   groups,
   ...choice
-}: Choice & { title: string; groups: readonly PickGroup[] }) {
+}: Choice & { title: string; label: string; groups: readonly PickGroup[] }) {
   if (groups.length === 0) return null;
   return (
     <div className={css.groups}>
       <h3>{title}</h3>
-      <ul aria-label={title}>
+      <ul aria-label={label}>
         {groups.map((group, at) => (
           <Group
             key={group.id}

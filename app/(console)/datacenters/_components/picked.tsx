@@ -40,7 +40,7 @@ export function Picked({ dc, id, url, focus, onKeep, onSteps }: Props) {
     // While another snapshot loads, the buttons would still restore the previous one.
     <section aria-label="Picked snapshot" className={css.picked} inert={isPlaceholderData}>
       <header className={split.tools}>
-        <h2>{row === undefined ? "Snapshot" : `Snapshot of ${times.exact(row.takenAt)}`}</h2>
+        <h2>{row === undefined ? "Snapshot" : `Snapshot from ${times.exact(row.takenAt)}`}</h2>
         {onSteps !== null && (
           <Button {...looks.link} onClick={onSteps}>
             Next steps
@@ -77,7 +77,7 @@ function About({ row }: { row: SnapshotRow }) {
     ...(row.isFoundCopy ? ["mode unknown"] : []),
     ...(row.leader === null ? [] : [`leader ${row.leaderName ?? row.leader}`]),
     ...(row.knownLeader === false ? ["no known leader"] : []),
-    ...(row.lastContactMs === null ? [] : [`last contact ${formatDuration(row.lastContactMs)}`]),
+    ...(row.lastContactMs === null ? [] : [`staleness ${formatDuration(row.lastContactMs)}`]),
   ];
   return (
     <p className={css.about}>

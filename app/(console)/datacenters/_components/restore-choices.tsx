@@ -18,10 +18,10 @@ import css from "./picked.module.css";
 type Props = { picked: PickedSnapshot; dc: Datacenter; focus: DifferenceFocus; onChoose: () => void };
 
 function compareWords({ within, changedIn }: DifferenceFocus): string {
-  if (!within) return "Lists what was removed or changed since this snapshot.";
+  if (!within) return "Lists what was deleted or changed since this snapshot.";
   return changedIn === undefined
-    ? "Lists what differs, and selects what you searched for."
-    : "Lists what differs, and selects the folders, keys and record types that this change names.";
+    ? "Lists the differences, and selects the key or folder you searched for."
+    : "Lists the differences, and selects the folders, keys and record types of this change.";
 }
 
 /** The ways to restore the picked snapshot. A comparison makes Consul take a snapshot, so only the user starts it. */

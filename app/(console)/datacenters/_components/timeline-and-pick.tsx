@@ -63,7 +63,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
             </section>
           )}
           {pickedId === null && !hasSteps && !mustChoose && (
-            <p className={css.note}>Pick a snapshot to see what a restore would bring back.</p>
+            <p className={css.note}>Select a snapshot to see what you can restore from it.</p>
           )}
         </div>
       </div>

@@ -49,7 +49,7 @@ function Folded({ row, cursor, view }: { row: TimelineRow; cursor: string; view:
         </button>
         {isOpen && list.isError && (
           <span className={css.below} role="alert">
-            Could not load them. {errorText(list.error)}
+            Could not load these snapshots. {errorText(list.error)}
           </span>
         )}
       </li>
@@ -59,7 +59,7 @@ function Folded({ row, cursor, view }: { row: TimelineRow; cursor: string; view:
       {isOpen && list.hasNextPage && (
         <li className={`${css.row} ${css.folded}`}>
           <button type="button" className={`link ${css.plain}`} onClick={() => void list.fetchNextPage()}>
-            Show more of them
+            Show more snapshots
           </button>
         </li>
       )}

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query";
-import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
+import { type DatacenterUrl, periods, timelineHref } from "#app/_client/datacenter-url.ts";
 import { panelError } from "#app/_client/staleness.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -30,6 +30,12 @@ type Props = {
 /** `24 h` */
 const periodWords = (period: string): string => period.replace(/(\d+)/, "$1 ");
 
+function countWords({ key, rows, snapshots }: TimelinePage, { only, since }: DatacenterUrl): string {
+  if (key !== null) return `${countOf(snapshots, "snapshot")} searched`;
+  if (only === "losses") return countOf(rows.length, "open loss", "open losses");
+  return `${countOf(snapshots, "snapshot")} in the last ${periodWords(since ?? periods[0])}`;
+}
+
 /** What happened in a datacenter, or to one of its keys, newest first. */
 export function Timeline({ page, list, view, onUrl }: Props) {
   const times = useTimes();
@@ -37,7 +43,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
   const since = url.since ?? periods[0];
   const pages = list.data?.pages ?? [];
   const [first] = pages;
-  const find = (key: string) => onUrl({ key, snapshot: null, row: null }, "push");
+  const find = (key: string) => onUrl({ key, only: null, snapshot: null, row: null }, "push");
   return (
     <section className={split.line} aria-label="Timeline">
       <header className={split.tools}>
@@ -51,8 +57,8 @@ export function Timeline({ page, list, view, onUrl }: Props) {
               <button
                 key={period}
                 type="button"
-                aria-pressed={period === since}
-                onClick={() => onUrl({ since: period })}
+                aria-pressed={period === since && url.only === null}
+                onClick={() => onUrl({ since: period, only: null })}
               >
                 {periodWords(period)}
               </button>
@@ -61,7 +67,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
         )}
       </header>
       <ol className={css.rows} aria-busy={list.isPlaceholderData}>
-        {first?.key == null && <Now now={page.now} />}
+        {first?.key == null && <Now now={page.now} lossesHref={timelineHref(dc, { only: "losses" })} />}
         <WrittenAt value={list.dataUpdatedAt}>
           {first?.key != null && <KeyNow found={first.key} onFind={find} />}
           <TimelineRows rows={pages.flatMap(({ rows }) => rows)} view={view} />
@@ -70,10 +76,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
       {list.isPending && <SkeletonList rows={8} height={32} />}
       {panelError(list) !== null && <ErrorNote title="Could not load the timeline." error={list.error} />}
       <footer className={split.foot}>
-        <span className="grow">
-          {first !== undefined &&
-            `${countOf(first.snapshots, "snapshot")} ${first.key === null ? `in ${periodWords(since)}` : "searched"}`}
-        </span>
+        <span className="grow">{first !== undefined && countWords(first, url)}</span>
         {list.hasNextPage && (
           <Button {...looks.link} loading={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
             Show earlier

@@ -105,7 +105,7 @@ describe("an older database that is put back", () => {
     const [, latest] = await fixture.take(2);
     for (const ms of [2 * hourMs, hourMs]) await fixture.pass(ms);
     expect(await fixture.alerts()).toEqual([
-      expect.stringMatching(/^1 earlier snapshot is kept from retention/),
+      expect.stringMatching(/^1 earlier snapshot is exempt from retention/),
     ]);
     await fixture.snapkeep.execute("copies.confirmDestination", { id: fixture.id });
     for (const ms of [hourMs, hourMs]) await fixture.pass(ms);

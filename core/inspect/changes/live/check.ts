@@ -117,7 +117,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
     if (notChecked.length === 0) return { ...fine, keys, state: "checked" };
-    const problem = `The ACL token may not read all ${kindWords(notChecked)}, so they are only compared from snapshot to snapshot. Give it the policy from the manual, or turn off the live check for this cluster.`;
+    const problem = `The ACL token isn't allowed to read all ${kindWords(notChecked)}, so a deletion only shows in the next snapshot. Give the token the policy from the docs, or turn off “Check for deletions between snapshots” for this cluster.`;
     return { state: "partial", keys, problem, notChecked };
   };
 }

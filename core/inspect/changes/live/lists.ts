@@ -79,7 +79,7 @@ export async function readKeyNames(body: AsyncIterable<Buffer> | null): Promise<
     if (names.size() > keysMax)
       throw new AppError({
         code: "too_large",
-        userMessage: "The datacenter has too many keys for the live check.",
+        userMessage: "The datacenter has too many keys to check between snapshots.",
       });
   });
   return names;

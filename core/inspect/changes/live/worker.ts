@@ -69,7 +69,7 @@ export function createLiveChecks(deps: LiveDeps) {
       if (!isAppError(error) && !stopping.signal.aborted)
         log.warn({ err: error, ...dc }, "live check failed");
       memory.listedAfter = null;
-      const problem = isAppError(error) ? sentence(error.userMessage) : "Snapkeep's log says why.";
+      const problem = isAppError(error) ? sentence(error.userMessage) : "See Snapkeep's log for the cause.";
       const notChecked = [...(memory.basis?.wanted.keys() ?? listedKinds)];
       return { state: "failed", keys: null, problem, notChecked };
     }

@@ -26,7 +26,7 @@ export type Followed = StoredLoss & { missing: Missing | null };
 /** A deploy has this long to write again what it has deleted. */
 export const secondLookMs = 2 * minuteMs;
 /** How long a loss that isn't critical stays in the verdict. One of Friday evening is still there on Monday morning. */
-const newsMs = 3 * dayMs;
+export const newsMs = 3 * dayMs;
 export const keptMs = 30 * dayMs;
 
 export const newLoss = (

@@ -172,7 +172,7 @@ it("ends a loss that is marked as intended, but not what goes later", async () =
   const mark = (more = {}, role = "administrator") =>
     snapkeep.execute("losses.markIntended", { ...input, ...more }, userWith(role));
   expect(await refusal(mark({}, "operator"))).toMatch(/^forbidden/);
-  expect(await refusal(mark({ count: 29 }))).toContain("More is missing by now: 30 keys");
+  expect(await refusal(mark({ count: 29 }))).toContain("The loss has grown to 30 keys");
   await mark({ count: 30 });
   expect((await stored()).losses).toEqual([]);
   await take();

@@ -40,7 +40,7 @@ export function markAsIntended({ store, approvals, clock }: Deps, name: string, 
     if (markedBy !== null) throw conflict(`${markedBy} has already confirmed this.`);
     if (loss.endedAt !== null) throw conflict("The records are back. There is nothing to confirm.");
     if (input.count !== undefined && countOfParts(parts) > input.count)
-      throw conflict(`More is missing by now: ${lossWords(parts)}. Check the loss again.`);
+      throw conflict(`The loss has grown to ${lossWords(parts)}. Review it again.`);
     const waiting = await approvals.hold(context, {
       operation: name,
       input,

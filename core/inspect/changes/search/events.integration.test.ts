@@ -58,7 +58,7 @@ it("is as severe as what is still missing, and keeps its size and its snapshot",
   expect(await usual()).toMatchObject(critical);
   await fill("app/", 97);
   expect(await check()).toMatchObject({ removal: null, losses: [{ count: 3, severity: "notice" }] });
-  expect(await usual()).toMatchObject(resolved("dc1 still lacks 3 keys"));
+  expect(await usual()).toMatchObject(resolved("is still missing 3 keys"));
   const { rows } = await snapkeep.execute("datacenters.timeline", dc);
   expect(rows.find(({ kind }) => kind === "loss")?.detail).toBe("100 keys, 3 keys still missing");
   expect(await refusal(snapkeep.execute("snapshots.delete", { id: first }))).toContain("the last snapshot");
@@ -106,7 +106,7 @@ it("closes the incident when only young keys are missing, and sends the next del
   expect(await usual()).toMatchObject([{ severity: "warning" }]);
   await fill("payments/limits/", 20);
   await check();
-  expect(await usual()).toMatchObject(resolved("dc1 still lacks 15 keys"));
+  expect(await usual()).toMatchObject(resolved("is still missing 15 keys"));
   await remove("payments/limits/");
   await check();
   expect(await usual()).toMatchObject([{ type: "alarm.raised", severity: "warning" }]);
