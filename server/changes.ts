@@ -15,7 +15,7 @@ const pauseMs = 1_000;
  * Each sign-in makes every stream check its session again. They do so one after the other, so that page requests don't
  * have to wait.
  */
-let lastLook: Promise<void> = Promise.resolve();
+let lastSessionCheck: Promise<void> = Promise.resolve();
 
 /**
  * Sends server-sent events with the changed data, and regular beats that show that the stream works. Only for signed-in
@@ -28,27 +28,27 @@ export function sendChanges(
   res: ServerResponse,
   context: RequestContext,
 ): void {
-  const waiting = new Set<string>();
+  const changedTopics = new Set<string>();
   let timer: NodeJS.Timeout | null = null;
   let sentMs = Number.NEGATIVE_INFINITY;
-  let isLooking = false;
+  let isCheckQueued = false;
 
   function send(): void {
     timer = null;
     sentMs = performance.now();
-    res.write(`data: ${[...waiting].join(" ")}\n\n`);
-    waiting.clear();
+    res.write(`data: ${[...changedTopics].join(" ")}\n\n`);
+    changedTopics.clear();
   }
 
-  function lookAgain(): void {
-    if (isLooking) return;
-    isLooking = true;
-    lastLook = lastLook.then(lookWho);
+  function queueSessionCheck(): void {
+    if (isCheckQueued) return;
+    isCheckQueued = true;
+    lastSessionCheck = lastSessionCheck.then(checkSession);
   }
 
-  async function lookWho(): Promise<void> {
+  async function checkSession(): Promise<void> {
     // Changes from here on need another check.
-    isLooking = false;
+    isCheckQueued = false;
     if (res.destroyed) return;
     const caller = await runtime
       .callerOf(toWebHeaders(req), context.address, context.requestId)
@@ -66,8 +66,8 @@ export function sendChanges(
   res.write(`data: ${["beat", ...runtime.events.within(withinMs)].join(" ")}\n\n`);
   const leave = runtime.events.follow({
     onChange(topics) {
-      for (const topic of topics) waiting.add(topic);
-      if (topics.includes("account")) lookAgain();
+      for (const topic of topics) changedTopics.add(topic);
+      if (topics.includes("account")) queueSessionCheck();
       timer ??= setTimeout(send, Math.max(gatherMs, sentMs + pauseMs - performance.now()));
     },
     end: () => res.end(),
@@ -76,7 +76,7 @@ export function sendChanges(
     // After two unread beats, the client is gone.
     if (res.writableNeedDrain) res.destroy();
     else res.write("data: beat\n\n");
-    lookAgain();
+    queueSessionCheck();
   }, beatMs);
   res.once("close", () => {
     leave();

@@ -55,7 +55,7 @@ async function newest(of = snapkeep) {
   if (row === undefined) throw new Error("There is no snapshot.");
   return of.waitForSnapshot(row.id);
 }
-const deliveryOf = (id: string) =>
+const claimDelivery = (id: string) =>
   waitFor("the end of the delivery", async () => {
     const rows = (await snapkeep.auditRows()).filter(
       ({ action, targetId }) => action === "snapshot.download" && targetId === id,
@@ -128,7 +128,7 @@ describe("a client", () => {
     child.kill("SIGKILL");
     const row = await newest();
     expect(row).toMatchObject({ state: "verified" });
-    expect(await deliveryOf(row.id)).toMatchObject({ outcome: "failed", actorName: "api:cron" });
+    expect(await claimDelivery(row.id)).toMatchObject({ outcome: "failed", actorName: "api:cron" });
   });
 
   it("gets its own snapshot when another client runs at the same time", async () => {

@@ -50,13 +50,13 @@ async function answer(exchange: ConsulExchange, request: ConsulRequest): Promise
   const { runtime, req, res, context } = exchange;
   const { method = "" } = req;
   const { cluster, datacenter, isStale, isPretty } = request;
-  const path = agentPaths.find((known) => known === request.path);
+  const path = agentPaths.find((agentPath) => agentPath === request.path);
   if (path === undefined && request.path !== "snapshot")
     return refuseUnserved(exchange, request, requestWords(method, request.path));
-  const known = path === undefined ? ["GET", "PUT"] : ["GET"];
-  const allow = { Allow: ["OPTIONS", ...known].join(",") };
+  const methods = path === undefined ? ["GET", "PUT"] : ["GET"];
+  const allow = { Allow: ["OPTIONS", ...methods].join(",") };
   if (method === "OPTIONS") return void res.writeHead(200, allow).end();
-  if (!known.includes(method)) return sendText(res, 405, `method ${method} not allowed`, allow);
+  if (!methods.includes(method)) return sendText(res, 405, `method ${method} not allowed`, allow);
   if (method === "PUT") {
     await discardBody(req);
     return sendText(res, 403, restoreElsewhere(runtime.consulApi.restoreUrl));
@@ -65,7 +65,7 @@ async function answer(exchange: ConsulExchange, request: ConsulRequest): Promise
   if (path === undefined)
     return sendSnapshot(exchange, await callerOf(exchange, request.token), { cluster, datacenter, isStale });
   const query = agentQuestion.shape.query.safeParse(request.parameters).data;
-  // Without a parameter, the response would answer another question.
+  // Dropping an unsupported parameter, such as a filter, would return other data than the client asked for.
   if (query === undefined) return refuseUnserved(exchange, request, `GET /v1/${path} with these parameters`);
   const caller = await callerOf(exchange, request.token);
   sendAnswer(
@@ -75,14 +75,20 @@ async function answer(exchange: ConsulExchange, request: ConsulRequest): Promise
   );
 }
 
-/** Every client treats 501 as an error, and none repeats the request. Scripts can ignore it, so the token shows it. */
-async function refuseUnserved(exchange: ConsulExchange, { token }: ConsulRequest, asked: string) {
+/**
+ * Responds with 501, which every client treats as an error and none retries. A script may ignore the error, so the
+ * request is also recorded on its API token, where users see it.
+ */
+async function refuseUnserved(exchange: ConsulExchange, { token }: ConsulRequest, requestText: string) {
   const { runtime, res, context } = exchange;
   const caller = await callerOf(exchange, token).catch(() => null);
   const { requestId, address } = context;
-  runtime.log.warn({ requestId, address, by: caller?.name, asked }, "request for Consul isn't served");
-  if (caller?.kind === "token") await runtime.consulApi.noteUnserved(caller.tokenId, asked);
-  sendText(res, 501, notServed(asked));
+  runtime.log.warn(
+    { requestId, address, by: caller?.name, asked: requestText },
+    "request for Consul isn't served",
+  );
+  if (caller?.kind === "token") await runtime.consulApi.noteUnserved(caller.tokenId, requestText);
+  sendText(res, 501, notServed(requestText));
 }
 
 /** @throws AppError `unauthenticated`. */

@@ -39,8 +39,8 @@ export const malformedQuery = () =>
 /** A request for logs and pages. The rest of a path can be the name of a key, or an ACL token. */
 export function requestWords(method: string, path: string | null): string {
   if (path === null) return `${method} outside of /consul/CLUSTER/v1/`;
-  const [known = ""] = /^kv\b|^[a-z-]{1,20}(?:\/[a-z-]{1,20})?(?=\/|$)/.exec(path) ?? [];
-  return `${method} /v1/${known}${known === path ? "" : known === "" ? "…" : "/…"}`;
+  const [endpoint = ""] = /^kv\b|^[a-z-]{1,20}(?:\/[a-z-]{1,20})?(?=\/|$)/.exec(path) ?? [];
+  return `${method} /v1/${endpoint}${endpoint === path ? "" : endpoint === "" ? "…" : "/…"}`;
 }
 
 function decoded(part: string): string {

@@ -5,7 +5,7 @@ import type { TicketOwner } from "#core/kernel/operation.ts";
 import type { ConsulExchange } from "./consul-answers.ts";
 import { givingTo } from "./download.ts";
 
-type Wanted = { cluster: string | null; datacenter: string | null; isStale: boolean };
+type SnapshotRequest = { cluster: string | null; datacenter: string | null; isStale: boolean };
 
 /** A client that doesn't receive data for this long counts as gone. */
 const idleMs = 10 * 60_000;
@@ -17,9 +17,9 @@ const idleMs = 10 * 60_000;
 export async function sendSnapshot(
   { runtime, res, context }: ConsulExchange,
   caller: TicketOwner,
-  wanted: Wanted,
+  request: SnapshotRequest,
 ): Promise<void> {
-  const { delivery, begun, finished } = await runtime.consulApi.save(caller, wanted, context);
+  const { delivery, begun, finished } = await runtime.consulApi.save(caller, request, context);
   if (res.destroyed) return delivery.close();
   res.once("close", () => void delivery.close());
   const pieces = delivery.pieces();
@@ -47,8 +47,12 @@ export async function sendSnapshot(
   await finished(sentBytes, true);
 }
 
-/** Consul's own headers, which clients read: the index, and the freshness of the state. */
+/** Consul's own headers, which clients read: the index, and the staleness of the state. */
 function headersOf(sent: readonly (readonly [string, string])[]): Parameters<ServerResponse["writeHead"]>[1] {
-  const own = sent.filter(([name]) => /^x-consul-/i.test(name));
-  return { ...Object.fromEntries(own), "Content-Type": "application/x-gzip", "Cache-Control": "no-store" };
+  const consulHeaders = sent.filter(([name]) => /^x-consul-/i.test(name));
+  return {
+    ...Object.fromEntries(consulHeaders),
+    "Content-Type": "application/x-gzip",
+    "Cache-Control": "no-store",
+  };
 }

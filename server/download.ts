@@ -22,13 +22,13 @@ export async function sendDownload(
   const isDamaged = archive.state === "corrupt";
   const etag = isDamaged ? null : `"${archive.sha256}"`;
   const ifRange = req.headers["if-range"];
-  const wanted = ifRange === undefined || ifRange === etag ? req.headers.range : undefined;
+  const rangeHeader = ifRange === undefined || ifRange === etag ? req.headers.range : undefined;
   let range: ReturnType<typeof parseRange>;
   let stream: Readable | null;
   try {
-    range = parseRange(wanted, archive.bytes);
-    // The browser started with another archive and would get this one completely.
-    if (isResumed && range === null) throw notTheSame();
+    range = parseRange(rangeHeader, archive.bytes);
+    // If-Range didn't match, so the browser's first part is from another file. A resumed ticket can't download it all.
+    if (isResumed && range === null) throw otherArchiveError();
     // Opened before the headers are sent, so that an unreadable file gets an error response.
     stream = head ? null : await archive.open(range ?? undefined);
   } catch (error) {
@@ -80,7 +80,7 @@ export async function sendDownload(
  * collection.
  */
 export function givingTo(res: ServerResponse): Writable {
-  const giving = new Writable({
+  const writable = new Writable({
     highWaterMark: 1,
     write(piece: Buffer, _encoding, done) {
       res.write(piece, (error) => {
@@ -91,12 +91,12 @@ export function givingTo(res: ServerResponse): Writable {
     final: (done) => void res.end(done),
   });
   res.once("close", () => {
-    if (!res.writableFinished) giving.destroy(new Error("The client closed the connection."));
+    if (!res.writableFinished) writable.destroy(new Error("The client closed the connection."));
   });
-  return giving;
+  return writable;
 }
 
-const notTheSame = () =>
+const otherArchiveError = () =>
   new AppError({
     code: "ticket_invalid",
     userMessage: "This link is for a different archive. Request a new one.",

@@ -20,7 +20,7 @@ export const writeForwarded = (sign: Sign, req: Line, address: string): string =
 /** The client's address from another instance. Null without a valid signature. */
 export function readForwarded(sign: Sign, req: IncomingMessage): string | null {
   const [address = "", signature = ""] = String(req.headers[forwardedHeader] ?? "").split(" ");
-  const given = Buffer.from(signature);
-  const wanted = Buffer.from(sign(signed(req, address)));
-  return given.length === wanted.length && timingSafeEqual(given, wanted) ? address : null;
+  const actual = Buffer.from(signature);
+  const expected = Buffer.from(sign(signed(req, address)));
+  return actual.length === expected.length && timingSafeEqual(actual, expected) ? address : null;
 }

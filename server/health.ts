@@ -22,17 +22,17 @@ export function answerHealth(
   const [path, query] = req.url?.split("?") ?? [];
   if (path !== "/healthz" && path !== "/readyz") return false;
   const ready = new URLSearchParams(query).has("pages") ? readiness.serving : readiness.ready;
-  const asked = path === "/healthz" ? readiness.alive() : ready();
-  const fine = path === "/healthz" ? "ok" : readyWord;
-  void asked.then((faults) => {
+  const check = path === "/healthz" ? readiness.alive() : ready();
+  const okWord = path === "/healthz" ? "ok" : readyWord;
+  void check.then((faults) => {
     const isJson = req.headers.accept?.includes("application/json") === true;
-    const status = faults.length === 0 ? fine : "failing";
+    const status = faults.length === 0 ? okWord : "failing";
     res.writeHead(faults.length === 0 ? 200 : 503, {
       "Content-Type": isJson ? "application/json" : "text/plain",
       "Cache-Control": "no-store",
       "Snapkeep-Version": version,
     });
-    const text = faults.length === 0 ? fine : faults.join("\n");
+    const text = faults.length === 0 ? okWord : faults.join("\n");
     res.end(isJson ? JSON.stringify({ status, version, faults }) : `${text}\n`);
   });
   return true;

@@ -72,9 +72,11 @@ function signedValuesOf({ headers }: IncomingMessage): { requestId: string; addr
     (name) => headers[name],
   );
   if (typeof requestId !== "string" || typeof address !== "string" || typeof seal !== "string") return null;
-  const given = Buffer.from(seal);
-  const wanted = Buffer.from(sealOf(requestId, address));
-  return given.length === wanted.length && timingSafeEqual(given, wanted) ? { requestId, address } : null;
+  const actual = Buffer.from(seal);
+  const expected = Buffer.from(sealOf(requestId, address));
+  return actual.length === expected.length && timingSafeEqual(actual, expected)
+    ? { requestId, address }
+    : null;
 }
 
 /**

@@ -51,9 +51,9 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
   const hopsOf = createHopsOf(proxies);
   let seen: Seen = { active: null, fault: null };
   let peer: Peer | null = null;
-  let own: { listener: RequestListener; fault: () => string | null } | null = null;
-  const working = () => (own?.fault() === null ? own.listener : null);
-  const databaseFault = () => own?.fault() ?? seen.fault;
+  let activeHere: { listener: RequestListener; fault: () => string | null } | null = null;
+  const working = () => (activeHere?.fault() === null ? activeHere.listener : null);
+  const databaseFault = () => activeHere?.fault() ?? seen.fault;
 
   function activePeer(): Peer | null {
     const sign = signature();
@@ -83,14 +83,14 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
 
   async function ask(req: IncomingMessage, res: ServerResponse): Promise<Outcome> {
     const sign = signature();
-    const asked = activePeer();
-    if (asked === null || sign === null) return "not-active";
+    const target = activePeer();
+    if (target === null || sign === null) return "not-active";
     const forwarded = writeForwarded(sign, req, clientAddress(req, hopsOf(req)));
-    const outcome = await passOn(asked, req, res, forwarded);
-    if (outcome === "not-active") warnOnce(asked);
+    const outcome = await passOn(target, req, res, forwarded);
+    if (outcome === "not-active") warnOnce(target);
     // The active instance may have closed an idle connection in the moment in which this request used it.
-    const isWorthRetrying = outcome === "broken" && isHarmless(req) && asked === peer;
-    return isWorthRetrying ? passOn(asked, req, res, forwarded) : outcome;
+    const isWorthRetrying = outcome === "broken" && isHarmless(req) && target === peer;
+    return isWorthRetrying ? passOn(target, req, res, forwarded) : outcome;
   }
 
   async function handOn(req: IncomingMessage, res: ServerResponse): Promise<void> {
@@ -117,11 +117,11 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
   async function ready(): Promise<string[]> {
     const fault = databaseFault();
     if (fault !== null) return [fault];
-    const asked = activePeer();
-    if (asked === null) return ["No instance is active."];
-    const reason = await faultOfPeer(asked);
+    const target = activePeer();
+    if (target === null) return ["No instance is active."];
+    const reason = await faultOfPeer(target);
     if (reason === null) return [];
-    warnOnce(asked, reason);
+    warnOnce(target, reason);
     return ["The active instance can't be reached."];
   }
   const health = { version, readiness: { alive: async () => [], ready, serving: ready } };
@@ -139,7 +139,7 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
     },
     /** This instance is active now, and answers with this listener unless it has a fault. */
     serveWith(listener: RequestListener, fault: () => string | null): void {
-      own = { listener, fault };
+      activeHere = { listener, fault };
     },
     listener(req: IncomingMessage, res: ServerResponse): void {
       const listener = working();

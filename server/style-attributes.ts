@@ -1,8 +1,8 @@
 import type { ServerResponse } from "node:http";
 
-const wanted = Buffer.from(' style="');
+const styleAttribute = Buffer.from(' style="');
 /** The same length as the original, so that Content-Length stays correct. */
-const written = Buffer.from(' cssom="');
+const renamedAttribute = Buffer.from(' cssom="');
 
 /**
  * The policy forbids style attributes, because injected ones can read data from a page. But components use them for
@@ -21,13 +21,15 @@ export function carryStyleAttributes(res: ServerResponse): void {
     return isHtml() ? rename.chunk(bytes) : bytes;
   };
   res.write = ((chunk: unknown, encoding?: unknown, done?: unknown) => {
-    const callback = [encoding, done].find((one) => typeof one === "function") as (() => void) | undefined;
+    const callback = [encoding, done].find((argument) => typeof argument === "function") as
+      | (() => void)
+      | undefined;
     const flowing = write(renamed(chunk, encoding));
     callback?.();
     return flowing;
   }) as typeof res.write;
   res.end = ((chunk?: unknown, encoding?: unknown, done?: unknown) => {
-    const callback = [chunk, encoding, done].find((one) => typeof one === "function") as
+    const callback = [chunk, encoding, done].find((argument) => typeof argument === "function") as
       | (() => void)
       | undefined;
     if (callback !== undefined) res.once("finish", callback);
@@ -50,8 +52,12 @@ export function createRenamer() {
   return {
     chunk(piece: Buffer): Buffer {
       const bytes = held.length === 0 ? piece : Buffer.concat([held, piece]);
-      for (let at = bytes.indexOf(wanted); at >= 0; at = bytes.indexOf(wanted, at + wanted.length)) {
-        written.copy(bytes, at);
+      for (
+        let at = bytes.indexOf(styleAttribute);
+        at >= 0;
+        at = bytes.indexOf(styleAttribute, at + styleAttribute.length)
+      ) {
+        renamedAttribute.copy(bytes, at);
       }
       const keep = beginningAtEnd(bytes);
       held = bytes.subarray(bytes.length - keep);
@@ -67,8 +73,8 @@ export function createRenamer() {
 
 /** How many of the last bytes can be the start of a match. */
 function beginningAtEnd(bytes: Buffer): number {
-  for (let count = Math.min(wanted.length - 1, bytes.length); count > 0; count -= 1) {
-    if (bytes.subarray(bytes.length - count).equals(wanted.subarray(0, count))) return count;
+  for (let count = Math.min(styleAttribute.length - 1, bytes.length); count > 0; count -= 1) {
+    if (bytes.subarray(bytes.length - count).equals(styleAttribute.subarray(0, count))) return count;
   }
   return 0;
 }

@@ -14,8 +14,8 @@ export function createHopsOf({
   proxyAddresses,
 }: ProxySettings): (req: IncomingMessage) => number {
   if (proxyAddresses === undefined) return () => trustedHops;
-  const networks = proxyAddresses.map((one) =>
-    ipaddr.parseCIDR(one.includes("/") ? one : `${one}/${one.includes(":") ? 128 : 32}`),
+  const networks = proxyAddresses.map((address) =>
+    ipaddr.parseCIDR(address.includes("/") ? address : `${address}/${address.includes(":") ? 128 : 32}`),
   );
   return ({ socket: { remoteAddress = "" } }) => {
     if (!ipaddr.isValid(remoteAddress)) return 0;

@@ -52,7 +52,7 @@ async function measureClock() {
     snapshots: {
       ended: async (id) =>
         ({ id, state: "verified", failureCode: null, failureText: null }) as SnapshotDetail,
-      takenBy: async () => null,
+      findByRequest: async () => null,
     },
     restoringDatacenters: async () => new Set<string>(),
     clock: { ...systemClock, seenMs: systemClock.nowMs },

@@ -23,7 +23,7 @@ describe("a local archive with a copy that was read", () => {
     writeFileSync(fixture.archiveFile("s", "contents"), "its index");
     await fixture.read("s@a");
     await change(fixture);
-    const isDone = await fixture.deletion.leaveTo({ id: "s@a", snapshotId: "s" });
+    const isDone = await fixture.deletion.removeLocalArchive({ id: "s@a", snapshotId: "s" });
     return { fixture, isDone };
   }
   const found = (foundIn: string | null) => async (r: DeletionFixture) => {

@@ -36,21 +36,21 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
   const wholeArchives = createFresh<number>(clock);
 
   function removerOf(driver: Driver) {
-    const found = removers.get(driver);
-    if (found === undefined) throw new Error("a driver that was not opened through guardDriver");
-    return found;
+    const remover = removers.get(driver);
+    if (remover === undefined) throw new Error("a driver that was not opened through guardDriver");
+    return remover;
   }
   async function readCopy(
     driver: Driver,
     copy: { id: string; objectName: string; sha256: string; version: string | null },
   ): Promise<CopyCondition> {
-    const found = await readBack(driver, copy).catch((error: unknown) => {
+    const condition = await readBack(driver, copy).catch((error: unknown) => {
       readings.delete(copy.id);
       throw error;
     });
-    if (found === "good") readings.set(copy.id, removerOf(driver).location);
+    if (condition === "good") readings.set(copy.id, removerOf(driver).location);
     else readings.delete(copy.id);
-    return found;
+    return condition;
   }
 
   /** Whether the local archive is complete and undamaged. */
@@ -68,9 +68,9 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     /** The archive store for all other code. */
     archives: archives as ArchiveStore,
     /** Removes the functions that delete from an opened destination. */
-    guardDriver(whole: RemovableDriver, { id, sealedConfig, sealedKeys }: Location): Driver {
-      const { remove: _remove, endTrial: _endTrial, tidyUp: _tidyUp, ...driver } = whole;
-      removers.set(driver, { ...whole, location: { id, sealedConfig, sealedKeys } });
+    guardDriver(removableDriver: RemovableDriver, { id, sealedConfig, sealedKeys }: Location): Driver {
+      const { remove: _remove, endTrial: _endTrial, tidyUp: _tidyUp, ...driver } = removableDriver;
+      removers.set(driver, { ...removableDriver, location: { id, sealedConfig, sealedKeys } });
       return driver;
     },
     readCopy,
@@ -105,9 +105,10 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     },
 
     /** Deletes the local archive if a copy was read within the last day. @returns false if the archive must stay. */
-    async leaveTo({ id, snapshotId }: Pick<CopyToDelete, "id" | "snapshotId">): Promise<boolean> {
+    async removeLocalArchive({ id, snapshotId }: Pick<CopyToDelete, "id" | "snapshotId">): Promise<boolean> {
       const location = readings.get(id);
-      if (location === null || !(await store.leaveTo(id, location, new Date(clock.nowMs())))) return false;
+      if (location === null || !(await store.markRemoteOnly(id, location, new Date(clock.nowMs()))))
+        return false;
       try {
         await removeArchive(snapshotId, "archive");
       } catch (error) {

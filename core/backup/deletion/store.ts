@@ -43,7 +43,7 @@ export function createDeletionStore({ prisma, transaction }: Database) {
      * Records that an archive exists only as this copy. Copies managed by another program are only accepted for that
      * program's own archives.
      */
-    leaveTo: (copyId: string, location: Location, now: Date): Promise<boolean> =>
+    markRemoteOnly: (copyId: string, location: Location, now: Date): Promise<boolean> =>
       isDone(
         `UPDATE "Snapshot" AS "s" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND NOT "pinned"
           AND EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "c"."destinationId"

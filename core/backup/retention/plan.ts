@@ -18,7 +18,7 @@ export type Candidate = {
   isScripted?: boolean;
   /** Whether it has the usual number of records. The latest of these stays. */
   isFull?: boolean;
-  /** Whether it is the latest one that doesn't even lack a few of the usual records. */
+  /** Whether it is the latest snapshot without any loss of records, not even a small one. It always stays. */
   lacksNone?: boolean;
   /**
    * The current time of the clock that dated it, if that had never been changed. If unset, the clock wasn't changed.
@@ -81,21 +81,21 @@ export function plan(
   now: number,
 ): Map<string, readonly Reason[]> {
   const reasons = new Map<string, Reason[]>(candidates.map(({ id }) => [id, []]));
-  // Time without Snapkeep delays the deletion. How much will follow is unknown.
+  // Ages only count Snapkeep's running time. Future downtime is unknown, so `until` is the earliest possible deletion.
   const keep: Keep = ({ id, nowByItsClock = now }, by, until = null, isCertain = false) =>
     void reasons
       .get(id)
       ?.push({ by, until: until === null ? null : until + Math.min(0, now - nowByItsClock), isCertain });
 
   const counted: Candidate[] = [];
-  for (const one of candidates) {
-    const { nowByItsClock = now } = one;
-    if (one.pinned) keep(one, "pinned");
-    const minimumAgeEnd = Math.max(one.takenAt, one.receivedAt) + rules.leastDays * dayMs;
-    if (minimumAgeEnd > nowByItsClock) keep(one, "age", minimumAgeEnd, true);
-    if (one.takenAt > nowByItsClock) keep(one, "ahead");
-    else if (one.state === "corrupt") keep(one, "damaged");
-    else counted.push(one);
+  for (const snapshot of candidates) {
+    const { nowByItsClock = now } = snapshot;
+    if (snapshot.pinned) keep(snapshot, "pinned");
+    const minimumAgeEnd = Math.max(snapshot.takenAt, snapshot.receivedAt) + rules.leastDays * dayMs;
+    if (minimumAgeEnd > nowByItsClock) keep(snapshot, "age", minimumAgeEnd, true);
+    if (snapshot.takenAt > nowByItsClock) keep(snapshot, "ahead");
+    else if (snapshot.state === "corrupt") keep(snapshot, "damaged");
+    else counted.push(snapshot);
   }
   counted.sort((a, b) => setBacksOf(a) - setBacksOf(b) || b.takenAt - a.takenAt || (a.id < b.id ? 1 : -1));
   keepLatest(counted, keep);
@@ -110,7 +110,7 @@ export function plan(
   return reasons;
 }
 
-type Keep = (one: Candidate, by: Reason["by"], until?: number | null, isCertain?: boolean) => void;
+type Keep = (snapshot: Candidate, by: Reason["by"], until?: number | null, isCertain?: boolean) => void;
 
 /** Until when a snapshot will certainly stay. null: new snapshots can replace it at any time. */
 export function certainUntil(reasons: readonly Reason[]): number | null {
@@ -121,13 +121,14 @@ export function certainUntil(reasons: readonly Reason[]): number | null {
 /** Always keeps the latest good, proven and full snapshots, and all that are newer than any good one. */
 function keepLatest(counted: readonly Candidate[], keep: Keep): void {
   const latestGoodIndex = counted.findIndex(({ state }) => state === "verified");
-  for (const one of latestGoodIndex === -1 ? counted : counted.slice(0, latestGoodIndex)) keep(one, "alone");
-  const good = counted[latestGoodIndex];
-  if (good !== undefined) keep(good, "newest");
-  const proven = counted.find(({ isProven }) => isProven);
-  if (proven !== undefined) keep(proven, "proven");
-  const full = counted.find(({ isFull }) => isFull);
-  for (const one of counted) if (one === full || one.lacksNone) keep(one, "full");
+  for (const snapshot of latestGoodIndex === -1 ? counted : counted.slice(0, latestGoodIndex))
+    keep(snapshot, "alone");
+  const latestGood = counted[latestGoodIndex];
+  if (latestGood !== undefined) keep(latestGood, "newest");
+  const latestProven = counted.find(({ isProven }) => isProven);
+  if (latestProven !== undefined) keep(latestProven, "proven");
+  const latestFull = counted.find(({ isFull }) => isFull);
+  for (const snapshot of counted) if (snapshot === latestFull || snapshot.lacksNone) keep(snapshot, "full");
 }
 
 /**
@@ -136,11 +137,13 @@ function keepLatest(counted: readonly Candidate[], keep: Keep): void {
  */
 function keepLast(verified: readonly Candidate[], limit: number, keep: Keep): void {
   const counted = new Set<string>();
-  for (const [at, one] of verified.entries()) {
-    const key = one.isScripted ? `${setBacksOf(one)} ${Math.floor(one.takenAt / hourMs)}` : one.id;
+  for (const [at, snapshot] of verified.entries()) {
+    const key = snapshot.isScripted
+      ? `${setBacksOf(snapshot)} ${Math.floor(snapshot.takenAt / hourMs)}`
+      : snapshot.id;
     if (at < limit || !counted.has(key)) {
       if (counted.size >= limit) return;
-      keep(one, "last");
+      keep(snapshot, "last");
     }
     counted.add(key);
   }
@@ -163,31 +166,31 @@ function keepPeriods(
   const numberOf = (utc: number): number => of(zone.toLocal(utc));
   const ageOf = ({ takenAt, nowByItsClock = now }: Candidate): number => nowByItsClock - takenAt;
   /** The periods with a kept snapshot, by the running time. */
-  const kept = new Set<number>();
+  const keptPeriods = new Set<number>();
   let count = 0;
-  const setBacks = counted.reduce((highest, one) => Math.max(highest, setBacksOf(one)), 0);
+  const setBacks = counted.reduce((highest, snapshot) => Math.max(highest, setBacksOf(snapshot)), 0);
   let oldestMs = 0;
   let keeper: Candidate | null = null;
   let period = Number.NaN;
   const closePeriod = () => {
     if (keeper === null) return;
-    const itsPeriod = numberOf(now - ageOf(keeper));
-    if (kept.size >= limit && !kept.has(itsPeriod)) return;
+    const runningPeriod = numberOf(now - ageOf(keeper));
+    if (keptPeriods.size >= limit && !keptPeriods.has(runningPeriod)) return;
     if (count >= limit + wrongPeriods * (1 + setBacks)) return;
-    kept.add(itsPeriod);
+    keptPeriods.add(runningPeriod);
     count += 1;
     oldestMs = Math.max(oldestMs, ageOf(keeper));
     const openPeriod = numberOf((keeper.nowByItsClock ?? now) - lateMs);
     keep(keeper, rule, zone.toUtc(begin(period + limit)), period < openPeriod);
   };
-  for (const one of counted) {
+  for (const snapshot of counted) {
     // Most of a long history is too old for the rule, and asking the zone is slow.
-    if (kept.size >= limit && ageOf(one) > oldestMs + longestMs) continue;
-    const itsPeriod = numberOf(one.takenAt);
-    if (keeper === null || itsPeriod !== period || setBacksOf(one) !== setBacksOf(keeper)) {
+    if (keptPeriods.size >= limit && ageOf(snapshot) > oldestMs + longestMs) continue;
+    const snapshotPeriod = numberOf(snapshot.takenAt);
+    if (keeper === null || snapshotPeriod !== period || setBacksOf(snapshot) !== setBacksOf(keeper)) {
       closePeriod();
-      [period, keeper] = [itsPeriod, one];
-    } else if (keeper.state === "stale" && one.state === "verified") keeper = one;
+      [period, keeper] = [snapshotPeriod, snapshot];
+    } else if (keeper.state === "stale" && snapshot.state === "verified") keeper = snapshot;
   }
   closePeriod();
 }

@@ -60,7 +60,7 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
           snapshots: {
             ended: async (id) =>
               ({ id, state: "verified", failureCode: null, failureText: null }) as SnapshotDetail,
-            takenBy: async () => null,
+            findByRequest: async () => null,
           },
           restoringDatacenters: async () => new Set<string>(),
           clock: { nowMs: () => trueMs + wrongMs, monotonicMs: () => trueMs, seenMs: () => trueMs },

@@ -102,7 +102,7 @@ async function live(schedules: readonly ScheduleRecord[], begin: number, end: nu
       },
       snapshots: {
         ended: async (id) => ({ ...state, id }) as SnapshotDetail,
-        takenBy: async () => null,
+        findByRequest: async () => null,
       },
       restoringDatacenters: async () => new Set(isIn("restore") ? ["c-1/berlin", "c-1/york"] : []),
       clock: { nowMs: () => nowMs, monotonicMs: () => nowMs, seenMs: () => nowMs },

@@ -4,19 +4,19 @@ import type { MonitoringSettings } from "#core/platform/clusters/names.ts";
 import { runAllowanceMinutes } from "./names.ts";
 
 /** Going through a year takes milliseconds, and every page needs the objectives of all datacenters. */
-const knownGaps = new Map<string, number>();
-const knownGapsMax = 5_000;
+const cachedGaps = new Map<string, number>();
+const cachedGapsMax = 5_000;
 
 /** The longest time between two runs. The margin of an objective covers the day on which the clocks change. */
 export function longestGapMinutes({ cron }: Timetable, now: Date): number {
   const key = `${Math.floor(now.getTime() / dayMs)} ${cron}`;
-  const minutes = knownGaps.get(key) ?? yearOf({ cron, timeZone: "UTC" }, now).longestGapMs / minuteMs;
-  if (knownGaps.size >= knownGapsMax) knownGaps.clear();
-  knownGaps.set(key, minutes);
+  const minutes = cachedGaps.get(key) ?? yearOf({ cron, timeZone: "UTC" }, now).longestGapMs / minuteMs;
+  if (cachedGaps.size >= cachedGapsMax) cachedGaps.clear();
+  cachedGaps.set(key, minutes);
   return minutes;
 }
 
-/** The objective in minutes that its settings give a datacenter. */
+/** A datacenter's RPO in minutes: the cluster's number, or its schedule's longest interval plus a margin. */
 export function objectiveOf(
   cluster: Pick<MonitoringSettings, "objectiveMinutes" | "objectiveFollows">,
   schedule: (Timetable & { enabled: boolean }) | null,

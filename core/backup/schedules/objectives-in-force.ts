@@ -31,7 +31,7 @@ type Deps = { db: Database; store: Pick<ScheduleStore, "list" | "hasSnapshot">; 
  * the previous one is stored, and applies until then. A change therefore neither raises an alert nor hides one.
  */
 export function createObjectives({ db, store, clock, log }: Deps) {
-  async function follow(
+  async function objectiveNow(
     dc: DatacenterHealth,
     schedule: ScheduleRecord,
     minutes: number,
@@ -41,30 +41,35 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     const now = new Date(clock.nowMs());
     const savedMs = schedule.updatedAt.getTime();
     const { firstRun } = before;
-    // A run that is further away than the objective was planned by a wrong clock.
+    // A stored first run that is further ahead than the RPO was calculated with a wrong clock, and is calculated again.
     const isPlanned = firstRun?.savedMs === savedMs && firstRun.atMs <= now.getTime() + minutes * minuteMs;
     const atMs = isPlanned ? firstRun.atMs : (nextStart(schedule, dc.datacenter, now) ?? now).getTime();
     const overMs = atMs + runAllowanceMinutes * minuteMs;
-    // A snapshot that meets the new objective until that run is over makes waiting needless.
+    // The shorter RPO applies early if a recent snapshot meets it until the first run is over.
     const applies =
       now.getTime() >= overMs || (await store.hasSnapshot(dc, new Date(overMs - minutes * minuteMs), now));
     return applies ? { minutes } : { minutes: before.minutes, firstRun: { atMs, savedMs } };
   }
 
-  async function derive(
+  async function withObjective(
     dc: DatacenterHealth,
     cluster: ClusterView,
     schedule: ScheduleRecord | null,
-    all: AllInForce,
+    objectives: AllInForce,
   ): Promise<DatacenterHealth> {
     const [key, now] = [keyOf(dc), new Date(clock.nowMs())];
-    const wanted = objectiveOf(cluster, schedule, now);
+    const targetMinutes = objectiveOf(cluster, schedule, now);
     if (cluster.objectiveFollows && schedule?.enabled)
-      all[key] = await follow(dc, schedule, wanted, all[key] ?? { minutes: cluster.objectiveMinutes });
-    else delete all[key];
+      objectives[key] = await objectiveNow(
+        dc,
+        schedule,
+        targetMinutes,
+        objectives[key] ?? { minutes: cluster.objectiveMinutes },
+      );
+    else delete objectives[key];
     return {
       ...dc,
-      objectiveMinutes: all[key]?.minutes ?? wanted,
+      objectiveMinutes: objectives[key]?.minutes ?? targetMinutes,
       ...(schedule?.enabled && { scheduleGapMinutes: longestGapMinutes(schedule, now) }),
     };
   }
@@ -75,20 +80,22 @@ export function createObjectives({ db, store, clock, log }: Deps) {
   ): Promise<DatacenterHealth[]> => {
     const schedules = groupBy(await store.list(), ({ clusterId }) => clusterId);
     const before = (await readSetting(db.prisma, settingKey)) ?? "{}";
-    const all = stored.readOr(before, {});
+    const objectives = stored.readOr(before, {});
     const byId = new Map(clusters.map((cluster) => [cluster.id, cluster]));
-    const found: DatacenterHealth[] = [];
+    const withObjectives: DatacenterHealth[] = [];
     for (const dc of datacenters) {
       const cluster = byId.get(dc.clusterId);
       const schedule = holdsFor(schedules.get(dc.clusterId) ?? [], dc);
-      found.push(cluster === undefined ? dc : await derive(dc, cluster, schedule, all));
+      withObjectives.push(
+        cluster === undefined ? dc : await withObjective(dc, cluster, schedule, objectives),
+      );
     }
-    const after = JSON.stringify(all);
+    const after = JSON.stringify(objectives);
     // Pages and alerts must work on a full disk, too. The next call tries again.
     if (after !== before)
       await writeSetting(db.prisma, settingKey, after).catch((error: unknown) =>
         log.warn({ err: error }, "objectives could not be saved"),
       );
-    return found;
+    return withObjectives;
   };
 }

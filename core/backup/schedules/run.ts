@@ -8,12 +8,12 @@ import { systemRequest } from "#core/platform/audit/index.ts";
 import { retryUntilDone } from "#core/platform/jobs/index.ts";
 import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 
-/** A restarted Consul is usually back after the first wait, a repaired one perhaps after the last. */
+/** The pauses before each retry. The first covers a restart of Consul, and the last leaves time for a repair. */
 const waitsMs = [60_000, 5 * 60_000, 15 * 60_000];
 
 export type RunDeps = {
   store: ScheduleStore;
-  snapshots: Pick<SnapshotService, "ended" | "takenBy">;
+  snapshots: Pick<SnapshotService, "ended" | "findByRequest">;
   /** Runs the operation `snapshots.take` as Snapkeep itself, with its audit entries. */
   take: (input: TakeInput, request: RequestContext) => Promise<{ id: string }>;
   clock: SeenClock;
@@ -28,16 +28,20 @@ type End = Partial<Pick<RunRecord, "state" | "attempts" | "nextTryAt" | "snapsho
 /** Takes the snapshot of a run and saves the result. Only rejects if Snapkeep stops. */
 export async function runOnce(deps: RunDeps, run: RunRecord, schedule: ScheduleRecord): Promise<void> {
   const request = { ...systemRequest(), ...(run.requestId === null ? {} : { requestId: run.requestId }) };
-  const first = await attempt(deps, run, schedule, { mode: schedule.mode, request });
-  const isLeaderless = first.failureCode === "consul_no_leader" && schedule.mode !== "stale";
-  if (!isLeaderless || !schedule.staleWithoutLeader) return settle(deps, run, first);
-  const again = systemRequest();
+  const firstAttempt = await attemptSnapshot(deps, run, schedule, { mode: schedule.mode, request });
+  const isLeaderless = firstAttempt.failureCode === "consul_no_leader" && schedule.mode !== "stale";
+  if (!isLeaderless || !schedule.staleWithoutLeader) return saveResult(deps, run, firstAttempt);
+  const staleRequest = systemRequest();
   // Saved before the snapshot starts, so that it can be found after a crash.
-  await deps.store.updateRun(run.id, { requestId: again.requestId });
-  await settle(deps, run, await attempt(deps, run, schedule, { mode: "stale", request: again }));
+  await deps.store.updateRun(run.id, { requestId: staleRequest.requestId });
+  await saveResult(
+    deps,
+    run,
+    await attemptSnapshot(deps, run, schedule, { mode: "stale", request: staleRequest }),
+  );
 }
 
-async function attempt(
+async function attemptSnapshot(
   { snapshots, take }: RunDeps,
   { clusterId, datacenter }: RunRecord,
   { maxStaleMs }: ScheduleRecord,
@@ -52,14 +56,18 @@ async function attempt(
   }
 }
 
-/** Finishes a run of an ended process after a restart. */
+/** After a restart, saves the result of a run that was in progress when Snapkeep stopped. */
 export async function endInterrupted(deps: RunDeps, run: RunRecord): Promise<void> {
-  const taken = run.requestId === null ? null : await deps.snapshots.takenBy(run.requestId);
-  const never = { id: "", state: "failed", failureCode: "stopping", failureText: null } as const;
-  await settle(deps, run, taken ?? never);
+  const snapshot = run.requestId === null ? null : await deps.snapshots.findByRequest(run.requestId);
+  const neverStarted = { id: "", state: "failed", failureCode: "stopping", failureText: null } as const;
+  await saveResult(deps, run, snapshot ?? neverStarted);
 }
 
-async function settle({ store, clock, log, stopping }: RunDeps, run: RunRecord, ended: Ended): Promise<void> {
+async function saveResult(
+  { store, clock, log, stopping }: RunDeps,
+  run: RunRecord,
+  ended: Ended,
+): Promise<void> {
   const now = new Date(clock.nowMs());
   const end = endOf(run, ended, now);
   const isOver = end.state !== "retrying";

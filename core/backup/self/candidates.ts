@@ -12,31 +12,33 @@ export type BackupCriteria = {
   hasKey: boolean;
 };
 
-export const timesOf = (some: readonly Series[]): string =>
-  some.map(({ changedAt, begunAt }) => utc(changedAt ?? begunAt)).join(", ");
+export const timesOf = (seriesList: readonly Series[]): string =>
+  seriesList.map(({ changedAt, begunAt }) => utc(changedAt ?? begunAt)).join(", ");
 
 /**
  * The series that a restore tries, in order. `wanted`: the installation that the database must belong to, because a
  * series of an earlier version only shows that when it is read.
  */
-export function candidatesOf(all: readonly Series[], asked: BackupCriteria) {
-  const { holder, installation, until, hasKit, hasKey } = asked;
-  const isForKit = hasKit && all.some(({ isEncrypted }) => isEncrypted);
+export function candidatesOf(allSeries: readonly Series[], criteria: BackupCriteria) {
+  const { holder, installation, until, hasKit, hasKey } = criteria;
+  const isForKit = hasKit && allSeries.some(({ isEncrypted }) => isEncrypted);
   // A kit only opens the backups of one installation, whichever has written the marker since.
-  const wanted = installation ?? (isForKit ? null : holder);
-  const matching = all.filter(
-    (series) => (wanted === null || mayBeOf(series, wanted)) && (until === null || series.begunAt <= until),
+  const wantedInstallation = installation ?? (isForKit ? null : holder);
+  const matching = allSeries.filter(
+    (series) =>
+      (wantedInstallation === null || mayBeOf(series, wantedInstallation)) &&
+      (until === null || series.begunAt <= until),
   );
   // Everyone who can write to the destination can add an unencrypted backup.
   const isTrusted = ({ isEncrypted, owner }: Series): boolean =>
     !hasKit || isEncrypted || (!isForKit && hasKey && owner !== null);
-  // That includes one without a signature, so it only counts if none that can be checked is whole.
+  // They can also add an unsigned one. It is only tried after all backups with a signature have failed.
   const canCheck = hasKey && matching.some(({ owner }) => owner !== null);
   const comesLast = ({ isEncrypted, owner }: Series): boolean => canCheck && !isEncrypted && owner === null;
   const trusted = matching.filter(isTrusted);
   const candidates = [...trusted.filter((series) => !comesLast(series)), ...trusted.filter(comesLast)];
   return {
-    wanted,
+    wanted: wantedInstallation,
     candidates,
     /** Names the backups that weren't tried, if they are later than the restored one. */
     passedOver(restored: Series | null): string[] {
@@ -52,18 +54,22 @@ export function candidatesOf(all: readonly Series[], asked: BackupCriteria) {
   };
 }
 
-const upTo = (some: readonly Series[], end: Series | null): readonly Series[] =>
-  end === null ? some : some.slice(0, some.indexOf(end));
+const upTo = (seriesList: readonly Series[], end: Series | null): readonly Series[] =>
+  end === null ? seriesList : seriesList.slice(0, seriesList.indexOf(end));
 
-const mayBeOf = ({ owner }: Series, wanted: string): boolean =>
-  owner === null ? !wanted.includes("-") : [owner.installation, ownerName(owner)].includes(wanted);
+const mayBeOf = ({ owner }: Series, wantedInstallation: string): boolean =>
+  owner === null
+    ? !wantedInstallation.includes("-")
+    : [owner.installation, ownerName(owner)].includes(wantedInstallation);
 
 /** Names the owners other than that of the restored series. */
-export function othersLines(all: readonly Series[], restored: Series | null): string[] {
-  const owners = new Map(all.flatMap(({ owner }) => (owner === null ? [] : [[ownerName(owner), owner]])));
+export function othersLines(allSeries: readonly Series[], restored: Series | null): string[] {
+  const owners = new Map(
+    allSeries.flatMap(({ owner }) => (owner === null ? [] : [[ownerName(owner), owner]])),
+  );
   if (restored?.owner) owners.delete(ownerName(restored.owner));
   return [...owners].map(([name, { installation }]) => {
-    const times = timesOf(all.filter(({ owner }) => owner !== null && ownerName(owner) === name));
+    const times = timesOf(allSeries.filter(({ owner }) => owner !== null && ownerName(owner) === name));
     const other =
       installation === restored?.owner?.installation ? "instance of this installation" : "installation";
     const who = restored?.owner ? `Another ${other}` : `Installation ${name}`;

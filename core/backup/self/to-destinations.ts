@@ -7,7 +7,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { endsWithin } from "#core/kernel/ends-within.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
-import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
+import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
 import { createInDestination, type InDestinationDeps } from "./in-destination.ts";
@@ -39,7 +39,7 @@ export function createDestinationBackups(deps: Deps) {
   const { store, drivers, backupStates: states, clock, log } = deps;
   const folder = path.join(deps.dataFolder, "backups");
   const stopping = new AbortController();
-  const lanes = createKeyedQueue();
+  const lanes = createOneJobPerKey();
   const turns = createJobQueue(1);
   const alone = <T>(work: () => Promise<T>) =>
     turns.run({ system: "database", signal: stopping.signal }, work);
@@ -109,7 +109,7 @@ export function createDestinationBackups(deps: Deps) {
     for (const destination of await store.destinations()) {
       if (stopping.signal.aborted || lanes.isBusy(destination.id)) continue;
       const terms = inDestination.termsOf(destination);
-      const visited = lanes.begin(destination.id, () => visitIfDue(destination, terms));
+      const visited = lanes.startUnlessBusy(destination.id, () => visitIfDue(destination, terms));
       // Usually one at a time, because each backup in progress has a file on this host.
       await endsWithin(visited, destinationPatienceMs);
     }

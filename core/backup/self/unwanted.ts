@@ -27,28 +27,36 @@ export function unwantedObjects(listed: readonly Listed[], wanted: Wanted): stri
   // Unencrypted backups go only after an encrypted one has replaced them.
   const isBanned = (isEncrypted: boolean): boolean =>
     gets === "nothing" || (gets === "encrypted" && !isEncrypted && current !== null);
-  const all = seriesIn(listed);
-  const own = all.filter(isOwn);
-  const outdated = outdatedSeries(own);
-  const going = own.filter(
-    (one) => one.id !== current && (isBanned(one.isEncrypted) || outdated.includes(one)),
+  const allSeries = seriesIn(listed);
+  const ownSeries = allSeries.filter(isOwn);
+  const outdated = outdatedSeries(ownSeries);
+  const seriesToDelete = ownSeries.filter(
+    (series) => series.id !== current && (isBanned(series.isEncrypted) || outdated.includes(series)),
   );
-  const staying = all.filter((one) => !going.includes(one));
-  const around = { isBanned, staying, isShared: own.length < all.length };
+  const staying = allSeries.filter((series) => !seriesToDelete.includes(series));
+  const context = { isBanned, staying, isShared: ownSeries.length < allSeries.length };
   return listed
     .filter((object) =>
       object.name.startsWith(filesPrefix)
-        ? isUnwantedFile(object, wanted, around)
-        : going.some(({ id }) => object.name.startsWith(`${backupPrefix}${id}/`)),
+        ? isUnwantedFile(object, wanted, context)
+        : seriesToDelete.some(({ id }) => object.name.startsWith(`${backupPrefix}${id}/`)),
     )
     .map(({ name }) => name);
 }
 
-type Around = { isBanned: (isEncrypted: boolean) => boolean; staying: readonly Series[]; isShared: boolean };
+type SeriesContext = {
+  isBanned: (isEncrypted: boolean) => boolean;
+  staying: readonly Series[];
+  isShared: boolean;
+};
 const withoutExtension = (name: string): string => name.replace(/\..*$/, "");
 
 /** The series of all owners share one folder of files. */
-function isUnwantedFile(object: Listed, wanted: Wanted, { isBanned, staying, isShared }: Around): boolean {
+function isUnwantedFile(
+  object: Listed,
+  wanted: Wanted,
+  { isBanned, staying, isShared }: SeriesContext,
+): boolean {
   const [, name, sum] = /^(.+)~([0-9a-f]{16})/.exec(object.name.slice(filesPrefix.length)) ?? [];
   if (name === undefined || sum === undefined) return false;
   if (!isSentName(name)) return name.startsWith("restores/checks/");

@@ -173,7 +173,7 @@ export const snapshotDetail = snapshotRow.extend({
 });
 export type SnapshotDetail = z.infer<typeof snapshotDetail>;
 
-/** In an address, it is a text. */
+/** A boolean, which arrives as text in a URL's query. */
 const flag = z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]);
 
 /** The filters in the URL of the history. Empty means any. */

@@ -15,7 +15,7 @@ type DrillColumns = Required<
 /** Changes a snapshot that already has a row: its pin, its note, what is known about it, and its deletion. */
 export function createEdits(deps: {
   store: SnapshotStore;
-  deletion: Pick<Deletion, "leaveTo" | "removeSnapshot">;
+  deletion: Pick<Deletion, "removeLocalArchive" | "removeSnapshot">;
   mountCheck: MountCheck;
   clock: SeenClock;
   row: (id: string) => Promise<SnapshotRecord>;
@@ -29,13 +29,13 @@ export function createEdits(deps: {
     /** @param until when it is automatically unpinned; null: never. */
     async setPinned(id: string, pinned: boolean, until: Date | null, tx: Tx): Promise<void> {
       if (!pinned) await assertFree(id);
-      const done = await store.updateIf(
+      const isUpdated = await store.updateIf(
         id,
         ["taking", "uploading", ...keptStates],
         { pinned, ...pinnedUntil(until, clock) },
         tx,
       );
-      if (!done) throw new AppError({ code: "conflict", userMessage: "There is no archive to pin." });
+      if (!isUpdated) throw new AppError({ code: "conflict", userMessage: "There is no archive to pin." });
     },
 
     setNote: (id: string, note: string, tx: Tx) => store.update(id, { note }, tx),
@@ -46,8 +46,8 @@ export function createEdits(deps: {
      * @throws AppError `conflict` if it is pinned or in progress.
      */
     async remove(id: string): Promise<void> {
-      const found = await row(id);
-      if (found.pinned)
+      const snapshot = await row(id);
+      if (snapshot.pinned)
         throw new AppError({
           code: "conflict",
           userMessage: "This snapshot is pinned. Unpin it first.",
@@ -68,15 +68,15 @@ export function createEdits(deps: {
      * Removes a local archive with a verified copy. Opening it downloads it again.
      * @throws AppError `conflict` while it is in use.
      */
-    async leaveTo(copy: { id: string; snapshotId: string }): Promise<boolean> {
+    async removeLocalArchive(copy: { id: string; snapshotId: string }): Promise<boolean> {
       await assertFree(copy.snapshotId);
-      return deps.deletion.leaveTo(copy);
+      return deps.deletion.removeLocalArchive(copy);
     },
 
     /** Saves the result of a drill. Does nothing if the snapshot was deleted in the meantime. */
     setDrill: (id: string, drill: DrillColumns, tx: Tx) => store.updateIf(id, [...keptStates], drill, tx),
 
-    /** Writes down that a live datacenter was found to hold this archive after a restore. */
+    /** Records that this snapshot was restored, and that the comparison afterwards matched. */
     setRestored: (id: string, restoredBy: string, restoredAt: Date, tx: Tx) =>
       store.updateIf(id, [...keptStates], { restoredBy, restoredAt }, tx),
 

@@ -2,7 +2,7 @@
 
 import type { ErrorCode } from "#core/kernel/errors.ts";
 
-/** The setting with the last time at which archives were found to be lost with their folder, and were left to copies. */
+/** The setting that says when Snapkeep last started with a new archive folder, and marked archives as remote-only. */
 export const archivesLostKey = "archives.lost";
 
 /**
@@ -32,7 +32,7 @@ export function isMissing(row: { state: SnapshotState; failureCode: ErrorCode | 
 
 /** Whether the archive exists only as copies in destinations. `awayAt` is the stored name of the time since when. */
 export const isRemoteOnly = ({ awayAt }: { awayAt: Date | string | null }): boolean => awayAt !== null;
-/** The change of a row whose archive is on this host again. */
+/** The update that marks a row's archive as local again. */
 export const asLocal = { awayAt: null };
 
 export const snapshotSources = ["manual", "upload", "api", "schedule", "safety"] as const;

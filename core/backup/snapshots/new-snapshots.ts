@@ -56,7 +56,7 @@ export function createNewSnapshots(deps: {
   /** Archives that a client is waiting for, until it requests them. */
   const deliveries = new Map<string, Delivery>();
 
-  function blank(id: string, state: SnapshotState, source: SnapshotSource, nowMs: number) {
+  function newRow(id: string, state: SnapshotState, source: SnapshotSource, nowMs: number) {
     const now = new Date(nowMs);
     return {
       id,
@@ -91,11 +91,11 @@ export function createNewSnapshots(deps: {
       const id = newSnapshotId();
       const { temporary, onOutline } = by;
       const nowMs = temporary?.takenAtMs ?? clock.nowMs();
-      const before = await store.previous(input.clusterId, input.datacenter, new Date(nowMs), tx);
-      const bytesExpected = before?.archiveBytes ?? null;
+      const previous = await store.previous(input.clusterId, input.datacenter, new Date(nowMs), tx);
+      const bytesExpected = previous?.archiveBytes ?? null;
       const created = await store.create(
         {
-          ...blank(id, "taking", by.source, nowMs),
+          ...newRow(id, "taking", by.source, nowMs),
           clusterId: cluster.id,
           clusterName: cluster.name,
           datacenter: input.datacenter,
@@ -116,17 +116,21 @@ export function createNewSnapshots(deps: {
         const progress = createTransferProgress(clock, bytesExpected === null ? null : Number(bytesExpected));
         const delivery = by.isDelivered === true ? createDelivery() : undefined;
         if (delivery !== undefined) deliveries.set(id, delivery);
-        const into = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
-        const taking = { ...deps, archives: into, turns };
+        const archiveStore = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
+        const takeDeps = { ...deps, archives: archiveStore, turns };
         const run = (job: TransferJob) =>
-          runTake(taking, { row: created, input, subject, delivery, temporary, onOutline, before }, job);
+          runTake(
+            takeDeps,
+            { row: created, input, subject, delivery, temporary, onOutline, before: previous },
+            job,
+          );
         return jobs.start(id, { progress, run }).done;
       };
       return { id, start };
     },
 
     /** Returns the delivery for the client that requested the archive. Only works once. */
-    deliveryOf(id: string): Delivery {
+    claimDelivery(id: string): Delivery {
       const delivery = deliveries.get(id);
       deliveries.delete(id);
       if (delivery === undefined) throw noSuch("snapshot");
@@ -163,7 +167,7 @@ export function createNewSnapshots(deps: {
       await mountCheck.assertThere();
       const created = await store
         .create({
-          ...blank(id, "uploading", "upload", clock.nowMs()),
+          ...newRow(id, "uploading", "upload", clock.nowMs()),
           clusterId: context.clusterId,
           clusterName: context.clusterName,
           datacenter: context.datacenter,
@@ -182,7 +186,7 @@ export function createNewSnapshots(deps: {
           throw error;
         });
       const { idleMs } = deps.timeouts;
-      const receiving = {
+      const uploadDeps = {
         archives,
         deletion: deps.deletion,
         store,
@@ -202,7 +206,7 @@ export function createNewSnapshots(deps: {
       const job = jobs.start(id, {
         progress: createTransferProgress(clock, context.bytes),
         run: async (job) => {
-          failure = await runUpload(receiving, { row: created, source, subject }, job);
+          failure = await runUpload(uploadDeps, { row: created, source, subject }, job);
         },
       });
       await job.done;

@@ -32,7 +32,7 @@ import { createAdopter } from "./uploading/adopt.ts";
 export type SnapshotServiceDeps = {
   db: Database;
   archives: ArchiveStore;
-  deletion: Pick<Deletion, "leaveTo" | "removeSnapshot" | "removeStray">;
+  deletion: Pick<Deletion, "removeLocalArchive" | "removeSnapshot" | "removeStray">;
   clusters: ClusterService;
   audit: AuditService;
   clock: SeenClock;
@@ -78,35 +78,35 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     archives,
     store,
     mountCheck,
-    settle: jobs.settle,
+    saveEnd: jobs.saveEnd,
     isInTransaction: db.isInTransaction,
   });
-  const cleanup = createCleanup({ ...deps, store, archives, outcomes, mountCheck, settle: jobs.settle });
-  const incoming = createNewSnapshots({ ...deps, store, archives, outcomes, jobs, mountCheck });
+  const cleanup = createCleanup({ ...deps, store, archives, outcomes, mountCheck, saveEnd: jobs.saveEnd });
+  const newSnapshots = createNewSnapshots({ ...deps, store, archives, outcomes, jobs, mountCheck });
 
   const progressOf = (id: string) => jobs.get(id)?.progress.now() ?? null;
 
   async function row(id: string): Promise<SnapshotRecord> {
-    const found = await store.find(id);
-    if (found === null) throw noSuch("snapshot");
-    return found;
+    const snapshot = await store.find(id);
+    if (snapshot === null) throw noSuch("snapshot");
+    return snapshot;
   }
 
-  const detailOf = async (found: SnapshotRecord, reach: Reach = null): Promise<SnapshotDetail> => ({
-    ...toSnapshotDetail(found, progressOf(found.id), await store.copiesOf(found, reach)),
-    ...remoteArchives.progressOf(found.id),
+  const detailOf = async (snapshot: SnapshotRecord, reach: Reach = null): Promise<SnapshotDetail> => ({
+    ...toSnapshotDetail(snapshot, progressOf(snapshot.id), await store.copiesOf(snapshot, reach)),
+    ...remoteArchives.progressOf(snapshot.id),
   });
 
   const opening = createOpening({ archives, store, mountCheck, integrity, row });
 
   /** Downloads an archive that only exists as copies. `get` returns the progress. */
   async function fetch(id: string): Promise<void> {
-    if (isRemoteOnly(await row(id))) await remoteArchives.bringHere(id);
+    if (isRemoteOnly(await row(id))) await remoteArchives.downloadIfRemote(id);
   }
 
   return {
     ...createHistory({ ...deps, store, diskSpace, row, progressOf, detailOf }),
-    ...incoming,
+    ...newSnapshots,
     ...opening,
     ...createEdits({ ...deps, store, mountCheck, row }),
 
@@ -136,22 +136,22 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     },
 
     /** Adds an archive to the history without moving it. */
-    adopt: createAdopter({ ...deps, store, outcomes, settle: jobs.settle }),
-    fetchWith: remoteArchives.fetchWith,
+    adopt: createAdopter({ ...deps, store, outcomes, saveEnd: jobs.saveEnd }),
+    setCopyReader: remoteArchives.setCopyReader,
     fetch,
-    /** The same for a user, with an outcome in the audit log. */
-    async fetchFor(id: string, subject: AuditSubject): Promise<void> {
+    /** Like `fetch`, for a user's request: it writes the outcome to the audit log instead of throwing. */
+    async fetchWithAudit(id: string, subject: AuditSubject): Promise<void> {
       const end = await fetch(id).then(
         () => ({ outcome: "ok" as const, text: "stored on the Snapkeep host" }),
         (error: unknown) => ({ outcome: "failed" as const, text: toAppError(error).userMessage }),
       );
       await jobs
-        .settle({ subject, ...end })
+        .saveEnd({ subject, ...end })
         .catch((error: unknown) =>
           log.error({ err: error, snapshotId: id }, "result of a download from a copy could not be saved"),
         );
     },
-    /** Marks an archive that no copy has any more. */
+    /** Marks a remote-only snapshot as corrupt, because no usable copy of its archive is left. */
     markUnavailable: integrity.markUnavailable,
 
     /** Resolves when the current operation of this process on the snapshot has ended. */

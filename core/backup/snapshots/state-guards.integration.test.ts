@@ -163,7 +163,7 @@ it.each<[string, string[], Step<Fixture>]>([
 ])("an archive that is downloaded from a copy %s", async (_, archives, meanwhile) => {
   const fixture = await openFixture();
   await inTurn(set({ awayAt: ago(0) }), removeFile)(fixture);
-  fixture.snapshots.fetchWith(async (_id, put) => {
+  fixture.snapshots.setCopyReader(async (_id, put) => {
     await put(Readable.from([archive]), "disk");
     await meanwhile(fixture);
   });
@@ -174,5 +174,5 @@ it.each<[string, string[], Step<Fixture>]>([
 it("an archive that is in use isn't left to its copy", async () => {
   const { snapshots } = await openFixture();
   snapshots.addChangeGuard(async () => "It is in use.");
-  expect(await refusal(snapshots.leaveTo({ id: "s@a", snapshotId: "s" }))).toMatch("in use");
+  expect(await refusal(snapshots.removeLocalArchive({ id: "s@a", snapshotId: "s" }))).toMatch("in use");
 });

@@ -9,7 +9,7 @@ import { keptStates, type SnapshotState } from "./contract.ts";
 import { createIntegrityStore } from "./queries/integrity-store.ts";
 import { createPageStore } from "./queries/page-store.ts";
 import { createRetentionStore } from "./queries/retention-store.ts";
-import { kept, newestFirst, notReplacedSql } from "./queries/row-filters.ts";
+import { hasArchive, newestFirst, notReplacedSql } from "./queries/row-filters.ts";
 import { createSummaryStore } from "./queries/summary-store.ts";
 
 export type SnapshotRecord = Snapshot;
@@ -52,14 +52,14 @@ export function createSnapshotStore(db: Database) {
     /** Other snapshots with the same archive. */
     async copiesOf({ id, archiveSha256 }: SnapshotRecord, reach: Reach): Promise<string[]> {
       if (archiveSha256 === null) return [];
-      const where = { archiveSha256, ...kept, NOT: { id }, AND: [withinReach(reach)] };
-      const found = await prisma.snapshot.findMany({
+      const where = { archiveSha256, ...hasArchive, NOT: { id }, AND: [withinReach(reach)] };
+      const rows = await prisma.snapshot.findMany({
         where,
         orderBy: newestFirst,
         take: 5,
         select: { id: true },
       });
-      return found.map((one) => one.id);
+      return rows.map((row) => row.id);
     },
     /** A good archive of exactly these bytes. */
     goodBySha256: (archiveSha256: string) =>
@@ -68,7 +68,7 @@ export function createSnapshotStore(db: Database) {
         select: { id: true },
       }),
 
-    /** The same without those that only another program stores. */
+    /** Like `goodBySha256`, without the files of other programs that were found in a destination. */
     ownBySha256: (archiveSha256: string) =>
       prisma.snapshot.findFirst({
         where: { archiveSha256, foundIn: null, state: { in: ["verified", "stale"] } },
@@ -85,7 +85,7 @@ export function createSnapshotStore(db: Database) {
 
     lastKept: (clusterId: string, datacenter: string) =>
       prisma.snapshot.findFirst({
-        where: { clusterId, datacenter, ...kept },
+        where: { clusterId, datacenter, ...hasArchive },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         select: { archiveBytes: true, durationMs: true },
       }),
@@ -93,7 +93,7 @@ export function createSnapshotStore(db: Database) {
     /** The archive before `takenAt` of the same datacenter. */
     previous: (clusterId: string | null, datacenter: string | null, takenAt: Date, tx: Tx = prisma) =>
       tx.snapshot.findFirst({
-        where: { clusterId, datacenter, ...kept, takenAt: { lt: takenAt } },
+        where: { clusterId, datacenter, ...hasArchive, takenAt: { lt: takenAt } },
         orderBy: newestFirst,
         select: { archiveBytes: true, leaderName: true },
       }),
@@ -120,7 +120,7 @@ export function createSnapshotStore(db: Database) {
       since: Date,
       most: number,
     ): Promise<Date[]> {
-      const found = await prisma.snapshot.findMany({
+      const rows = await prisma.snapshot.findMany({
         where: {
           clusterId,
           datacenter,
@@ -133,7 +133,7 @@ export function createSnapshotStore(db: Database) {
         take: most,
         select: { takenAt: true },
       });
-      return found.map(({ takenAt }) => takenAt);
+      return rows.map(({ takenAt }) => takenAt);
     },
     runningAnywhere: () => prisma.snapshot.count({ where: inProgress }),
 
@@ -146,19 +146,22 @@ export function createSnapshotStore(db: Database) {
       }),
     /** The latest good snapshot, which can also be an upload. */
     async newestVerified(clusterId: string, datacenter: string, now: Date) {
-      const [found = null] = await prisma.$queryRawUnsafe<{ id: string }[]>(
+      const [snapshot = null] = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
           AND "takenAt" <= ? AND ${notReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
         clusterId,
         datacenter,
         now,
       );
-      return found;
+      return snapshot;
     },
   };
 }
 
-/** The end of a pin, by the clock and by the time that Snapkeep will have seen pass. */
+/**
+ * The columns for the end of a pin: by the wall clock, and by Snapkeep's running time. A pin only ends when both have
+ * passed, so setting the clock ahead doesn't unpin a snapshot.
+ */
 export function pinnedUntil(until: Date | null, clock: SeenClock) {
   const leftMs = until === null ? null : until.getTime() - clock.nowMs();
   return {

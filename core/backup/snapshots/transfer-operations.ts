@@ -53,7 +53,7 @@ export function createTransferOperations(deps: {
       run: async (context, input) => {
         await snapshots.get(input.id);
         // The download can take long. The snapshot's row shows its progress and errors.
-        context.afterCommit(() => snapshots.fetchFor(input.id, context.subject));
+        context.afterCommit(() => snapshots.fetchWithAudit(input.id, context.subject));
         return { id: input.id };
       },
     }),

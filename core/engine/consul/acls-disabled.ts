@@ -5,14 +5,14 @@ import { consulSays } from "./consul-texts.ts";
 const agentWithoutAcls = z.object({ Stats: z.object({ consul: z.object({ acl: z.literal("disabled") }) }) });
 /** An agent describes itself without asking a leader. */
 const timeoutMs = 2_000;
-/** Their agents aren't asked again, because the token may lack agent:read, and Consul would log that. */
+/** Clients whose cluster has ACLs. Their agent isn't asked again: the token may lack agent:read, which Consul logs. */
 const clientsWithAcls = new WeakSet<ConsulClient>();
 
 /**
  * Reads from an ACL endpoint, or returns null if ACLs are disabled. Consul would then log the request as an error, so
  * this asks the agent first. It never remembers that ACLs are disabled: lists would pass as complete after they were
  * enabled.
- * @param address the agent that `read` asks, if it is a certain one.
+ * @param address set it if `read` asks one specific agent.
  */
 export async function unlessAclsDisabled<T>(
   client: ConsulClient,

@@ -10,7 +10,7 @@ export const noAddress = () =>
  * Puts the address that responded last first. Otherwise, a server that doesn't respond would delay every request by the
  * whole timeout.
  */
-export function createAddressOrder(all: readonly ConsulAddress[]) {
+export function createAddressOrder(addresses: readonly ConsulAddress[]) {
   let lastAnswered: string | null = null;
   return {
     answered(text: string): void {
@@ -18,13 +18,13 @@ export function createAddressOrder(all: readonly ConsulAddress[]) {
     },
 
     inOrder(): ConsulAddress[] {
-      return [...all].sort((a, b) => Number(b.text === lastAnswered) - Number(a.text === lastAnswered));
+      return [...addresses].sort((a, b) => Number(b.text === lastAnswered) - Number(a.text === lastAnswered));
     },
 
     /** @throws AppError `invalid_input` if the address doesn't belong to this cluster. */
     only(text: string): ConsulAddress[] {
-      const found = all.filter((address) => address.text === text);
-      if (found.length > 0) return found;
+      const matches = addresses.filter((address) => address.text === text);
+      if (matches.length > 0) return matches;
       throw new AppError({
         code: "invalid_input",
         field: "address",
@@ -47,7 +47,7 @@ type Reading<T> = {
  * next one is tried. A refused token or request would be the same everywhere.
  */
 export async function readFromFirst<T>(addresses: readonly ConsulAddress[], reading: Reading<T>): Promise<T> {
-  let poor: { answer: T } | null = null;
+  let poorAnswer: { answer: T } | null = null;
   let failure: AppError | null = null;
   for (const address of addresses) {
     // Consul searches for a leader for seven seconds before it gives up. With several addresses, that would add up.
@@ -55,19 +55,19 @@ export async function readFromFirst<T>(addresses: readonly ConsulAddress[], read
     try {
       const answer = await reading.ask(address);
       if (!reading.isPoor(answer)) return answer;
-      poor ??= { answer };
+      poorAnswer ??= { answer };
     } catch (error) {
       const next = isAppError(error) ? error : fromFault(error, address.text);
-      if (!mayDiffer(next)) throw next;
+      if (!mayDifferByAddress(next)) throw next;
       failure = moreTelling(failure, next);
     }
   }
   // The server that limits requests may know more, and will say so in a moment.
-  if (poor !== null && !(failure instanceof RateLimitError)) return poor.answer;
+  if (poorAnswer !== null && !(failure instanceof RateLimitError)) return poorAnswer.answer;
   throw failure ?? noAddress();
 }
 
-function mayDiffer(failure: AppError): boolean {
+function mayDifferByAddress(failure: AppError): boolean {
   return failure.retryable || failure.code === "consul_tls" || failure.code === "consul_unknown_datacenter";
 }
 

@@ -26,16 +26,18 @@ export function parseConsulAddress(text: string, forceTls = false): ConsulAddres
   const [, scheme, rest = ""] = /^(?:([a-z][a-z0-9+.-]*):\/\/)?(.*)$/s.exec(written) ?? [];
   if (scheme === "unix") return toSocket(text, written, rest);
   if (scheme !== undefined && scheme !== "http" && scheme !== "https")
-    throw wrong(text, `Consul's HTTP API doesn't support ${scheme}://. Use http:// or https://`);
-  if (rest.includes("@")) throw wrong(text, "enter the username and password separately (CONSUL_HTTP_AUTH)");
+    throw invalidAddress(text, `Consul's HTTP API doesn't support ${scheme}://. Use http:// or https://`);
+  if (rest.includes("@"))
+    throw invalidAddress(text, "enter the username and password separately (CONSUL_HTTP_AUTH)");
 
   const protocol = scheme ?? (forceTls ? "https" : "http");
   const url = toUrl(`${protocol}://${rest}`);
-  if (url === null) throw wrong(text, hintFor(rest));
-  if (url.search !== "" || url.hash !== "") throw wrong(text, "remove everything from the ? or # on");
+  if (url === null) throw invalidAddress(text, hintFor(rest));
+  if (url.search !== "" || url.hash !== "")
+    throw invalidAddress(text, "remove everything from the ? or # on");
   const path = url.pathname.replace(/\/+$/, "");
-  const own = /\/v1$|^\/ui(?:\/.*)?$/.exec(path)?.[0];
-  if (own !== undefined) throw wrong(text, `remove ${own} and everything after it`);
+  const consulPath = /\/v1$|^\/ui(?:\/.*)?$/.exec(path)?.[0];
+  if (consulPath !== undefined) throw invalidAddress(text, `remove ${consulPath} and everything after it`);
 
   const tls = protocol === "https";
   // A host without a port most likely means Consul's default port. (Consul's own tools would use 80 or 443.)
@@ -47,7 +49,7 @@ export function parseConsulAddress(text: string, forceTls = false): ConsulAddres
 
 function toSocket(text: string, written: string, socketPath: string): ConsulAddress {
   if (!socketPath.startsWith("/"))
-    throw wrong(text, "a Unix socket needs an absolute path, e.g. unix:///run/consul.sock");
+    throw invalidAddress(text, "a Unix socket needs an absolute path, e.g. unix:///run/consul.sock");
   return { text: written, base: "http://localhost", host: "localhost", tls: false, socketPath };
 }
 
@@ -62,7 +64,7 @@ function hintFor(rest: string): string {
   return "use a format like 10.0.3.11:8500 or https://consul.example.com:8501";
 }
 
-function wrong(text: string, why: string): AppError {
+function invalidAddress(text: string, why: string): AppError {
   const shown = text.includes("@") ? text.replace(/^(\s*["'`]?(?:[^:/?#@]+:\/\/)?).*@/s, "$1…@") : text;
   return new AppError({
     code: "invalid_input",

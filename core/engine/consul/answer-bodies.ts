@@ -95,8 +95,8 @@ async function* startingWith(first: readonly Buffer[], rest: AsyncIterable<Buffe
 async function keepItems(list: AsyncIterable<Buffer>, bytesMax: number, keep: (item: unknown) => unknown) {
   const items: unknown[] = [];
   for await (const text of jsonItems(list, bytesMax)) {
-    const kept = keep(toJson(text));
-    if (kept !== undefined) items.push(kept);
+    const item = keep(toJson(text));
+    if (item !== undefined) items.push(item);
   }
   return items;
 }

@@ -41,9 +41,9 @@ export async function sendAuthMethod(
   where: Where,
   method: Readonly<Record<string, unknown>>,
 ): Promise<{ status: number; text: string }> {
-  const { CreateIndex: _, ModifyIndex: __, ...wanted } = method;
+  const { CreateIndex: _, ModifyIndex: __, ...fields } = method;
   const path = `/v1/acl/auth-method?${inDatacenter(where)}`;
-  const body = JSON.stringify(wanted);
+  const body = JSON.stringify(fields);
   const { status, text } = await client.change(path, { method: "PUT", body, token: where.token });
   return { status, text: status === 200 ? "" : redactAnswer(text, textsIn(method.Config)) };
 }

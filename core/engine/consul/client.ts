@@ -27,7 +27,7 @@ const queryTimeoutMs = 10_000;
 /** For a whole list, as long as it keeps arriving. */
 const listTimeoutMs = 120_000;
 const leaderTimeoutMs = 3_000;
-/** A transaction waits for raft, which a busy leader makes wait. */
+/** A transaction only returns after raft has committed it, which is slow on a busy leader. */
 const changeTimeoutMs = 30_000;
 
 export type ConsulClient = ReturnType<typeof createConsulClient>;
@@ -45,7 +45,7 @@ export function createConsulClient(
   targets: TargetPolicy,
 ) {
   const sender = createSender(typeof source === "function" ? source : () => source, targets);
-  const rounds = createAddressOrder(sender.addresses);
+  const addressOrder = createAddressOrder(sender.addresses);
   const { toRefusal, refusalIn } = createRefusalReader(sender);
 
   const askLeader = (address: ConsulAddress) =>
@@ -55,7 +55,7 @@ export function createConsulClient(
       ({ json }) => json !== "",
       () => false,
     );
-  const answers = (address: ConsulAddress): Promise<boolean> =>
+  const isResponding = (address: ConsulAddress): Promise<boolean> =>
     askLeader(address).then(
       () => true,
       (error: AppError) => !isSilence(error),
@@ -73,14 +73,14 @@ export function createConsulClient(
   async function query(path: string, options: QueryOptions): Promise<FreshAnswer> {
     const { address, isPoor } = options;
     if (address !== undefined)
-      return readFrom(rounds.only(address), options, (only) => queryFrom(only, path, options));
+      return readFrom(addressOrder.only(address), options, (only) => queryFrom(only, path, options));
     const answer = await readFrom(
-      rounds.inOrder(),
+      addressOrder.inOrder(),
       options,
-      (one) => queryFrom(one, path, options),
+      (nextAddress) => queryFrom(nextAddress, path, options),
       ({ json }) => isPoor?.(json) ?? false,
     );
-    rounds.answered(answer.address);
+    addressOrder.answered(answer.address);
     return answer;
   }
 
@@ -118,20 +118,20 @@ export function createConsulClient(
   /** Resolves with the unread body of a response with 200 or 404. */
   const openList = (
     path: string,
-    wanted: Omit<ItemsOptions, "itemBytesMax">,
+    request: Omit<ItemsOptions, "itemBytesMax">,
     headers: Record<string, string> = {},
   ): Promise<Answer> =>
-    readFrom(rounds.inOrder(), wanted, async (address) => {
-      const got = await sender.get(address, path, {
-        token: wanted.token,
+    readFrom(addressOrder.inOrder(), request, async (address) => {
+      const answer = await sender.get(address, path, {
+        token: request.token,
         headers,
-        headersTimeout: wanted.firstByteTimeoutMs,
-        bodyTimeout: wanted.idleTimeoutMs,
+        headersTimeout: request.firstByteTimeoutMs,
+        bodyTimeout: request.idleTimeoutMs,
         highWaterMark: bodyBufferBytes,
-        signal: wanted.signal,
+        signal: request.signal,
       });
-      if (got.statusCode === 200 || got.statusCode === 404) return got;
-      throw fromAnswer(await refusalIn(got, wanted.token));
+      if (answer.statusCode === 200 || answer.statusCode === 404) return answer;
+      throw fromAnswer(await refusalIn(answer, request.token));
     });
 
   return {
@@ -140,7 +140,7 @@ export function createConsulClient(
     addresses: sender.addresses.map((address) => address.text),
 
     /** The same addresses, with the one that responded last first. */
-    addressesInOrder: () => rounds.inOrder().map((address) => address.text),
+    addressesInOrder: () => addressOrder.inOrder().map((address) => address.text),
 
     /** GET of a JSON endpoint, such as `/v1/status/leader?dc=dc1`. Unparsed: the caller knows the shape. */
     getJson: (path: string, options: QueryOptions = {}) => query(path, options).then((answer) => answer.json),
@@ -153,10 +153,10 @@ export function createConsulClient(
      * as Consul wrote it. 404 means an empty list, as for keys.
      * @throws AppError `consul_broken_stream` if the list is incomplete.
      */
-    getItems: async function* (path: string, wanted: ItemsOptions): AsyncGenerator<string> {
-      const answer = await openList(path, wanted);
+    getItems: async function* (path: string, request: ItemsOptions): AsyncGenerator<string> {
+      const answer = await openList(path, request);
       if (answer.statusCode === 404) await answer.body.dump();
-      else yield* jsonItems(answer.body, wanted.itemBytesMax);
+      else yield* jsonItems(answer.body, request.itemBytesMax);
     },
 
     /**
@@ -166,37 +166,39 @@ export function createConsulClient(
      * @throws AppError if there was no response (`consul_unreachable` and similar). The change may have happened then,
      * unless the connection was never made.
      */
-    change: async (path: string, wanted: ChangeRequest): Promise<{ status: number; text: string }> => {
-      const timeoutMs = wanted.timeoutMs ?? changeTimeoutMs;
-      let last: AppError | null = null;
-      for (const address of wanted.address === undefined ? rounds.inOrder() : rounds.only(wanted.address)) {
+    change: async (path: string, request: ChangeRequest): Promise<{ status: number; text: string }> => {
+      const timeoutMs = request.timeoutMs ?? changeTimeoutMs;
+      let lastFailure: AppError | null = null;
+      for (const address of request.address === undefined
+        ? addressOrder.inOrder()
+        : addressOrder.only(request.address)) {
         const signal = AbortSignal.any([
           AbortSignal.timeout(timeoutMs),
-          ...(wanted.signal === undefined ? [] : [wanted.signal]),
+          ...(request.signal === undefined ? [] : [request.signal]),
         ]);
         try {
           const answer = await sender.send(address, path, {
-            method: wanted.method,
-            token: wanted.token,
+            method: request.method,
+            token: request.token,
             headers: { "content-type": "application/json" },
-            body: wanted.body ?? null,
+            body: request.body ?? null,
             headersTimeout: timeoutMs,
             bodyTimeout: timeoutMs,
             signal,
           });
-          rounds.answered(address.text);
+          addressOrder.answered(address.text);
           const { statusCode: status } = answer;
-          const text = await readText(answer.body, wanted.bytesMax ?? jsonBytesMax);
-          return { status, text: status === 200 ? text : sender.clean(text, wanted.token) };
+          const text = await readText(answer.body, request.bytesMax ?? jsonBytesMax);
+          return { status, text: status === 200 ? text : sender.clean(text, request.token) };
         } catch (error) {
-          last = toFailure(error, signal, address.text);
-          if (!isNeverConnected(error)) throw last;
+          lastFailure = toFailure(error, signal, address.text);
+          if (!isNeverConnected(error)) throw lastFailure;
         }
       }
-      throw last ?? noAddress();
+      throw lastFailure ?? noAddress();
     },
 
-    ...createSnapshotEndpoint({ sender, rounds, answers }),
+    ...createSnapshotEndpoint({ sender, addressOrder, isResponding }),
 
     /** Finishes the running requests and accepts no new ones. */
     closeGently: () => sender.close(),

@@ -9,119 +9,119 @@ export const tokenHelp =
 export type Refusal = { code: ErrorCode; help: string; retryable: boolean };
 
 /** `snapshotHelp`: what to do if the refused request was one for a snapshot or a restore. */
-type Row = { said: RegExp; code: ErrorCode; help: string; snapshotHelp?: string; retryable?: true };
+type Row = { pattern: RegExp; code: ErrorCode; help: string; snapshotHelp?: string; retryable?: true };
 
 /** What Consul's texts from 1.8 to 2.1 mean for users. The first match counts. */
 const rows: readonly Row[] = [
   {
-    said: /no cluster leader|raft leader not found|leadership has not been established/i,
+    pattern: /no cluster leader|raft leader not found|leadership has not been established/i,
     code: "consul_no_leader",
     help: "",
     retryable: true,
   },
   {
-    said: /not ready to serve consistent reads/i,
+    pattern: /not ready to serve consistent reads/i,
     code: "consul_no_leader",
     help: "The leader was just elected. Try again in a moment.",
     retryable: true,
   },
   {
-    said: /no known consul servers/i,
+    pattern: /no known consul servers/i,
     code: "consul_error",
     help: "The agent at this address is a client that can't find any server at the moment.",
     retryable: true,
   },
   {
-    said: /no path to datacenter/i,
+    pattern: /no path to datacenter/i,
     code: "consul_unknown_datacenter",
     help: "This cluster doesn't know the datacenter, or the WAN connection to it is down.",
   },
   {
-    said: /remote dc has no server currently reachable/i,
+    pattern: /remote dc has no server currently reachable/i,
     code: "consul_unknown_datacenter",
     help: "The servers of that datacenter or the WAN connection to them are down.",
   },
   {
-    said: /endpoint is blocked by agent configuration/i,
+    pattern: /endpoint is blocked by agent configuration/i,
     code: "consul_error",
     help: "The token isn't the problem: the agent blocks this endpoint through http_config.block_endpoints. Use another server, or remove the endpoint from the list.",
   },
   {
-    said: /^access is restricted$/i,
+    pattern: /^access is restricted$/i,
     code: "consul_error",
     help: "The token isn't the problem: the agent's http_config.allow_write_http_from doesn't include Snapkeep's IP address.",
   },
   {
-    said: /token has expired/i,
+    pattern: /token has expired/i,
     code: "consul_denied",
     help: "Use another token.",
     snapshotHelp: 'Create a new token with acl = "write" and set it for this cluster.',
   },
   {
-    said: /acl system must be bootstrapped/i,
+    pattern: /acl system must be bootstrapped/i,
     code: "consul_denied",
     help: "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token.",
   },
   {
-    said: /acl not found|cannot resolve root acl/i,
+    pattern: /acl not found|cannot resolve root acl/i,
     code: "consul_denied",
     help: "The token was deleted, has expired or belongs to another cluster.",
     snapshotHelp:
       'The token was deleted, has expired or belongs to another cluster. Use a token with acl = "write" (a management token).',
   },
   // Consul names the missing permission since 1.12, and before that only says no. Each endpoint needs another one.
-  { said: /permission denied/i, code: "consul_denied", help: "", snapshotHelp: tokenHelp },
+  { pattern: /permission denied/i, code: "consul_denied", help: "", snapshotHelp: tokenHelp },
   {
-    said: /too many concurrent connections/i,
+    pattern: /too many concurrent connections/i,
     code: "consul_error",
     help: "The agent's limits.http_max_conns_per_client was reached. It counts all connections from this IP address, including other users of the same gateway.",
     retryable: true,
   },
   {
-    said: /rpc rate limit exceeded/i,
+    pattern: /rpc rate limit exceeded/i,
     code: "consul_error",
     help: "The agent's limits.rpc_rate was exceeded by all of its clients together. Try again in a moment.",
     retryable: true,
   },
   {
-    said: /rate limit exceeded|rate limit reached/i,
+    pattern: /rate limit exceeded|rate limit reached/i,
     code: "consul_error",
     help: "The servers' limits.request_limits was exceeded. Try again in a moment.",
     retryable: true,
   },
   {
-    said: /no space left on device/i,
+    pattern: /no space left on device/i,
     code: "consul_error",
     help: "The Consul server's disk is full. Consul writes the whole archive to its TMPDIR before it sends or loads it.",
   },
   {
-    said: /failed to create (?:temp )?snapshot file/i,
+    pattern: /failed to create (?:temp )?snapshot file/i,
     code: "consul_error",
     help: "The Consul server writes the archive to its TMPDIR first. Make sure that the folder exists and Consul can write to it.",
   },
   {
-    said: /failed to open snapshot/i,
+    pattern: /failed to open snapshot/i,
     code: "consul_error",
     // The client has retried by now. Raft keeps the two snapshots with the highest terms, and without raft.db, terms begin anew.
     help: "If this repeats, raft.db was probably deleted, and Consul now removes each new snapshot in favour of its old ones. On each server, move the folders out of raft/snapshots, and keep them. Don't restart Consul until a snapshot has succeeded on that server. On a follower, take a stale one.",
     retryable: true,
   },
   {
-    said: /nothing new to snapshot|cannot take snapshot now/i,
+    pattern: /nothing new to snapshot|cannot take snapshot now/i,
     code: "consul_error",
     help: "That server just started or joined. Try again in a moment.",
     retryable: true,
   },
 ];
 
-export const refusalPatterns: readonly RegExp[] = rows.map(({ said }) => said);
+export const refusalPatterns: readonly RegExp[] = rows.map(({ pattern }) => pattern);
 
 /**
  * @param isSnapshot whether the refused request was one to `/v1/snapshot`.
  * @returns null if the text isn't one of Consul's refusals.
  */
-export function toRefusal(said: string, isSnapshot: boolean): Refusal | null {
-  const row = rows.find((candidate) => candidate.said.test(withoutForwarding(said)));
+export function toRefusal(consulText: string, isSnapshot: boolean): Refusal | null {
+  const row = rows.find((candidate) => candidate.pattern.test(withoutForwarding(consulText)));
   if (row === undefined) return null;
   const help = isSnapshot ? (row.snapshotHelp ?? row.help) : row.help;
   return { code: row.code, help, retryable: row.retryable ?? false };

@@ -54,10 +54,10 @@ export const textPatterns: readonly RegExp[] = [...Object.values(texts), unknown
 
 /**
  * Whether Consul has responded with this error, through however many agents.
- * @param said the text of a response, or the error that the client has made of it.
+ * @param response the text of a response, or the error that the client has made of it.
  */
-export function consulSays(name: ConsulText, said: unknown): boolean {
-  const text = isAppError(said) ? said.userMessage : said;
+export function consulSays(name: ConsulText, response: unknown): boolean {
+  const text = isAppError(response) ? response.userMessage : response;
   return typeof text === "string" && texts[name].test(withoutForwarding(text));
 }
 

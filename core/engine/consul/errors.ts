@@ -11,20 +11,20 @@ import { closedAfterHandshake, tlsWords } from "./tls-faults.ts";
 /** Turns a status other than 200 into an error: who responded, with which words, and how to fix it. */
 export function fromAnswer(answer: ConsulAnswer): AppError {
   const { status, text } = answer;
-  const said = cleanText(text);
+  const consulText = cleanText(text);
   const fail = (code: AppError["code"], words: string, retryable = false) =>
     isRateLimited(answer) ? new RateLimitError(words) : new AppError({ code, userMessage: words, retryable });
 
-  if (consulSays("needsHttps", said)) {
+  if (consulSays("needsHttps", consulText)) {
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
   }
-  const refusal = foreignWords(text) === null ? toRefusal(said, answer.isSnapshot ?? false) : null;
+  const refusal = foreignWords(text) === null ? toRefusal(consulText, answer.isSnapshot ?? false) : null;
   if (refusal !== null)
-    return fail(refusal.code, sentences(withoutForwarding(said), refusal.help), refusal.retryable);
+    return fail(refusal.code, sentences(withoutForwarding(consulText), refusal.help), refusal.retryable);
   const isBusy = status === 429 || status === 503;
   const gateway = gatewayWords(answer);
   if (gateway !== null) return fail("consul_error", gateway, isBusy || status === 502 || status === 504);
-  const quoted = said === "" ? `Consul responded with ${status} and no message` : said;
+  const quoted = consulText === "" ? `Consul responded with ${status} and no message` : consulText;
   if (status === 403) {
     const help =
       "This doesn't look like a response from Consul. A proxy in front of it may have rejected the request.";
@@ -41,8 +41,8 @@ export function fromAnswer(answer: ConsulAnswer): AppError {
   );
 }
 
-function sentences(said: string, help: string): string {
-  return help === "" ? said : `${sentence(said)} ${help}`;
+function sentences(consulText: string, help: string): string {
+  return help === "" ? consulText : `${sentence(consulText)} ${help}`;
 }
 
 function isSilentClose(fault: NetworkFault): boolean {

@@ -140,7 +140,7 @@ export async function readAutopilot(
     const right = { Resource: "operator", Access: "read" } as const;
     const allowed = await readRights(client, { datacenter, token }, [right]).catch(() => null);
     if (allowed?.[0] === false) {
-      // Callers rely on a request that fails without a live leader.
+      // Callers expect this function to fail with "no leader" if there is none, so it sends another request to the leader.
       await client.getJson(`/v1/catalog/service/consul?${dcQuery(datacenter)}&leader=`, { token });
       throw autopilotDenials.get(client);
     }
@@ -191,11 +191,11 @@ export async function readTokenSelf(
  */
 export async function readAuthorized(
   client: ConsulClient,
-  wanted: { resource: string; access: string; token?: string | undefined },
+  permission: { resource: string; access: string; token?: string | undefined },
 ): Promise<boolean | null> {
   const path = "/v1/internal/acl/authorize";
-  const body = JSON.stringify([{ Resource: wanted.resource, Access: wanted.access }]);
-  const { status, text } = await client.change(path, { method: "POST", body, token: wanted.token });
+  const body = JSON.stringify([{ Resource: permission.resource, Access: permission.access }]);
+  const { status, text } = await client.change(path, { method: "POST", body, token: permission.token });
   if (status !== 200) return null;
   const answers = z.array(z.object({ Allow: z.boolean() })).safeParse(toJson(text));
   return answers.success ? (answers.data[0]?.Allow ?? null) : null;

@@ -36,31 +36,33 @@ const helps: Record<number, string> = {
  * @returns null if it may come from Consul.
  */
 export function gatewayWords(answer: ConsulAnswer): string | null {
-  const said = saidByGateway(answer);
-  if (said === null) return null;
+  const gatewayText = gatewayTextOf(answer);
+  if (gatewayText === null) return null;
   const status = String(answer.status);
-  const phrase = said === "" ? (STATUS_CODES[answer.status] ?? "") : said;
+  const phrase = gatewayText === "" ? (STATUS_CODES[answer.status] ?? "") : gatewayText;
   const what = phrase.startsWith(status) ? phrase : `${status} ${phrase}`.trimEnd();
   const help = helps[answer.status];
-  return `Response from ${whoIsIt(answer)} instead of Consul: ${what}${help === undefined ? "" : `. ${help}`}`;
+  return `Response from ${gatewayName(answer)} instead of Consul: ${what}${help === undefined ? "" : `. ${help}`}`;
 }
 
 /** "nginx/1.18.0", if the gateway gives its name. */
-function whoIsIt({ server, text }: Pick<ConsulAnswer, "server" | "text">): string {
+function gatewayName({ server, text }: Pick<ConsulAnswer, "server" | "text">): string {
   // Without the header, nginx still signs its pages.
   const signed = /<hr>\s*<center>([^<]{1,60})<\/center>/i.exec(text.slice(0, 4_096))?.[1];
   return cleanText(server ?? signed ?? "", 60) || "a gateway";
 }
 
-function saidByGateway({ status, text }: ConsulAnswer): string | null {
+function gatewayTextOf({ status, text }: ConsulAnswer): string | null {
   const foreign = foreignWords(text);
   if (foreign !== null) return foreign;
-  const said = cleanText(text);
-  const isPhrase = said.toLowerCase() === (STATUS_CODES[status] ?? "").toLowerCase();
+  const gatewayText = cleanText(text);
+  const isPhrase = gatewayText.toLowerCase() === (STATUS_CODES[status] ?? "").toLowerCase();
   // Consul always gives a reason for a refusal. The exception is 1.8, which says nothing when limits.rpc_rate is
   // exhausted.
-  const isMute = said === "" && (status === 401 || status === 403 || status === 503);
-  return isPhrase || isMute || envoyText.test(said) || gatewayStatuses.has(status) ? said : null;
+  const isMute = gatewayText === "" && (status === 401 || status === 403 || status === 503);
+  return isPhrase || isMute || envoyText.test(gatewayText) || gatewayStatuses.has(status)
+    ? gatewayText
+    : null;
 }
 
 /** Returns the message of a text whose format shows that it isn't from Consul: a page, or JSON with a message. */
@@ -74,8 +76,8 @@ function messageOf(text: string): string | null {
   try {
     const parsed: unknown = JSON.parse(text);
     const { message, error } = parsed as { message?: unknown; error?: unknown };
-    const said = typeof message === "string" ? message : error;
-    return typeof said === "string" ? cleanText(said) : null;
+    const gatewayText = typeof message === "string" ? message : error;
+    return typeof gatewayText === "string" ? cleanText(gatewayText) : null;
   } catch {
     return null;
   }

@@ -29,22 +29,22 @@ function createCutter(itemBytesMax: number) {
   let inText = false;
   let escaped = false;
   let done = false;
-  let kept: Buffer[] = [];
-  let keptBytes = 0;
+  let itemPieces: Buffer[] = [];
+  let itemBytes = 0;
 
   const keep = (piece: Buffer) => {
-    keptBytes += piece.length;
-    if (keptBytes > itemBytesMax)
+    itemBytes += piece.length;
+    if (itemBytes > itemBytesMax)
       throw new AppError({
         code: "too_large",
         userMessage: "Consul's response contains an item that is too large.",
       });
-    kept.push(piece);
+    itemPieces.push(piece);
   };
   const take = (): string => {
-    const text = Buffer.concat(kept).toString("utf8");
-    kept = [];
-    keptBytes = 0;
+    const text = Buffer.concat(itemPieces).toString("utf8");
+    itemPieces = [];
+    itemBytes = 0;
     return text;
   };
   /** Inside a string: returns the position after its end, or the chunk's length. */

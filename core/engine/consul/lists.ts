@@ -11,7 +11,7 @@ export async function readList<Item extends z.ZodObject>(
   item: Item,
   token: string | undefined,
 ): Promise<z.output<Item>[]> {
-  const json = await client.getJson(path, { token, keepOfItem: (one) => parseAs(item, one, path) });
+  const json = await client.getJson(path, { token, keepOfItem: (listItem) => parseAs(item, listItem, path) });
   return parseAs(z.array(item), json, path);
 }
 

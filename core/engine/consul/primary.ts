@@ -47,8 +47,8 @@ export async function readPrimary(client: ConsulClient, datacenter: string): Pro
 export async function readWriteTarget(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
   try {
     const path = `/v1/acl/replication?dc=${encodeURIComponent(datacenter)}`;
-    const found = parseAs(replicationSchema, await client.getJson(path), path);
-    const { Enabled, SourceDatacenter: source, ReplicationType, LastSuccess, LastError } = found;
+    const replication = parseAs(replicationSchema, await client.getJson(path), path);
+    const { Enabled, SourceDatacenter: source, ReplicationType, LastSuccess, LastError } = replication;
     return {
       datacenter: Enabled && source !== "" ? source : datacenter,
       acls: ReplicationType === "tokens" ? "tokens" : "policies",

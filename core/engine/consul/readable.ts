@@ -13,7 +13,7 @@ const links = z.array(z.object({ ID: z.string() })).nullish();
 const ruled = z.object({ Policies: links, Roles: links, Rules: z.string().nullish() });
 
 /**
- * The resources of which the token can read every name. Consul leaves the others out of its lists, and only says so
+ * The resources that the token can read completely. Consul leaves unreadable names out of its lists, and only says so
  * since 1.11, and never to a request without a token. A token that can read a random name has a rule for all names, and
  * only a rule with `deny` can take one of them away.
  * @throws AppError if Consul doesn't respond, or doesn't let the token read its own rules.
@@ -29,8 +29,8 @@ export async function readFullyReadable(
   const token = await unlessAclsDisabled(client, () => read("token/self"));
   if (token === null) return new Set(resources);
   const Segment = randomUUID();
-  const asked = resources.map((Resource) => ({ Resource, Segment, Access: "read" as const }));
-  const allowed = await readRights(client, { datacenter, token: undefined }, asked);
+  const rights = resources.map((Resource) => ({ Resource, Segment, Access: "read" as const }));
+  const allowed = await readRights(client, { datacenter, token: undefined }, rights);
   const holders = [token];
   for (const { ID } of token.Roles ?? []) holders.push(await read(`role/${encodeURIComponent(ID)}`));
   for (const id of new Set(holders.flatMap(({ Policies }) => (Policies ?? []).map(({ ID }) => ID))))
@@ -58,14 +58,14 @@ export function deniedIn(rules: string): ListedResource[] {
       if (depth === outside) block = "";
     } else if (block === "") block = word;
     else if (blockless.test(block)) block = "";
-    else if (word === "deny") for (const one of resourcesOf(block)) denied.add(one);
+    else if (word === "deny") for (const resource of resourcesOf(block)) denied.add(resource);
   }
   return [...denied];
 }
 
 function resourcesOf(block: string): readonly ListedResource[] {
   if (/^(agent|event|session)(_prefix)?$/.test(block)) return [];
-  const found = resources.find((resource) => block === resource || block === `${resource}_prefix`);
-  if (found === undefined) return resources;
-  return found === "service" ? ["service", "intention"] : [found];
+  const blockResource = resources.find((resource) => block === resource || block === `${resource}_prefix`);
+  if (blockResource === undefined) return resources;
+  return blockResource === "service" ? ["service", "intention"] : [blockResource];
 }

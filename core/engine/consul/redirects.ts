@@ -8,26 +8,26 @@ export const redirectsMax = 10;
 /**
  * Returns the URL of a redirect. Go would send the token to any host and only hold back CONSUL_HTTP_AUTH. Here, both
  * only go to the same host or a subdomain, and never from TLS to plain HTTP.
- * @param about.name the name of the address for the message.
+ * @param request.name the name of the address for the message.
  * @throws AppError if the redirect can't be followed.
  */
 export function nextUrl(
   from: URL,
   location: string,
-  about: { name: string; hasCredentials: boolean; targets: TargetPolicy },
+  request: { name: string; hasCredentials: boolean; targets: TargetPolicy },
 ): URL {
   const fail = (why: string) =>
     new AppError({
       code: "consul_error",
-      userMessage: `${about.name} sent a redirect that Snapkeep doesn't follow: ${why}.`,
+      userMessage: `${request.name} sent a redirect that Snapkeep doesn't follow: ${why}.`,
     });
   const next = URL.canParse(location, from.href) ? new URL(location, from) : null;
   if (next === null || !["http:", "https:"].includes(next.protocol))
     throw fail("the target isn't an HTTP URL");
   const literal = literalAddress(next.hostname);
-  const refusal = literal === null ? null : about.targets.refusal(literal);
+  const refusal = literal === null ? null : request.targets.refusal(literal);
   if (refusal !== null) throw fail(refusal);
-  if (about.hasCredentials && !isSameHolder(from, next))
+  if (request.hasCredentials && !isSameHolder(from, next))
     throw fail(`the credentials aren't sent to ${next.origin}. Enter that address instead`);
   // A user name and password in the server's redirect aren't Snapkeep's.
   next.username = "";

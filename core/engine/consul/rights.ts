@@ -25,12 +25,12 @@ export async function readRights(
   const path = `/v1/internal/acl/authorize?dc=${encodeURIComponent(where.datacenter)}`;
   const allowed: boolean[] = [];
   for (let from = 0; from < rights.length; from += questionsMax) {
-    const asked = rights.slice(from, from + questionsMax);
-    const body = JSON.stringify(asked);
+    const batch = rights.slice(from, from + questionsMax);
+    const body = JSON.stringify(batch);
     const ask = () => client.change(path, { method: "POST", body, token: where.token });
     const { status, text } = await waitOutRateLimit(ask, { isRefused: isRateLimited });
     const answers = status === 200 ? answersSchema.safeParse(JSON.parse(text)) : null;
-    if (answers?.success !== true || answers.data.length !== asked.length) return null;
+    if (answers?.success !== true || answers.data.length !== batch.length) return null;
     allowed.push(...answers.data.map(({ Allow }) => Allow));
   }
   return allowed;

@@ -70,7 +70,7 @@ export type SendOptions = {
  * replaced the data, from its next step or from a proxy.
  */
 export async function sendArchive(options: SendOptions): Promise<Outcome> {
-  let last: Outcome = { state: "failed", text: "This cluster has no address.", consulStatus: null };
+  let lastOutcome: Outcome = { state: "failed", text: "This cluster has no address.", consulStatus: null };
   for (const address of options.client.addressesInOrder()) {
     // Read in advance, because the restore can remove the token.
     const limits = await readTransferLimits(options.client, { address, token: options.token });
@@ -99,14 +99,14 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
       return fromStatus(await options.client.putSnapshot(request, address), sent);
     } catch (error) {
       if (sent.started) return cutOff(error, sent);
-      last = notStarted(error, address, options.signal);
-      if (options.signal.aborted) return last;
+      lastOutcome = notStarted(error, address, options.signal);
+      if (options.signal.aborted) return lastOutcome;
     } finally {
       sent.hasEnded = true;
       body.destroy();
     }
   }
-  return last;
+  return lastOutcome;
 }
 
 /** The progress of one attempt. */
@@ -163,12 +163,12 @@ function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
     const text = `${sentence(fromAnswer(answer).userMessage)} Nothing was sent to Consul.`;
     return { state: "refused", text, consulStatus };
   }
-  const said = cleanText(answer.text);
+  const consulText = cleanText(answer.text);
   const words = sentence(
     gatewayWords(answer) ??
-      `Consul responded with ${consulStatus}${said === "" ? " and no message" : `: ${said}`}`,
+      `Consul responded with ${consulStatus}${consulText === "" ? " and no message" : `: ${consulText}`}`,
   );
-  const cut = consulSays("timedOut", said) ? limitThatCut(sent, true) : null;
+  const cut = consulSays("timedOut", consulText) ? limitThatCut(sent, true) : null;
   const why = cut === null ? "" : ` That is because ${cut.cutBy}. ${cut.help}`;
   return {
     state: "unknown",

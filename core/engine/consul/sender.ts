@@ -34,7 +34,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
     return address;
   });
   /** The final URL of each address after redirects. */
-  const ledTo = new Map<ConsulAddress, string>();
+  const redirectedUrls = new Map<ConsulAddress, string>();
 
   function renew(): void {
     const next = read();
@@ -46,15 +46,15 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   }
 
   function credentialsOf(token: string | undefined): Record<string, string> {
-    const used = token !== undefined && token !== "" ? token : (connection.token ?? "");
+    const sentToken = token !== undefined && token !== "" ? token : (connection.token ?? "");
     const auth = connection.httpAuth ?? "";
     return {
-      ...(used === "" ? {} : { "x-consul-token": used }),
+      ...(sentToken === "" ? {} : { "x-consul-token": sentToken }),
       ...(auth === "" ? {} : { authorization: basicAuth(auth) }),
     };
   }
 
-  /** Everything that a request brings and an answer must not repeat. */
+  /** The secrets that are sent with a request, and have to be removed if the response repeats them. */
   function secretsOf(token: string | undefined): Secrets {
     const { httpAuth, proxies } = connection;
     const auth = httpAuth ?? "";
@@ -83,13 +83,15 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
   /** Sends a GET and follows redirects like Go. */
   async function follow(address: ConsulAddress, path: string, options: SendOptions): Promise<Answer> {
     let url = new URL(`${address.base}${path}`);
-    const asked = url.href.slice(new URL(address.base).href.replace(/\/$/, "").length);
+    const requestedPath = url.href.slice(new URL(address.base).href.replace(/\/$/, "").length);
     for (let redirects = 0; ; redirects += 1) {
       const answer = await sendOnce(url, address, options);
       const location = redirectStatuses.has(answer.statusCode) ? headerOf(pairsOf(answer), "location") : null;
       if (location === null) {
-        const base = url.href.endsWith(asked) ? url.href.slice(0, -asked.length) : address.base;
-        ledTo.set(address, base);
+        const base = url.href.endsWith(requestedPath)
+          ? url.href.slice(0, -requestedPath.length)
+          : address.base;
+        redirectedUrls.set(address, base);
         return answer;
       }
       await answer.body.dump();
@@ -124,12 +126,12 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
      * the request came.
      */
     async send(address: ConsulAddress, path: string, options: SendOptions): Promise<Answer> {
-      if (!ledTo.has(address)) {
+      if (!redirectedUrls.has(address)) {
         const signal = AbortSignal.timeout(learnTimeoutMs);
         const answer = await follow(address, "/v1/status/leader", { method: "GET", signal });
         await answer.body.dump();
       }
-      return sendOnce(new URL(`${ledTo.get(address) ?? address.base}${path}`), address, options);
+      return sendOnce(new URL(`${redirectedUrls.get(address) ?? address.base}${path}`), address, options);
     },
 
     /** Finishes the running requests and accepts no new ones. */

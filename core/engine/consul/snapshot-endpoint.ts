@@ -18,50 +18,52 @@ type SnapshotOrRefusal =
 /** The two requests to `/v1/snapshot`. One takes a snapshot, and the other restores one. */
 export function createSnapshotEndpoint(deps: {
   sender: ReturnType<typeof createSender>;
-  rounds: ReturnType<typeof createAddressOrder>;
+  addressOrder: ReturnType<typeof createAddressOrder>;
   /** Whether an address responds within a few seconds. */
-  answers: (address: ConsulAddress) => Promise<boolean>;
+  isResponding: (address: ConsulAddress) => Promise<boolean>;
 }) {
-  const { sender, rounds, answers } = deps;
+  const { sender, addressOrder, isResponding } = deps;
   const { refusalIn } = createRefusalReader(sender);
   const snapshotRefusalIn = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> => ({
     ...(await refusalIn(answer, token)),
     isSnapshot: true,
   });
 
-  async function askEachAddress(wanted: SnapshotRequest): Promise<SnapshotAnswer> {
-    const path = `/v1/snapshot?dc=${encodeURIComponent(wanted.datacenter)}${wanted.stale ? "&stale=" : ""}`;
+  async function askEachAddress(request: SnapshotRequest): Promise<SnapshotAnswer> {
+    const path = `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}${request.stale ? "&stale=" : ""}`;
     const askOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
       const startedAt = performance.now();
       const answer = await sender.get(address, path, {
-        token: wanted.token,
-        headersTimeout: wanted.firstByteTimeoutMs,
-        bodyTimeout: wanted.idleTimeoutMs,
+        token: request.token,
+        headersTimeout: request.firstByteTimeoutMs,
+        bodyTimeout: request.idleTimeoutMs,
         highWaterMark: bodyBufferBytes,
-        signal: wanted.signal,
+        signal: request.signal,
       });
-      if (answer.statusCode !== 200) return { refusal: await snapshotRefusalIn(answer, wanted.token) };
-      const clean = (text: string) => sender.clean(text, wanted.token);
+      if (answer.statusCode !== 200) return { refusal: await snapshotRefusalIn(answer, request.token) };
+      const clean = (text: string) => sender.clean(text, request.token);
       return { snapshot: toSnapshot(answer, address, path, { startedAt, clean }) };
     };
-    let last: AppError | null = null;
-    for (const address of wanted.address === undefined ? rounds.inOrder() : rounds.only(wanted.address)) {
+    let lastFailure: AppError | null = null;
+    for (const address of request.address === undefined
+      ? addressOrder.inOrder()
+      : addressOrder.only(request.address)) {
       // A snapshot can take Consul half an hour. An address that doesn't respond must not block for that long.
-      if (last !== null && !(await answers(address))) continue;
+      if (lastFailure !== null && !(await isResponding(address))) continue;
       try {
-        const { snapshot, refusal } = await retryIfOvertaken(() => askOnce(address), wanted.signal);
+        const { snapshot, refusal } = await retryIfOvertaken(() => askOnce(address), request.signal);
         if (snapshot !== undefined) return snapshot;
-        last = moreTelling(last, fromAnswer(refusal));
+        lastFailure = moreTelling(lastFailure, fromAnswer(refusal));
         if (!isBeforeWork(refusal)) break;
       } catch (error) {
-        const failure = toFailure(error, wanted.signal, address.text);
-        // Consul may have begun the snapshot, so the rate limit of another address must not repeat it.
-        if (last instanceof RateLimitError && !isNeverSent(error)) throw failure;
-        last = moreTelling(last, failure);
+        const failure = toFailure(error, request.signal, address.text);
+        // Consul may have started this snapshot. An earlier address's RateLimitError would make the caller request it again.
+        if (lastFailure instanceof RateLimitError && !isNeverSent(error)) throw failure;
+        lastFailure = moreTelling(lastFailure, failure);
         if (!isNeverSent(error)) break;
       }
     }
-    throw last ?? noAddress();
+    throw lastFailure ?? noAddress();
   }
 
   return {
@@ -69,32 +71,32 @@ export function createSnapshotEndpoint(deps: {
      * `GET /v1/snapshot?dc=`. Resolves with an unread body after Consul responded with 200.
      * @throws AppError in Consul's words for all other responses.
      */
-    getSnapshot: (wanted: SnapshotRequest) => waitOutRateLimit(() => askEachAddress(wanted), wanted),
+    getSnapshot: (request: SnapshotRequest) => waitOutRateLimit(() => askEachAddress(request), request),
 
     /**
      * Sends a whole archive to one address with `PUT /v1/snapshot?dc=`. Resolves with every response of Consul. If
      * there was none, rejects with the original error: its meaning depends on how much of the body was sent, which only
      * the caller knows.
      */
-    putSnapshot: async (wanted: RestoreRequest, addressText: string): Promise<ConsulAnswer> => {
-      const [address] = rounds.only(addressText);
+    putSnapshot: async (request: RestoreRequest, addressText: string): Promise<ConsulAnswer> => {
+      const [address] = addressOrder.only(addressText);
       if (address === undefined) throw noAddress();
-      const path = `/v1/snapshot?dc=${encodeURIComponent(wanted.datacenter)}`;
+      const path = `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}`;
       const answer = await sender.send(address, path, {
         method: "PUT",
-        token: wanted.token,
+        token: request.token,
         headers: {
           "content-type": "application/octet-stream",
-          "content-length": String(wanted.bytes),
+          "content-length": String(request.bytes),
         },
-        body: wanted.body,
+        body: request.body,
         // Consul responds only after raft has applied everything, without a time limit. But a server that never
         // responds must not block other operations.
-        headersTimeout: wanted.answerTimeoutMs,
-        bodyTimeout: wanted.idleTimeoutMs,
-        signal: wanted.signal,
+        headersTimeout: request.answerTimeoutMs,
+        bodyTimeout: request.idleTimeoutMs,
+        signal: request.signal,
       });
-      return snapshotRefusalIn(answer, wanted.token);
+      return snapshotRefusalIn(answer, request.token);
     },
   };
 }

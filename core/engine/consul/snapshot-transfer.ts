@@ -19,13 +19,13 @@ export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, tok
   const { address } = answer;
   const startedMs = performance.now() - answer.firstByteMs;
   // Requested while the agent still responds.
-  const limits = readTransferLimits(client, { address, token, isRoutine: true });
+  const limits = readTransferLimits(client, { address, token, remembersDenial: true });
   let tookMs = 0;
 
   /** @returns null if the agent's limit isn't the reason. */
   async function cutByLimit(cause?: unknown): Promise<AppError | null> {
     const writeMs = (await limits)?.writeMs;
-    return isPastLimit(tookMs, writeMs) ? toCut(address, tookMs, writeMs, cause) : null;
+    return isPastLimit(tookMs, writeMs) ? timeLimitError(address, tookMs, writeMs, cause) : null;
   }
 
   async function* bytes(): AsyncGenerator<Buffer> {
@@ -39,7 +39,7 @@ export function createTransfer(client: ConsulClient, answer: SnapshotAnswer, tok
     } catch (error) {
       if (isAppError(error)) throw error;
       tookMs = performance.now() - startedMs;
-      throw (await cutByLimit(error)) ?? brokenOff(address, error);
+      throw (await cutByLimit(error)) ?? interruptedError(address, error);
     }
     tookMs = performance.now() - startedMs;
   }
@@ -71,7 +71,7 @@ function assertNoPage(
 }
 
 /** Errors of the stream contain the address, like errors of the connection. */
-function brokenOff(address: string, cause: unknown): AppError {
+function interruptedError(address: string, cause: unknown): AppError {
   return new AppError({
     code: "consul_broken_stream",
     userMessage: `The transfer from ${address} was interrupted: ${faultWords(cause)}.`,
@@ -80,7 +80,7 @@ function brokenOff(address: string, cause: unknown): AppError {
   });
 }
 
-function toCut(address: string, tookMs: number, limitMs: number, cause: unknown): AppError {
+function timeLimitError(address: string, tookMs: number, limitMs: number, cause: unknown): AppError {
   const after = durationWords(tookMs);
   return new AppError({
     code: "consul_broken_stream",
@@ -100,17 +100,17 @@ const refusedWithinMs = 5_000;
 export async function explainSilence(
   client: ConsulClient,
   failure: unknown,
-  asked: { address: string | undefined; token: string | undefined; elapsedMs: number },
+  request: { address: string | undefined; token: string | undefined; elapsedMs: number },
 ): Promise<unknown> {
-  const { elapsedMs, token } = asked;
-  const address = asked.address ?? client.addressesInOrder()[0];
+  const { elapsedMs, token } = request;
+  const address = request.address ?? client.addressesInOrder()[0];
   const isSilence =
     isAppError(failure) &&
     (failure.code === "consul_unreachable" || failure.code === "consul_tls") &&
     !isNeverConnected(failure.cause);
   if (!isSilence || address === undefined || elapsedMs < refusedWithinMs) return failure;
   const writeMs = (await readTransferLimits(client, { address, token }))?.writeMs;
-  if (isPastLimit(elapsedMs, writeMs)) return toCut(address, elapsedMs, writeMs, failure);
+  if (isPastLimit(elapsedMs, writeMs)) return timeLimitError(address, elapsedMs, writeMs, failure);
   if (!isClosed(failure.cause)) return failure;
   return new AppError({
     code: "consul_unreachable",

@@ -31,9 +31,9 @@ const timeouts = { firstByteTimeoutMs: 60_000, idleTimeoutMs: 30_000 };
 export async function openStaleList(
   client: ConsulClient,
   path: string,
-  wanted: ListRequest,
+  request: ListRequest,
 ): Promise<OpenList> {
-  const { datacenter, leastIndex, signal } = wanted;
+  const { datacenter, leastIndex, signal } = request;
   for (let isFromLeader = leastIndex === Number.POSITIVE_INFINITY; ; isFromLeader = true) {
     const query = `dc=${encodeURIComponent(datacenter)}&${isFromLeader ? "leader" : "stale"}=`;
     const answer = await client.openList(`${path}${query}`, { ...timeouts, signal }, acceptGzip);

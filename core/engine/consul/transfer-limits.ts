@@ -24,17 +24,17 @@ const deniedClients = new WeakSet<object>();
 
 /**
  * Reads the limits of the agent at this address from `/v1/agent/self`. Each agent has its own.
- * @param options.isRoutine doesn't ask again if the client's own token was denied.
+ * @param options.remembersDenial if Consul has denied the client's own token once, later calls return null at once.
  * @returns null if they are unknown: the token lacks agent:read, or there is no quick response.
  */
 export async function readTransferLimits(
   client: Pick<ConsulClient, "getJson">,
-  { isRoutine, ...options }: { address: string; token?: string | undefined; isRoutine?: boolean },
+  { remembersDenial, ...options }: { address: string; token?: string | undefined; remembersDenial?: boolean },
 ): Promise<TransferLimits | null> {
-  const remembers = isRoutine === true && !options.token;
+  const remembers = remembersDenial === true && !options.token;
   if (remembers && deniedClients.has(client)) return null;
-  const asked = client.getJson("/v1/agent/self", { ...options, timeoutMs: askTimeoutMs });
-  const json = await asked.catch((error: unknown) => {
+  const response = client.getJson("/v1/agent/self", { ...options, timeoutMs: askTimeoutMs });
+  const json = await response.catch((error: unknown) => {
     if (remembers && consulSays("denied", error)) deniedClients.add(client);
   });
   const self = selfSchema.safeParse(json);

@@ -14,12 +14,12 @@ const connectTimeoutMs = 10_000;
 export function createTransport(connection: ConsulConnection, targets: TargetPolicy) {
   const chooseProxy = createProxyChoice(connection.proxies ?? noProxies);
   const { connect, trust } = connectOptions(connection, targets);
-  const made = new Map<string, Dispatcher>();
-  const judged = new Map<string, Promise<string | null>>();
-  const once = (name: string, make: () => Dispatcher): Dispatcher => {
-    const found = made.get(name) ?? make();
-    made.set(name, found);
-    return found;
+  const dispatchers = new Map<string, Dispatcher>();
+  const refusalsByHost = new Map<string, Promise<string | null>>();
+  const cachedDispatcher = (name: string, make: () => Dispatcher): Dispatcher => {
+    const dispatcher = dispatchers.get(name) ?? make();
+    dispatchers.set(name, dispatcher);
+    return dispatcher;
   };
   const proxyFor = (url: URL, { socketPath }: ConsulAddress) =>
     socketPath === null ? chooseProxy(url) : null;
@@ -30,10 +30,13 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
     dispatcherFor(url: URL, address: ConsulAddress): Dispatcher {
       const { socketPath } = address;
       if (socketPath !== null)
-        return once(`unix:${socketPath}`, () => new Agent({ ...pool, connect: { ...connect, socketPath } }));
+        return cachedDispatcher(
+          `unix:${socketPath}`,
+          () => new Agent({ ...pool, connect: { ...connect, socketPath } }),
+        );
       const proxy = proxyFor(url, address);
-      if (proxy === null) return once("direct", () => new Agent({ ...pool, connect }));
-      return once(
+      if (proxy === null) return cachedDispatcher("direct", () => new Agent({ ...pool, connect }));
+      return cachedDispatcher(
         proxy.href,
         () =>
           new ProxyAgent({
@@ -58,8 +61,8 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       const proxy = proxyFor(url, address);
       if (proxy === null) return;
       for (const host of [proxy.hostname, url.hostname]) {
-        const refusal = judged.get(host) ?? refusalOfHost(host, targets);
-        judged.set(host, refusal);
+        const refusal = refusalsByHost.get(host) ?? refusalOfHost(host, targets);
+        refusalsByHost.set(host, refusal);
         const reason = await refusal;
         if (reason !== null)
           throw new AppError({
@@ -70,8 +73,10 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
     },
 
     /** Finishes the running requests and accepts no new ones. */
-    close: () => Promise.all([...made.values()].map((one) => one.close())).then(() => undefined),
-    destroy: () => Promise.all([...made.values()].map((one) => one.destroy())).then(() => undefined),
+    close: () =>
+      Promise.all([...dispatchers.values()].map((dispatcher) => dispatcher.close())).then(() => undefined),
+    destroy: () =>
+      Promise.all([...dispatchers.values()].map((dispatcher) => dispatcher.destroy())).then(() => undefined),
   };
 }
 

@@ -11,9 +11,9 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * and endpoint come from the variables of the clouds' own programs.
  * @throws AppError with what is missing.
  */
-export function configOfAddress(address: string, given: Environment): DriverConfig | null {
+export function configOfAddress(address: string, variables: Environment): DriverConfig | null {
   // Templates of Helm and Nomad leave empty variables.
-  const environment = Object.fromEntries(Object.entries(given).filter(([, value]) => value?.trim()));
+  const environment = Object.fromEntries(Object.entries(variables).filter(([, value]) => value?.trim()));
   const [, scheme, rest = ""] = /^(s3|azure):\/\/(.*)$/i.exec(address.trim()) ?? [];
   if (scheme === undefined) return null;
   const parts = rest.split("/").filter((part) => part !== "");

@@ -79,9 +79,9 @@ export const driverConfig = z.discriminatedUnion("kind", [
       caFile: caFileSetting,
     })
     .superRefine((config, context) => {
-      const found = readAccess(config);
-      if ("problem" in found)
-        context.addIssue({ code: "custom", path: [found.field], message: found.problem });
+      const access = readAccess(config);
+      if ("problem" in access)
+        context.addIssue({ code: "custom", path: [access.field], message: access.problem });
     }),
 ]);
 export type DriverConfig = z.output<typeof driverConfig>;

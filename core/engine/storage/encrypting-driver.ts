@@ -16,11 +16,11 @@ export const encryptedSuffix = ".age";
  * Wraps a stream that is derived from another one. Destroying it also destroys its source. With `Readable.from`, it
  * would wait for a source that may never send more data.
  */
-function madeOf(source: Readable, made: AsyncGenerator<Buffer>): Readable {
+function streamOf(source: Readable, chunks: AsyncGenerator<Buffer>): Readable {
   return new Readable({
     highWaterMark: 256 * 1024,
     read() {
-      made.next().then(
+      chunks.next().then(
         ({ done, value }) => this.push(done ? null : value),
         (error: Error) => this.destroy(error),
       );
@@ -41,13 +41,13 @@ export function createEncryptingDriver(
     ...driver,
     put(name, source, options) {
       if (!name.endsWith(encryptedSuffix)) return driver.put(name, source, options);
-      const encrypted = madeOf(source, encrypt(source, recipients));
+      const encrypted = streamOf(source, encrypt(source, recipients));
       return driver.put(name, encrypted, { ...options, bytes: encryptedBytes(options.bytes) });
     },
     async open(name, version) {
       const source = await driver.open(name, version);
       if (source === null || !name.endsWith(encryptedSuffix)) return source;
-      return madeOf(source, decrypt(source, identities));
+      return streamOf(source, decrypt(source, identities));
     },
   };
 }

@@ -45,8 +45,8 @@ function faultOf(code: string, message: string, root: string): string {
  */
 export function createFolderDriver(root: string, signal: AbortSignal): RemovableDriver {
   async function assertThere(): Promise<void> {
-    const found = await stat(root).catch(() => null);
-    if (found?.isDirectory()) return;
+    const stats = await stat(root).catch(() => null);
+    if (stats?.isDirectory()) return;
     throw new AppError({
       code: "storage_failed",
       userMessage: `${root} doesn't exist. Check that it is mounted. Snapkeep doesn't create this folder.`,
@@ -131,11 +131,11 @@ async function* walk(
   start: string,
   isWanted = (_name: string) => true,
 ): AsyncGenerator<Listed> {
-  const look = async (name: string) => ({
+  const statFile = async (name: string) => ({
     name,
     found: await stat(path.join(root, name)).catch(nullWhenMissing),
   });
   for await (const names of namesIn(root, "", start))
-    for (const { name, found } of await Promise.all(names.filter(isWanted).map(look)))
-      if (found?.isFile()) yield { name, bytes: found.size, changedAt: found.mtime };
+    for (const { name, found: stats } of await Promise.all(names.filter(isWanted).map(statFile)))
+      if (stats?.isFile()) yield { name, bytes: stats.size, changedAt: stats.mtime };
 }

@@ -117,7 +117,7 @@ export function createComparisonService(deps: ComparisonDeps) {
           if (subject === null) return;
           const onFailure = (error: unknown) =>
             log.error({ err: error, comparisonId: id }, "its look has no outcome");
-          await jobs.settle({ subject, ...end }).catch(onFailure);
+          await jobs.saveEnd({ subject, ...end }).catch(onFailure);
         };
         return { id, start };
       }

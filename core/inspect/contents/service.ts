@@ -193,7 +193,7 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
      * @param making aborts the creation of a missing or damaged index; null: only create a postponed one
      */
     async openWhole(id: string, making: AbortSignal | null): Promise<ContentsIndex | null> {
-      const archive = await snapshots.storedUnseen(id);
+      const archive = await snapshots.storedUnchecked(id);
       await createPostponed(archive, making);
       const found = await openStored(archive, 0).catch(nullIfDamaged);
       return found ?? (making === null ? null : openContents(archive, fingerprintKey, { signal: making }));

@@ -4,9 +4,9 @@ import { type Clock, hasCome } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
-import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
+import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
@@ -48,7 +48,7 @@ export function createDeliveries(deps: {
   log: Logger;
 }) {
   const { store, box, targets, clock, log } = deps;
-  const lanes = createKeyedQueue();
+  const lanes = createOneJobPerKey();
   const stopping = new AbortController();
   const now = () => new Date(clock.nowMs());
 
@@ -147,7 +147,7 @@ export function createDeliveries(deps: {
   }
 
   const begin = (key: string, work: () => Promise<void>): Promise<void> =>
-    lanes.begin(key, () =>
+    lanes.startUnlessBusy(key, () =>
       work().catch((error: unknown) => log.warn({ err: error }, "notifications could not be sent")),
     );
 

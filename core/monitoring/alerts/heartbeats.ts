@@ -1,7 +1,7 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { conflict, fullText, toAppError } from "#core/kernel/errors.ts";
-import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
+import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { send } from "#core/monitoring/channels/index.ts";
@@ -33,7 +33,7 @@ export function createHeartbeats(deps: {
 }) {
   const { store, deliveries, targets, clock } = deps;
   const pings = new Map<string, Ping>();
-  const lanes = createKeyedQueue();
+  const lanes = createOneJobPerKey();
   const services = createConsulServices(deps);
 
   /** @returns a warning about a successful ping, or null. @throws the reason if nothing was sent. */
@@ -72,7 +72,7 @@ export function createHeartbeats(deps: {
       ({ clusterId, datacenter }) =>
         (channel.clusterId ?? clusterId) === clusterId && (channel.datacenter ?? datacenter) === datacenter,
     );
-    await lanes.begin(channel.id, async () => {
+    await lanes.startUnlessBusy(channel.id, async () => {
       const outcome = await ping(channel, its, labelsAmong(datacenters)).then(
         (text) => ({ state: "sent" as const, text }),
         (error: unknown) => ({ state: "failed" as const, text: fullText(toAppError(error)) }),

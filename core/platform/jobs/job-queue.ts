@@ -15,30 +15,30 @@ type QueuedJob = {
  * new one. It still counts for that system, which never has more jobs than the limit.
  */
 export function createJobQueue(limit: number) {
-  const waiting = new Map<QueuedJob, () => void>();
-  const begun = new Set<QueuedJob>();
-  const working = new Set<QueuedJob>();
+  const waitingJobs = new Map<QueuedJob, () => void>();
+  const startedJobs = new Set<QueuedJob>();
+  const workingJobs = new Set<QueuedJob>();
 
   const hasCapacity = (system: string): boolean =>
-    [...begun].filter((job) => job.system === system).length < limit;
+    [...startedJobs].filter((job) => job.system === system).length < limit;
   const rankOf = (job: QueuedJob): number => job.rank?.() ?? 0;
 
   function nextJob(): QueuedJob | undefined {
-    const jobs = [...waiting.keys()];
+    const jobs = [...waitingJobs.keys()];
     return (
-      jobs.find((job) => begun.has(job)) ??
+      jobs.find((job) => startedJobs.has(job)) ??
       jobs.sort((a, b) => rankOf(a) - rankOf(b)).find(({ system }) => hasCapacity(system))
     );
   }
 
   function advance(): void {
-    while (working.size < limit) {
+    while (workingJobs.size < limit) {
       const job = nextJob();
       if (job === undefined) return;
-      begun.add(job);
-      working.add(job);
-      waiting.get(job)?.();
-      waiting.delete(job);
+      startedJobs.add(job);
+      workingJobs.add(job);
+      waitingJobs.get(job)?.();
+      waitingJobs.delete(job);
     }
   }
 
@@ -47,11 +47,11 @@ export function createJobQueue(limit: number) {
     return new Promise((resolve, reject) => {
       signal.throwIfAborted();
       const leave = () => {
-        waiting.delete(job);
+        waitingJobs.delete(job);
         reject(signal.reason);
       };
       signal.addEventListener("abort", leave, { once: true });
-      waiting.set(job, () => {
+      waitingJobs.set(job, () => {
         signal.removeEventListener("abort", leave);
         resolve();
       });
@@ -60,26 +60,26 @@ export function createJobQueue(limit: number) {
   }
 
   function stepAside(job: QueuedJob): void {
-    working.delete(job);
+    workingJobs.delete(job);
     advance();
   }
 
   return {
     /** Whether a job for this system would start at once. */
-    isFree: (system: string): boolean => working.size < limit && hasCapacity(system),
+    isFree: (system: string): boolean => workingJobs.size < limit && hasCapacity(system),
 
     /** @throws what `work` throws, or the signal's reason if that aborts while the job waits. */
-    async run<T>(wanted: QueuedJob, work: (turn: Turn) => Promise<T>): Promise<T> {
-      const job = { ...wanted };
+    async run<T>(request: QueuedJob, work: (turn: Turn) => Promise<T>): Promise<T> {
+      const job = { ...request };
       // A stream can deliver another piece after its job has ended.
-      const comeBack = async () => (begun.has(job) ? lineUp(job) : undefined);
+      const comeBack = async () => (startedJobs.has(job) ? lineUp(job) : undefined);
       await lineUp(job);
       try {
         return await work(createTurn({ stepAside: () => stepAside(job), comeBack }));
       } finally {
-        waiting.get(job)?.();
-        waiting.delete(job);
-        begun.delete(job);
+        waitingJobs.get(job)?.();
+        waitingJobs.delete(job);
+        startedJobs.delete(job);
         stepAside(job);
       }
     },

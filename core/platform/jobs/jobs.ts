@@ -30,7 +30,7 @@ export type Job<Progress> = {
    * @throws only when Snapkeep stops. The next start continues with the row.
    */
   write<T>(work: () => Promise<T>): Promise<T>;
-  /** The same for its end. */
+  /** Saves the job's final row and audit entry, with the same retries as `write`. */
   end(how: JobEnd): Promise<void>;
 };
 
@@ -54,7 +54,7 @@ export type JobsDeps<Progress> = {
 };
 
 /** Writes the end of a job in one transaction. */
-export function createSettle({ db, audit }: Pick<JobsDeps<unknown>, "db" | "audit">) {
+export function createSaveEnd({ db, audit }: Pick<JobsDeps<unknown>, "db" | "audit">) {
   return ({ subject, outcome, text, row }: JobEnd): Promise<void> =>
     db.transaction(async (tx) => {
       await row?.(tx);
@@ -66,20 +66,20 @@ export function createSettle({ db, audit }: Pick<JobsDeps<unknown>, "db" | "audi
 export function createJobs<Progress>(deps: JobsDeps<Progress>) {
   const { noun, log, stoppedText = "Snapkeep stopped.", mayFinish = () => false } = deps;
   const jobs = new Map<string, Job<Progress> & { stop: () => void }>();
-  const settle = createSettle(deps);
+  const saveEnd = createSaveEnd(deps);
   let isStopping = false;
 
   function start(id: string, { progress, run, resume }: JobWork<Progress>): Job<Progress> {
     const controller = new AbortController();
     const stopping = new AbortController();
-    const about = { [`${noun}Id`]: id };
-    const trying = (words: string) => ({
+    const logFields = { [`${noun}Id`]: id };
+    const retryOptions = (words: string) => ({
       stopping: stopping.signal,
-      onFailure: (error: unknown) => log.error({ err: error, ...about }, words),
+      onFailure: (error: unknown) => log.error({ err: error, ...logFields }, words),
     });
     const write = <T>(work: () => Promise<T>) =>
-      retryUntilDone(work, trying(`state of a ${noun} could not be saved; retrying`));
-    const brokeOff = trying(`${noun} interrupted; resuming`);
+      retryUntilDone(work, retryOptions(`state of a ${noun} could not be saved; retrying`));
+    const resumeOptions = retryOptions(`${noun} interrupted; resuming`);
     let done: Promise<void> = Promise.resolve();
     const job = {
       id,
@@ -91,7 +91,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
       },
       abort: (reason: AppError) => controller.abort(reason),
       write,
-      end: (how: JobEnd) => write(() => settle(how)),
+      end: (how: JobEnd) => write(() => saveEnd(how)),
       stop(): void {
         controller.abort(new AppError({ code: "stopping", userMessage: stoppedText, retryable: true }));
         stopping.abort();
@@ -105,17 +105,17 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
         await run(job);
       } catch (error) {
         if (stopping.signal.aborted || resume === undefined) throw error;
-        brokeOff.onFailure(error);
-        await retryUntilDone(() => resume(job), brokeOff);
+        resumeOptions.onFailure(error);
+        await retryUntilDone(() => resume(job), resumeOptions);
       }
     };
     done = work()
       .catch((error: unknown) => {
         if (stopping.signal.aborted)
-          log.info({ err: error, ...about }, `${noun} will continue after the next start`);
+          log.info({ err: error, ...logFields }, `${noun} will continue after the next start`);
         else
           log.error(
-            { err: error, ...about },
+            { err: error, ...logFields },
             `${noun} could not be completed; retrying after the next start`,
           );
       })
@@ -128,7 +128,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
 
   return {
     start,
-    settle,
+    saveEnd,
     get: (id: string): Job<Progress> | null => jobs.get(id) ?? null,
 
     isStopping: () => isStopping,
@@ -142,13 +142,13 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
     /** Ends every job with its reason, and waits until all are over. */
     async stop(graceMs = 0): Promise<void> {
       isStopping = true;
-      const all = [...jobs.values()];
-      for (const job of all) if (!mayFinish(job.progress)) job.stop();
+      const runningJobs = [...jobs.values()];
+      for (const job of runningJobs) if (!mayFinish(job.progress)) job.stop();
       const untilMs = performance.now() + graceMs;
-      while (all.some((job) => mayFinish(job.progress)) && performance.now() < untilMs)
+      while (runningJobs.some((job) => mayFinish(job.progress)) && performance.now() < untilMs)
         await new Promise((resolve) => setTimeout(resolve, 50));
-      for (const job of all) job.stop();
-      await Promise.all(all.map((job) => job.done));
+      for (const job of runningJobs) job.stop();
+      await Promise.all(runningJobs.map((job) => job.done));
     },
   };
 }

@@ -20,21 +20,24 @@ export type RetryOptions = {
  */
 export async function retryUntilDone<T>(work: () => Promise<T>, options: RetryOptions): Promise<T> {
   const { stopping, onFailure } = options;
-  let left = triesWhileStopping;
+  let triesLeft = triesWhileStopping;
   for (let round = 0; ; round += 1) {
     try {
       return await work();
     } catch (error) {
-      if (stopping.aborted && left === 0) throw error;
-      if (stopping.aborted) left -= 1;
+      if (stopping.aborted && triesLeft === 0) throw error;
+      if (stopping.aborted) triesLeft -= 1;
       onFailure(error);
-      await waitOr(stopping.aborted ? 250 : (waitsMs[Math.min(round, waitsMs.length - 1)] ?? 0), stopping);
+      await sleepUnlessAborted(
+        stopping.aborted ? 250 : (waitsMs[Math.min(round, waitsMs.length - 1)] ?? 0),
+        stopping,
+      );
     }
   }
 }
 
 /** An already aborted signal doesn't shorten the pause, so that there is one between the last attempts. */
-function waitOr(ms: number, signal: AbortSignal): Promise<void> {
+function sleepUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const end = () => {
       clearTimeout(timer);

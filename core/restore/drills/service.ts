@@ -182,7 +182,7 @@ export function createDrillService(deps: DrillDeps) {
         // Not a reason to stop: users need the console in an outage, not drills.
         log.error({ err: error, folder: deps.folder }, "cleanup after an interrupted drill failed");
       }
-      return endInterrupted(deps, jobs.settle);
+      return endInterrupted(deps, jobs.saveEnd);
     },
 
     /** Ends the running drill and waits until its files are removed. */

@@ -34,7 +34,7 @@ export async function resumeInterrupted(
   for (const row of await store.busy()) {
     await store.endOpenSteps(row.id);
     if (row.firstByteSentAt === null) {
-      await jobs.settle(unsentEnd(deps, { row, why: snapkeepStopped, subject: restartSubject(row) }));
+      await jobs.saveEnd(unsentEnd(deps, { row, why: snapkeepStopped, subject: restartSubject(row) }));
       settled += 1;
       continue;
     }

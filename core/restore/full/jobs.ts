@@ -53,7 +53,7 @@ export function createRestoreJobs(deps: RunDeps) {
   return {
     get: jobs.get,
     begin,
-    settle: jobs.settle,
+    saveEnd: jobs.saveEnd,
     assertNotStopping: jobs.assertNotStopping,
     typedSecrets,
     /** Returns the function that starts a run after its row and first audit entry are committed. */

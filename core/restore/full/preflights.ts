@@ -199,7 +199,7 @@ export function createPreflights(deps: PreflightsDeps) {
       for (const each of left) {
         const failureText = "Snapkeep stopped during the preflight. Run the checks again.";
         const subject = restoreSubject(each, { action: "restore.preflight", by: "restart" });
-        await jobs.settle(endOf(each, { failureText }, subject));
+        await jobs.saveEnd(endOf(each, { failureText }, subject));
       }
       return left.length;
     },

@@ -180,7 +180,7 @@ export function createPartialRestoreJobs(deps: Deps) {
       const how = { isStop: true, stopping: new AbortController().signal };
       for (const row of left) {
         const act = { row, token: undefined, subject: subjectOfInterrupted(row) };
-        await jobs.settle(await outcomeOfInterrupted(interruptedDeps, act, how));
+        await jobs.saveEnd(await outcomeOfInterrupted(interruptedDeps, act, how));
       }
       return left.length;
     },

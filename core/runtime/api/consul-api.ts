@@ -32,13 +32,15 @@ export function createConsulApi(deps: {
   /** Clients of Consul before 1.13 can't add a prefix to the path, so the token determines the cluster. */
   async function onlyCluster(caller: TicketOwner): Promise<string> {
     const reach = reachOf(caller, "snapshot.save");
-    const all = (await clusters.list()).filter(({ id }) =>
+    const allowedClusters = (await clusters.list()).filter(({ id }) =>
       touches(reach, { clusterId: id, datacenter: null }),
     );
-    const [first, ...others] = all;
+    const [first, ...others] = allowedClusters;
     if (first === undefined) throw noSuch("cluster");
     if (others.length === 0) return first.id;
-    const addresses = all.map(({ name }) => `${baseUrl}/consul/${encodeURIComponent(name)}`).join(" or ");
+    const addresses = allowedClusters
+      .map(({ name }) => `${baseUrl}/consul/${encodeURIComponent(name)}`)
+      .join(" or ");
     throw new AppError({
       code: "invalid_input",
       userMessage: `This token is for several clusters. Use ${addresses} as the address, or a token for one cluster.`,
@@ -59,8 +61,9 @@ export function createConsulApi(deps: {
         throw new AppError({ code: "consul_unknown_datacenter", userMessage: "No path to datacenter" });
       return named;
     }
-    const own = reach?.filter((scope) => scope.clusterId === clusterId) ?? [];
-    const [only, ...others] = own.length === 1 && own[0]?.datacenter ? [own[0].datacenter] : seen;
+    const clusterScopes = reach?.filter((scope) => scope.clusterId === clusterId) ?? [];
+    const [only, ...others] =
+      clusterScopes.length === 1 && clusterScopes[0]?.datacenter ? [clusterScopes[0].datacenter] : seen;
     if (only !== undefined && others.length === 0) return only;
     return (await readAgentSelf(await clusters.client(clusterId))).datacenter;
   }
@@ -113,20 +116,27 @@ export function createConsulApi(deps: {
       const reach = reachOf(caller, "snapshot.save");
       const clusterId = await clusterOf(caller, where.cluster);
       // The list is the same in every datacenter, so any that the caller has will do.
-      const own = reach?.find((scope) => scope.clusterId === clusterId)?.datacenter;
-      const datacenter = own ?? (await datacenterOf(caller, clusterId, null));
+      const allowedDatacenter = reach?.find((scope) => scope.clusterId === clusterId)?.datacenter;
+      const datacenter = allowedDatacenter ?? (await datacenterOf(caller, clusterId, null));
       const answer = await execute("clusters.agent", caller, { clusterId, datacenter, path, query }, request);
-      const all = Array.isArray(answer.json) ? answer.json.map(String) : [];
-      return { ...answer, json: all.filter((name) => touches(reach, { clusterId, datacenter: name })) };
+      const datacenters = Array.isArray(answer.json) ? answer.json.map(String) : [];
+      return {
+        ...answer,
+        json: datacenters.filter((name) => touches(reach, { clusterId, datacenter: name })),
+      };
     },
 
     /** Takes a snapshot. @returns the archive, readable while it is being stored */
-    async save(caller: TicketOwner, wanted: Addressed & { isStale: boolean }, request: RequestContext) {
+    async save(
+      caller: TicketOwner,
+      snapshotRequest: Addressed & { isStale: boolean },
+      request: RequestContext,
+    ) {
       await assertRole("snapshots.save", caller, request);
-      const dc = await addressedDatacenter(caller, wanted);
-      const mode = wanted.isStale ? "stale" : "consistent";
+      const dc = await addressedDatacenter(caller, snapshotRequest);
+      const mode = snapshotRequest.isStale ? "stale" : "consistent";
       const { id } = await execute("snapshots.save", caller, { ...dc, mode }, request);
-      const about: ActSubject = {
+      const auditSubject: ActSubject = {
         action: "snapshot.download",
         caller,
         request,
@@ -135,12 +145,12 @@ export function createConsulApi(deps: {
         correlationId: newCorrelationId(),
       };
       return {
-        delivery: snapshots.deliveryOf(id),
+        delivery: snapshots.claimDelivery(id),
         /** Called before the first byte is sent. */
-        begun: () => audit.write(about, "intent"),
+        begun: () => audit.write(auditSubject, "intent"),
         finished: (sentBytes: number, isComplete: boolean) =>
           audit.write(
-            about,
+            auditSubject,
             isComplete ? "ok" : "failed",
             isComplete ? bytesText(sentBytes) : `interrupted after ${sentBytes} bytes`,
           ),

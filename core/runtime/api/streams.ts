@@ -86,9 +86,9 @@ export function createStreams(deps: {
     }
   }
 
-  async function writeRefusal(about: ActSubject, error: unknown): Promise<void> {
+  async function writeRefusal(auditSubject: ActSubject, error: unknown): Promise<void> {
     const { code, userMessage } = toAppError(error);
-    await audit.write(about, code === "forbidden" ? "denied" : "failed", userMessage);
+    await audit.write(auditSubject, code === "forbidden" ? "denied" : "failed", userMessage);
   }
 
   /** Uses a ticket. A failed attempt is recorded, but only a limited number of times. */
@@ -106,18 +106,18 @@ export function createStreams(deps: {
       const words = refusalRows.words(request.address, error.why);
       const { objectId } = error;
       const target = { id: objectId, label: objectId ?? "a link", scopes: await scopesOf(kind, objectId) };
-      const about = subject(actions[kind], caller, request, target, newCorrelationId());
-      if (words !== null) await audit.write(about, "denied", words);
+      const auditSubject = subject(actions[kind], caller, request, target, newCorrelationId());
+      if (words !== null) await audit.write(auditSubject, "denied", words);
       throw error;
     }
   }
 
   /** Checks again that the transfer is allowed and possible when the ticket is used. Records a rejection. */
-  async function stillTo<T>(about: ActSubject, open: () => T | Promise<T>): Promise<T> {
+  async function recordingRefusal<T>(auditSubject: ActSubject, open: () => T | Promise<T>): Promise<T> {
     try {
       return await open();
     } catch (error) {
-      await writeRefusal(about, error);
+      await writeRefusal(auditSubject, error);
       throw error;
     }
   }
@@ -130,7 +130,7 @@ export function createStreams(deps: {
     async download(text: string, caller: TicketOwner, request: RequestContext, use: TicketUse) {
       const ticket = await redeem("download", text, caller, request, use);
       const scopes = await scopesOf("download", ticket.objectId);
-      const about = (label: string) =>
+      const subjectWith = (label: string) =>
         subject(
           "snapshot.download",
           caller,
@@ -139,14 +139,14 @@ export function createStreams(deps: {
           ticket.correlationId,
         );
       const open = async () => {
-        assertStill(caller, "snapshot.download", [await snapshots.scopeOf(ticket.objectId)]);
+        assertStillAllowed(caller, "snapshot.download", [await snapshots.scopeOf(ticket.objectId)]);
         return snapshots.openArchive(ticket.objectId);
       };
       const archive = await open().catch(async (error: unknown) => {
-        if (use !== "look") await writeRefusal(about(ticket.objectId), error);
+        if (use !== "look") await writeRefusal(subjectWith(ticket.objectId), error);
         throw error;
       });
-      const named = about(snapshotLabel(archive.datacenter, ticket.objectId));
+      const auditSubject = subjectWith(snapshotLabel(archive.datacenter, ticket.objectId));
       const before = ticket.isResumed ? "resumed: " : "";
       return {
         archive,
@@ -156,7 +156,7 @@ export function createStreams(deps: {
          */
         finished: (sentBytes: number, complete: boolean) =>
           audit.write(
-            named,
+            auditSubject,
             complete ? "ok" : "failed",
             `${before}${complete ? bytesText(sentBytes) : `interrupted after ${sentBytes} bytes`}`,
           ),
@@ -174,9 +174,9 @@ export function createStreams(deps: {
     async exportAudit(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const ticket = await redeem("audit-export", text, caller, request);
       const target = { id: null, label: "audit log", scopes: [everywhere] };
-      const about = subject("audit.export", caller, request, target, ticket.correlationId);
-      const { format, ...filter } = await stillTo(about, () => {
-        assertStill(caller, "audit.read", [everywhere]);
+      const auditSubject = subject("audit.export", caller, request, target, ticket.correlationId);
+      const { format, ...filter } = await recordingRefusal(auditSubject, () => {
+        assertStillAllowed(caller, "audit.read", [everywhere]);
         return storedExport.read(ticket.contextJson);
       });
       return {
@@ -185,7 +185,7 @@ export function createStreams(deps: {
         pieces: audit.export(filter, format),
         finished: (sentBytes, complete) =>
           audit.write(
-            about,
+            auditSubject,
             complete ? "ok" : "failed",
             complete ? bytesText(sentBytes) : `interrupted after ${sentBytes} bytes`,
           ),
@@ -196,10 +196,10 @@ export function createStreams(deps: {
     async exportDifferences(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const { objectId, correlationId } = await redeem("export", text, caller, request);
       const target = { id: objectId, label: objectId, scopes: await scopesOf("export", objectId) };
-      const about = subject("snapshot.exportDifferences", caller, request, target, correlationId);
-      const { a, b, summary } = await stillTo(about, () => {
-        const found = comparisons.get(objectId);
-        assertStill(caller, "snapshot.read", [found.a, found.b]);
+      const auditSubject = subject("snapshot.exportDifferences", caller, request, target, correlationId);
+      const { a, b, summary } = await recordingRefusal(auditSubject, () => {
+        const comparison = comparisons.get(objectId);
+        assertStillAllowed(caller, "snapshot.read", [comparison.a, comparison.b]);
         return comparisons.open(objectId);
       });
       return {
@@ -208,7 +208,7 @@ export function createStreams(deps: {
         pieces: differences(JSON.stringify({ a, b, summary }).slice(0, -1), comparisons.rows(objectId)),
         // The export was recorded when the ticket was created, so only a failure is added.
         finished: async (sentBytes, complete) =>
-          complete ? null : audit.write(about, "failed", `interrupted after ${sentBytes} bytes`),
+          complete ? null : audit.write(auditSubject, "failed", `interrupted after ${sentBytes} bytes`),
       };
     },
 
@@ -227,9 +227,9 @@ export function createStreams(deps: {
       const context = storedUpload.read(ticket.contextJson);
       const id = ticket.objectId;
       const target = { id, label: context.fileName, scopes: [context] };
-      const about = subject("snapshot.upload", caller, request, target, ticket.correlationId);
-      await stillTo(about, () => {
-        assertStill(caller, "snapshot.upload", [context]);
+      const auditSubject = subject("snapshot.upload", caller, request, target, ticket.correlationId);
+      await recordingRefusal(auditSubject, () => {
+        assertStillAllowed(caller, "snapshot.upload", [context]);
         if (declaredBytes !== null && declaredBytes !== context.bytes)
           throw lengthDiffers(context.bytes, declaredBytes);
       });
@@ -241,7 +241,7 @@ export function createStreams(deps: {
           correlationId: ticket.correlationId,
           userId: caller.kind === "person" ? caller.userId : null,
         },
-        about,
+        auditSubject,
       );
       return { id };
     },
@@ -258,7 +258,7 @@ async function* differences(head: string, rows: AsyncIterable<unknown>): AsyncGe
 }
 
 /** The role may have been removed since the ticket was created. @throws AppError `forbidden`. */
-function assertStill(caller: TicketOwner, permission: Permission, scopes: readonly Scope[]): void {
+function assertStillAllowed(caller: TicketOwner, permission: Permission, scopes: readonly Scope[]): void {
   const verdict = evaluate(caller, permission, scopes);
   if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
 }

@@ -6,7 +6,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { endsWithin } from "#core/kernel/ends-within.ts";
 import { type AppError, fullText, toAppError } from "#core/kernel/errors.ts";
-import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
+import { createOneJobPerKey } from "#core/kernel/one-job-per-key.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Drivers } from "../drivers.ts";
 import { createCopyRetention } from "../expiry/copy-retention.ts";
@@ -51,14 +51,14 @@ export function createCopier(deps: CopierDeps) {
   const retention = createCopyRetention({ ...deps, locks, readOther });
   const localArchives = createLocalArchiveRemoval({ ...deps, check: checks.vouch });
   const repair = createRepair({ ...deps, fromCopies });
-  const lanes = createKeyedQueue();
+  const lanes = createOneJobPerKey();
   let lastRound: Promise<void> = Promise.resolve();
   const now = (): Date => new Date(clock.nowMs());
   const warnOf =
     ({ name }: DestinationRecord) =>
     (error: unknown): void =>
       log.warn({ destination: name, reason: fullText(toAppError(error)) }, "destination unavailable");
-  snapshots.fetchWith(fromCopies);
+  snapshots.setCopyReader(fromCopies);
 
   async function work(destination: DestinationRecord): Promise<void> {
     await queueCopies(deps, destination);
@@ -146,7 +146,7 @@ export function createCopier(deps: CopierDeps) {
     await store.replaceBad();
     const damaged = await store.repairable();
     if (!lanes.isBusy(repairLane)) {
-      const repaired = lanes.begin(repairLane, () => repair(damaged));
+      const repaired = lanes.startUnlessBusy(repairLane, () => repair(damaged));
       await endsWithin(repaired, destinationPatienceMs);
     }
     await listing.dropLost();
@@ -161,7 +161,7 @@ export function createCopier(deps: CopierDeps) {
         withDriver(destination, (driver) => ownership.whyHeld(destination, driver, { atOnce: false })).catch(
           warn,
         );
-      void lanes.begin(destination.id, () => work(destination).catch(warn));
+      void lanes.startUnlessBusy(destination.id, () => work(destination).catch(warn));
     }
   }
 

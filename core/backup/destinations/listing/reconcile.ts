@@ -59,20 +59,20 @@ export async function reconcile(
 
   const unknown = new Map(files);
   const removed: string[] = [];
-  let doubted = 0;
+  let doubtedCount = 0;
   for await (const row of found.objectsIn(destination.id, inOrder)) {
     const file = files.get(row.objectName);
     if (row.id === copyIdOf(destination.id, row.snapshotId)) {
       unknown.delete(row.objectName);
-      if (await correct(deps, row, file)) doubted += 1;
+      if (await correctCopyRow(deps, row, file)) doubtedCount += 1;
     } else if (file === undefined) removed.push(row.id);
     else if (isUnchanged(file, row)) {
-      if (isSecond(file, row)) await found.forget([row.id]);
+      if (isDuplicateRow(file, row)) await found.forget([row.id]);
       else unknown.delete(row.objectName);
     }
   }
-  if (doubted > 0)
-    log.error({ destination: destination.name, count: doubted }, "copies are missing or changed");
+  if (doubtedCount > 0)
+    log.error({ destination: destination.name, count: doubtedCount }, "copies are missing or changed");
 
   const toRead: Listed[] = [];
   for (const file of unknown.values()) if (await mustRead(deps, destination, file)) toRead.push(file);
@@ -100,8 +100,11 @@ async function readListing(
 
   async function sortPage(): Promise<void> {
     const ids = page.flatMap(({ name }) => {
-      const own = parseCopyName(name);
-      return [fileIdOf(destination.id, name), ...(own ? [copyIdOf(destination.id, own.snapshotId)] : [])];
+      const copyName = parseCopyName(name);
+      return [
+        fileIdOf(destination.id, name),
+        ...(copyName ? [copyIdOf(destination.id, copyName.snapshotId)] : []),
+      ];
     });
     const rowsOf = groupBy(await found.objects(ids), (row) => row.objectName);
     for (const file of page.splice(0)) {
@@ -123,17 +126,17 @@ async function readListing(
 const isInOrder = ({ id }: DestinationRecord, file: Listed, row: KnownObject): boolean =>
   row.id === copyIdOf(id, row.snapshotId)
     ? row.state === "good" && !file.isArchived && hasSize(file, row.bytes)
-    : isUnchanged(file, row) && !isSecond(file, row);
+    : isUnchanged(file, row) && !isDuplicateRow(file, row);
 
 const isUnchanged = ({ changedAt }: Listed, { copiedAt }: KnownObject): boolean =>
   copiedAt !== null && changedAt.getTime() === Date.parse(copiedAt);
 
-/** A version that imported the destination's own files has left a second row for them. */
-const isSecond = ({ name }: Listed, row: KnownObject): boolean =>
+/** Earlier versions imported Snapkeep's own copies as another program's files, which gave such a file a second row. */
+const isDuplicateRow = ({ name }: Listed, row: KnownObject): boolean =>
   !row.hasLeft && parseCopyName(name)?.snapshotId === row.snapshotId;
 
 /** Compares the row of a copy with its file. @returns whether the copy was good, and is in doubt now. */
-async function correct(
+async function correctCopyRow(
   { store, clock }: ReconcileDeps,
   row: KnownObject,
   file: Listed | undefined,
@@ -158,19 +161,21 @@ const hasSize = ({ name, bytes }: Listed, archiveBytes: number): boolean =>
 async function mustRead(deps: ReconcileDeps, destination: DestinationRecord, file: Listed): Promise<boolean> {
   const { name, changedAt } = file;
   // The copies of a destination in a subfolder have Snapkeep's names, too, but aren't this one's.
-  const own = parseCopyName(name.split("/").slice(-3).join("/"));
-  const known = own === null ? "unknown" : await deps.found.standingOf(destination.id, own.snapshotId);
-  if (own === null || parseCopyName(name) === null) return destination.adopts && known === "unknown";
+  const copyName = parseCopyName(name.split("/").slice(-3).join("/"));
+  const standing =
+    copyName === null ? "unknown" : await deps.found.standingOf(destination.id, copyName.snapshotId);
+  if (copyName === null || parseCopyName(name) === null) return destination.adopts && standing === "unknown";
   // It was written while this destination was in use, so this database has forgotten it.
-  const isForgotten = known === "unknown" && own.takenAt > (destination.placedAt ?? destination.createdAt);
+  const isForgotten =
+    standing === "unknown" && copyName.takenAt > (destination.placedAt ?? destination.createdAt);
   if (isForgotten) {
     await deps.oldDatabase.doubtMove(destination.id);
-    await deps.oldDatabase.noteNewer(own.takenAt);
+    await deps.oldDatabase.noteNewer(copyName.takenAt);
   }
   // Without keys, Snapkeep can't tell what an encrypted file contains.
   if (name.endsWith(encryptedSuffix) && !deps.drivers.isEncrypted(destination)) return false;
-  if (known !== "in the history") return known !== "has a row";
-  const row = copyRow(destination.id, await deps.snapshots.get(own.snapshotId), name);
+  if (standing !== "in the history") return standing !== "has a row";
+  const row = copyRow(destination.id, await deps.snapshots.get(copyName.snapshotId), name);
   await deps.store.create([{ ...row, copiedAt: changedAt }]);
   return false;
 }

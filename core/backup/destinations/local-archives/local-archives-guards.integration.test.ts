@@ -19,7 +19,7 @@ async function openFixture() {
   await fixture.addDestinations({ a: { giveUpDays: 7 } });
   await fixture.addSnapshots({ old, next, latest });
   await fixture.addCopies({ "old@a": old, "next@a": next, "latest@a": latest });
-  fixture.snapshots.fetchWith((id, take) => take(createReadStream(fixture.copyFile(`${id}@a`)), "a"));
+  fixture.snapshots.setCopyReader((id, take) => take(createReadStream(fixture.copyFile(`${id}@a`)), "a"));
   const removal = createLocalArchiveRemoval({
     ...fixture,
     store: fixture.copies,

@@ -18,7 +18,7 @@ const tryEveryMs = 60 * 60_000;
  */
 export function createLocalArchiveRemoval(deps: {
   store: CopyStore;
-  snapshots: Pick<SnapshotService, "leaveTo" | "fetch">;
+  snapshots: Pick<SnapshotService, "removeLocalArchive" | "fetch">;
   /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
   check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
   /** A host that takes over gets the archives of the others, so that each has all of them. */
@@ -53,7 +53,7 @@ export function createLocalArchiveRemoval(deps: {
         if (holdOf(copy, { id: copy.snapshotId, takenAt: copy.takenAt.getTime() }) === "loss") continue;
         if (!(await deps.check(destination, driver, copy))) continue;
         try {
-          if (!(await snapshots.leaveTo(copy))) continue;
+          if (!(await snapshots.removeLocalArchive(copy))) continue;
           triedMs.delete(copy.snapshotId);
           log.info({ snapshotId: copy.snapshotId, destination: name }, "local archive removed, copy kept");
         } catch (error) {

@@ -5,7 +5,10 @@ import { countOf, type Marker } from "./marker.ts";
 export const claimMs = 15 * minuteMs;
 /** How often an instance that gave way finds out whether the other one is still running. */
 const claimAgainMs = hourMs;
-/** Lifecycle rules go by the age of an object. And a host that is rolled back finds a marker that it doesn't know. */
+/**
+ * The marker is written again every day, so that a bucket's lifecycle rule doesn't delete it for its age. Each write has
+ * a new number, so a host that is rolled back finds an unknown marker, and notices that its database is outdated.
+ */
 const rewriteMs = dayMs;
 
 /** What an instance knows about a location of its own destination. */
@@ -33,7 +36,7 @@ const isClaim = ({ replaces }: Marker): boolean => replaces !== null;
 /** The marker of another instance with this database. An earlier one of our own only means that the location is behind. */
 export function rivalOf({ marker, numbers }: Situation): Marker | null {
   if (marker === null || numbers.includes(marker.number)) return null;
-  return numbers.every((own) => countOf(marker.number) >= countOf(own)) ? marker : null;
+  return numbers.every((ownNumber) => countOf(marker.number) >= countOf(ownNumber)) ? marker : null;
 }
 
 /** Decides which of several instances with the same database uses a location. */
@@ -55,7 +58,7 @@ export function nextMove(situation: Situation): Move {
 /** Whether a starting instance can be sure that no other one is running. */
 function isAlone({ marker, numbers, home, nowMs }: Situation): boolean {
   if (marker === null) return numbers.length === 0;
-  // A host that only ever runs for minutes would otherwise never delete.
+  // An unanswered claim of an earlier process counts. Otherwise, a host that only runs for minutes would never delete.
   return isClaim(marker) ? nowMs - marker.atMs >= claimMs : marker.home === home;
 }
 

@@ -27,7 +27,7 @@ export type IntegrityDeps = {
   store: SnapshotStore;
   archives: ArchiveStore;
   mountCheck: MountCheck;
-  settle: (end: JobEnd) => Promise<void>;
+  saveEnd: (end: JobEnd) => Promise<void>;
   isInTransaction: () => boolean;
   clock: Clock;
   log: Logger;
@@ -49,31 +49,38 @@ type Fault = { code: "archive_invalid" | typeof missingCode; text: string };
  * problems here. A repaired archive counts as good again.
  */
 export function createIntegrity(deps: IntegrityDeps) {
-  const { store, archives, mountCheck, settle, clock, log, fingerprintKey } = deps;
+  const { store, archives, mountCheck, saveEnd, clock, log, fingerprintKey } = deps;
   const everyMs = deps.checksEveryMs ?? everyMsDefault;
   const checking = new Map<string, Promise<void>>();
-  /** The damaged files as last seen. If the disk's clock is ahead, they would otherwise be read in every round. */
-  const judged = new Map<string, ArchiveFacts>();
+  /**
+   * The size and time of each damaged file at its last check. If the disk's clock is ahead, a file always looks changed
+   * since that check, and would be read again in every round.
+   */
+  const damagedFiles = new Map<string, ArchiveFacts>();
   const stopping = new AbortController();
-  const outside = new AsyncResource("integrity");
+  const outsideTransaction = new AsyncResource("integrity");
   /** The work of the next round. The first one compares the sizes, and later ones only if that has failed. */
   let steps = new Set([compareSizes]);
   let settling = Promise.resolve();
 
   function settleLater(end: JobEnd): void {
-    settling = settling.then(() => settle(end)).catch((error: unknown) => log.warn({ err: error }, failure));
+    settling = settling.then(() => saveEnd(end)).catch((error: unknown) => log.warn({ err: error }, failure));
   }
 
   /** Saves the result of a check, with an audit entry if the state changes. */
-  async function note(row: SnapshotRecord, fault: Fault | null, readAt?: Date): Promise<SnapshotRecord> {
+  async function saveResult(
+    row: SnapshotRecord,
+    fault: Fault | null,
+    readAt?: Date,
+  ): Promise<SnapshotRecord> {
     const checkedAt = readAt === undefined ? {} : { checkedAt: readAt };
-    const known = row.state === "corrupt" ? row.failureCode : null;
-    const isNews = known !== (fault?.code ?? null);
-    if (!isNews) {
+    const savedCode = row.state === "corrupt" ? row.failureCode : null;
+    const hasChanged = savedCode !== (fault?.code ?? null);
+    if (!hasChanged) {
       if (readAt !== undefined) await store.updateIf(row.id, [...keptStates], checkedAt);
       return row;
     }
-    const found =
+    const columns =
       fault === null
         ? { state: goodStateOf(row), failureCode: null, failureText: null }
         : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
@@ -86,23 +93,23 @@ export function createIntegrity(deps: IntegrityDeps) {
       subject: systemSubject({ action: "snapshot.check", by: "snapkeep", target }),
       outcome: fault === null ? "ok" : "failed",
       text,
-      row: (tx) => store.updateIf(id, [...keptStates], { ...found, ...checkedAt }, tx),
+      row: (tx) => store.updateIf(id, [...keptStates], { ...columns, ...checkedAt }, tx),
     };
-    if (!deps.isInTransaction()) await settle(end);
+    if (!deps.isInTransaction()) await saveEnd(end);
     // Written separately after the caller's transaction, which may be rolled back because of this result.
-    else outside.runInAsyncScope(() => settleLater(end));
-    return { ...row, ...found };
+    else outsideTransaction.runInAsyncScope(() => settleLater(end));
+    return { ...row, ...columns };
   }
 
   /** Compares the size with the saved one. @returns the updated row. */
-  async function noteSize(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
+  async function checkSize(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
     if (facts === null) {
       // A missing archive folder says nothing about a single archive.
-      return (await mountCheck.isThere()) ? note(row, missing(missingText)) : row;
+      return (await mountCheck.isThere()) ? saveResult(row, missing(missingText)) : row;
     }
     const { bytes, changedAtMs } = facts;
-    const wanted = Number(row.archiveBytes ?? bytes);
-    if (bytes !== wanted) return note(row, damaged(sizeText(bytes, wanted)));
+    const expectedBytes = Number(row.archiveBytes ?? bytes);
+    if (bytes !== expectedBytes) return saveResult(row, damaged(sizeText(bytes, expectedBytes)));
     if (row.state !== "corrupt") return row;
     if (!isMissing(row) && changedAtMs <= (row.checkedAt?.getTime() ?? 0)) return row;
     // The file is back, or was replaced by one with the right size. Reading it takes too long for a transaction.
@@ -111,14 +118,14 @@ export function createIntegrity(deps: IntegrityDeps) {
     return (await store.find(row.id)) ?? row;
   }
 
-  async function read(id: string): Promise<void> {
+  async function verifyArchive(id: string): Promise<void> {
     const row = await store.find(id);
     if (row === null || !keptStates.includes(row.state)) return;
-    if ((await archives.stat(id)) === null) return void (await noteSize(row, null));
-    // The start counts, so that a damaged file is read again if it was written meanwhile.
+    if ((await archives.stat(id)) === null) return void (await checkSize(row, null));
+    // The check is dated at its start, so that a damaged file that is replaced during the check is verified again.
     const readAt = new Date(clock.nowMs());
     const archive = { id, store: archives, stateSha256: row.stateSha256 ?? "" };
-    const found = await readWhole(archive, { signal: stopping.signal, fingerprintKey }).catch(
+    const result = await readWhole(archive, { signal: stopping.signal, fingerprintKey }).catch(
       (error: unknown) => {
         stopping.signal.throwIfAborted();
         // An unreadable sector is the most common kind of damage.
@@ -128,79 +135,85 @@ export function createIntegrity(deps: IntegrityDeps) {
         throw error;
       },
     );
-    if (typeof found !== "string" && found.isIndexed === false) {
+    if (typeof result !== "string" && result.isIndexed === false) {
       log.warn({ snapshotId: id }, "contents index was damaged and will be rebuilt when needed");
       await archives.removeContents(id);
     }
     // A failed download isn't damage. The checks of copies find out what is wrong.
-    if (typeof found === "string") {
-      const now = await store.find(id);
-      if (now === null || isRemoteOnly(now)) return;
+    if (typeof result === "string") {
+      const currentRow = await store.find(id);
+      if (currentRow === null || isRemoteOnly(currentRow)) return;
     }
-    await note(row, typeof found === "string" ? damaged(found) : damageIn(found.report, row), readAt);
+    await saveResult(
+      row,
+      typeof result === "string" ? damaged(result) : damageIn(result.report, row),
+      readAt,
+    );
   }
 
   /** Verifies a whole archive and saves the result. Parallel calls share one check. */
   function check(id: string): Promise<void> {
-    const work = checking.get(id) ?? read(id).finally(() => checking.delete(id));
+    const work = checking.get(id) ?? verifyArchive(id).finally(() => checking.delete(id));
     checking.set(id, work);
     return work;
   }
 
   async function compareSizes(): Promise<void> {
-    const doubtful: string[] = [];
+    const idsToVerify: string[] = [];
     for await (const rows of store.keptIds(sizesAtOnce)) {
       if (stopping.signal.aborted) return;
       await Promise.all(
         rows.map(async ({ id, archiveBytes, state }) => {
           const facts = await archives.stat(id);
-          const isRight = facts !== null && (archiveBytes === null || facts.bytes === Number(archiveBytes));
+          const hasRightSize =
+            facts !== null && (archiveBytes === null || facts.bytes === Number(archiveBytes));
           // The archive was missing or damaged earlier and has the right size again, so it is verified.
-          if (isRight && state === "corrupt") doubtful.push(id);
-          if (isRight) return;
+          if (hasRightSize && state === "corrupt") idsToVerify.push(id);
+          if (hasRightSize) return;
           const row = await store.find(id);
-          if (row !== null && keptStates.includes(row.state)) await noteSize(row, facts);
+          if (row !== null && keptStates.includes(row.state)) await checkSize(row, facts);
         }),
       );
     }
     // One at a time: after the archive folder returns, there can be thousands, and each check needs a thread.
-    for (const id of doubtful) if (!stopping.signal.aborted) await check(id);
+    for (const id of idsToVerify) if (!stopping.signal.aborted) await check(id);
   }
 
   /**
    * An archive can come back at any time: an administrator copies the file, or the host that has it takes over. A file
    * that is still being copied has the wrong size, so damaged archives are included.
    */
-  async function findReturned(): Promise<void> {
+  async function recheckUnusable(): Promise<void> {
     for await (const rows of store.unusable())
       for (const row of rows) {
         if (stopping.signal.aborted) return;
         const facts = await archives.stat(row.id);
-        if (facts === null || (!isMissing(row) && isDeepStrictEqual(judged.get(row.id), facts))) continue;
-        const { state } = await noteSize(row, facts);
-        if (state === "corrupt") judged.set(row.id, facts);
-        else judged.delete(row.id);
+        if (facts === null || (!isMissing(row) && isDeepStrictEqual(damagedFiles.get(row.id), facts)))
+          continue;
+        const { state } = await checkSize(row, facts);
+        if (state === "corrupt") damagedFiles.set(row.id, facts);
+        else damagedFiles.delete(row.id);
       }
   }
 
   /** Verifies the archives that were checked the longest ago, within the daily limit. */
-  async function readSome(): Promise<void> {
+  async function verifyDueArchives(): Promise<void> {
     if (deps.bytesPerDay <= 0 || !(await mountCheck.isThere())) return;
-    let left = (deps.bytesPerDay * everyMs) / (24 * 3_600_000);
-    while (left > 0 && !stopping.signal.aborted && !(await deps.isRestoring())) {
+    let bytesLeft = (deps.bytesPerDay * everyMs) / (24 * 3_600_000);
+    while (bytesLeft > 0 && !stopping.signal.aborted && !(await deps.isRestoring())) {
       const nowMs = clock.nowMs();
       const next = await store.longestUnread(new Date(nowMs - freshMs), new Date(nowMs));
       if (next === null) return;
       if ((await store.bytesReadSince(new Date(nowMs - 24 * 3_600_000), new Date(nowMs))) >= deps.bytesPerDay)
         return;
       await check(next.id);
-      left -= Math.max(1, Number(next.archiveBytes ?? 1n));
+      bytesLeft -= Math.max(1, Number(next.archiveBytes ?? 1n));
     }
   }
 
   async function runRound(): Promise<void> {
     const due = steps;
-    steps = new Set([findReturned, readSome]);
+    steps = new Set([recheckUnusable, verifyDueArchives]);
     for (const step of due)
       await step().catch((error: unknown) => {
         steps.add(step);
@@ -216,9 +229,9 @@ export function createIntegrity(deps: IntegrityDeps) {
     async markUnavailable(id: string, text: string, { isDamaged = false } = {}): Promise<void> {
       const row = await store.find(id);
       if (row === null || !isRemoteOnly(row) || row.state === "corrupt") return;
-      await note(row, isDamaged ? damaged(text) : missing(text));
+      await saveResult(row, isDamaged ? damaged(text) : missing(text));
     },
-    noteSize,
+    checkSize,
     start: rounds.start,
     async stop(): Promise<void> {
       stopping.abort();
@@ -233,8 +246,8 @@ const missingText = "The archive file is missing.";
 const missing = (text: string): Fault => ({ code: missingCode, text });
 const damaged = (text: string): Fault => ({ code: "archive_invalid", text });
 
-const sizeText = (bytes: number, wanted: number): string =>
-  `The archive file has ${bytes.toLocaleString("en-US")} instead of ${wanted.toLocaleString("en-US")} bytes.`;
+const sizeText = (bytes: number, expectedBytes: number): string =>
+  `The archive file has ${bytes.toLocaleString("en-US")} instead of ${expectedBytes.toLocaleString("en-US")} bytes.`;
 
 /** null: the archive is identical to the stored one. */
 function damageIn(report: VerifyReport, { archiveSha256 }: SnapshotRecord): Fault | null {

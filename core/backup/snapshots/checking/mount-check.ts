@@ -30,52 +30,53 @@ export function createMountCheck(deps: {
   let lastCheckMs = Number.NEGATIVE_INFINITY;
 
   /** Whether one of the stored archives is present, or none is stored. */
-  async function hasOurs(present: ReadonlySet<string>): Promise<boolean> {
+  async function hasStoredArchive(present: ReadonlySet<string>): Promise<boolean> {
     let isEmpty = true;
-    for await (const kept of store.keptIds()) {
-      if (kept.some(({ id }) => present.has(id))) return true;
+    for await (const rows of store.keptIds()) {
+      if (rows.some(({ id }) => present.has(id))) return true;
       isEmpty = false;
     }
     return isEmpty;
   }
 
-  async function look(): Promise<boolean> {
-    const [mark, known] = [await archives.mark(), await store.setting(settingKey)];
-    if (mark !== null && mark === known) return true;
+  async function checkFolder(): Promise<boolean> {
+    const [mark, savedMark] = [await archives.mark(), await store.setting(settingKey)];
+    if (mark !== null && mark === savedMark) return true;
     const present = new Set(await archives.list());
-    const isOurs = await hasOurs(present);
+    const isOurs = await hasStoredArchive(present);
     if (!isOurs && !deps.mayBeNew) return false;
     // Archives that are missing here are downloaded from their copies when needed. The folder can also be that of another host.
     const now = new Date(clock.nowMs());
     if (deps.mayBeNew && (await store.leaveToCopies(now, [...present])) > 0)
       await store.putSetting(archivesLostKey, now.toISOString());
     // Another folder gets another mark, so that a return to the old one is noticed.
-    const next = mark ?? (isOurs ? known : null) ?? randomUUID();
-    if (mark !== next) await archives.setMark(next);
-    if (known !== next) await store.putSetting(settingKey, next);
+    const nextMark = mark ?? (isOurs ? savedMark : null) ?? randomUUID();
+    if (mark !== nextMark) await archives.setMark(nextMark);
+    if (savedMark !== nextMark) await store.putSetting(settingKey, nextMark);
     return true;
   }
 
-  async function ask(maxAgeMs: number): Promise<boolean> {
+  async function checkIfOlderThan(maxAgeMs: number): Promise<boolean> {
     const nowMs = clock.monotonicMs();
     if (isThere !== null && nowMs - lastCheckMs < maxAgeMs) return isThere;
     // No shared check: a transaction that waited for a check from outside could deadlock with it.
-    const found = await look();
-    if (found !== isThere && !found) log.error({ store: archives.label }, missingStoreText);
-    if (found && isThere === false) log.warn({ store: archives.label }, "archive folder is back");
-    isThere = found;
+    const isMounted = await checkFolder();
+    if (isMounted !== isThere && !isMounted) log.error({ store: archives.label }, missingStoreText);
+    if (isMounted && isThere === false) log.warn({ store: archives.label }, "archive folder is back");
+    isThere = isMounted;
     lastCheckMs = nowMs;
-    return found;
+    return isMounted;
   }
 
   return {
-    isThere: () => ask(checkEveryMs),
+    isThere: () => checkIfOlderThan(checkEveryMs),
     /**
      * Looks again, because the volume may have gone or returned since the last check.
-     * @throws AppError `storage_failed`: an archive would be written beside the store.
+     * @throws AppError `storage_failed`: the volume isn't mounted, so it would later hide a new archive.
      */
     async assertThere(): Promise<void> {
-      if (!(await ask(0))) throw new AppError({ code: "storage_failed", userMessage: missingStoreText });
+      if (!(await checkIfOlderThan(0)))
+        throw new AppError({ code: "storage_failed", userMessage: missingStoreText });
     },
   };
 }

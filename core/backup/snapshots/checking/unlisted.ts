@@ -17,17 +17,17 @@ export function createUnlistedCounter({
   archives: Pick<ArchiveStore, "list">;
   clock: Clock;
 }) {
-  let lookedMs = Number.NEGATIVE_INFINITY;
-  let before: ReadonlySet<string> | null = null;
+  let checkedMs = Number.NEGATIVE_INFINITY;
+  let lastIds: ReadonlySet<string> | null = null;
   let count: number | null = null;
   /** @returns null before the second check. */
   return async function unlisted(): Promise<number | null> {
-    if (clock.monotonicMs() - lookedMs < checkEveryMs) return count;
-    lookedMs = clock.monotonicMs();
-    const left = await store.withoutRow(await archives.list());
-    const known = before;
-    count = known && left.filter((id) => known.has(id)).length;
-    before = new Set(left);
+    if (clock.monotonicMs() - checkedMs < checkEveryMs) return count;
+    checkedMs = clock.monotonicMs();
+    const idsWithoutRow = await store.withoutRow(await archives.list());
+    const earlierIds = lastIds;
+    count = earlierIds && idsWithoutRow.filter((id) => earlierIds.has(id)).length;
+    lastIds = new Set(idsWithoutRow);
     return count;
   };
 }

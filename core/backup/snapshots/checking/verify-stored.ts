@@ -20,18 +20,18 @@ export async function readWhole(
   options: { signal: AbortSignal; fingerprintKey?: string },
 ): Promise<{ report: VerifyReport; isIndexed: boolean | null }> {
   const { signal, fingerprintKey } = options;
-  const made = createHash("sha256");
+  const indexHash = createHash("sha256");
   const index = fingerprintKey === undefined ? {} : { index: { fingerprintKey } };
   const { report } = await readInThread(
     { kind: "verify", ...index },
     [() => archive.store.open(archive.id)],
     {
       signal,
-      onOutput: (bytes) => void made.update(bytes),
+      onOutput: (bytes) => void indexHash.update(bytes),
     },
   );
-  const stored = fingerprintKey === undefined ? null : await digestOfContents(archive);
-  return { report, isIndexed: stored === null ? null : stored === made.digest("hex") };
+  const storedDigest = fingerprintKey === undefined ? null : await digestOfContents(archive);
+  return { report, isIndexed: storedDigest === null ? null : storedDigest === indexHash.digest("hex") };
 }
 
 async function digestOfContents({ id, store }: StoredArchive): Promise<string | null> {

@@ -24,9 +24,9 @@ export async function deliverUnstored(options: {
   const { failure, delivery, signal } = options;
   const thread = openArchiveThread({ kind: "verify" });
   const [verifier] = thread.sources;
-  const give = (chunk: Buffer) => Promise.all([verifier.write(chunk), delivery.give(chunk)]);
+  const give = (chunk: Buffer) => Promise.all([verifier.write(chunk), delivery.sendUnstored(chunk)]);
   try {
-    for await (const piece of delivery.written()) await verifier.write(piece);
+    for await (const piece of delivery.readStored()) await verifier.write(piece);
     for (const chunk of options.unwritten) await give(chunk);
     for await (const chunk of options.source) {
       signal.throwIfAborted();
@@ -37,7 +37,7 @@ export async function deliverUnstored(options: {
     const { report } = await thread.result;
     if (!report.ok) throw badArchive(report, "consul");
     delivery.release();
-    await delivery.taken();
+    await delivery.untilReceived();
   } catch (error) {
     thread.abort();
     // Without a client, only the reason why nothing was stored matters.

@@ -17,7 +17,7 @@ it.each<[string, string, ("release" | "fail" | "close")[]]>([
   ["the client has left", "cancelled", ["release", "close"]],
 ])("if %s, the delivery of the last bytes ends with %s", async (_, outcome, steps) => {
   const delivery = createDelivery();
-  await delivery.give(archive);
+  await delivery.sendUnstored(archive);
   for (const step of steps) await delivery[step](conflict("The snapshot has failed."));
   const received: Buffer[] = [];
   const receive = async () => {
@@ -28,20 +28,20 @@ it.each<[string, string, ("release" | "fail" | "close")[]]>([
   await delivery.close();
   expect(await receiving).toMatch(outcome);
   expect(received).toEqual(outcome === "ok" ? [archive] : []);
-  expect(await refusal(delivery.taken())).toMatch(outcome === "ok" ? "ok" : "cancelled");
+  expect(await refusal(delivery.untilReceived())).toMatch(outcome === "ok" ? "ok" : "cancelled");
 });
 
 it("a client that has left gets no more data", async () => {
   const delivery = createDelivery();
   await delivery.close();
-  expect(await refusal(delivery.give(archive))).toMatch("cancelled");
+  expect(await refusal(delivery.sendUnstored(archive))).toMatch("cancelled");
 });
 
 it("a file that has lost bytes isn't filled up, and its delivery fails", async () => {
   const delivery = createDelivery();
   onTestFinished(delivery.close);
   await delivery.follow(path.join(folderWith({ archive }), "archive"));
-  delivery.grown(archive.length + 1);
+  delivery.setFileBytes(archive.length + 1);
   delivery.release();
   const pieces = delivery.pieces();
   expect((await pieces.next()).value).toEqual(archive);

@@ -29,35 +29,35 @@ export function createDelivery() {
   let isClosed = false;
   const unwritten: Buffer[] = [];
   let unwrittenBytes = 0;
-  let waiting: (() => void)[] = [];
+  let waiters: (() => void)[] = [];
 
-  const change = () => new Promise<void>((resolve) => waiting.push(resolve));
-  function tell(): void {
-    const woken = waiting;
-    waiting = [];
+  const nextChange = () => new Promise<void>((resolve) => waiters.push(resolve));
+  function wakeWaiters(): void {
+    const woken = waiters;
+    waiters = [];
     for (const resolve of woken) resolve();
   }
 
   async function readFile(at: number, end: number): Promise<Buffer> {
     if (file === null) throw new Error("There is no file to read.");
-    const wanted = Math.min(pieceBytes, end - at);
-    const { bytesRead, buffer } = await file.read(Buffer.allocUnsafeSlow(wanted), 0, wanted, at);
+    const length = Math.min(pieceBytes, end - at);
+    const { bytesRead, buffer } = await file.read(Buffer.allocUnsafeSlow(length), 0, length, at);
     if (bytesRead === 0) throw new Error("The file has fewer bytes than were written.");
-    return bytesRead === wanted ? buffer : buffer.subarray(0, bytesRead);
+    return bytesRead === length ? buffer : buffer.subarray(0, bytesRead);
   }
 
-  function takeUnwritten(most: number): Buffer {
+  function takeUnwritten(bytesMax: number): Buffer {
     const [first = Buffer.alloc(0)] = unwritten;
-    const piece = first.subarray(0, most);
+    const piece = first.subarray(0, bytesMax);
     if (piece.length === first.length) unwritten.shift();
-    else unwritten[0] = first.subarray(most);
+    else unwritten[0] = first.subarray(bytesMax);
     unwrittenBytes -= piece.length;
-    tell();
+    wakeWaiters();
     return piece;
   }
 
   return {
-    /** As Consul sent them. Available with the first piece. */
+    /** Consul's response headers. They are available once `pieces` has yielded for the first time. */
     headers: (): readonly HeaderPair[] => headers,
 
     /** All bytes in order, for the client. @throws AppError before the last bytes if the snapshot failed. */
@@ -73,64 +73,67 @@ export function createDelivery() {
           yield piece;
         } else if (isWhole) {
           isTaken = true;
-          tell();
+          wakeWaiters();
           return;
-        } else await change();
+        } else await nextChange();
       }
     },
     isClosed: () => isClosed,
     /** The client has received everything or is gone. */
     async close(): Promise<void> {
       isClosed = true;
-      tell();
+      wakeWaiters();
       await file?.close();
       file = null;
     },
 
-    answered(sent: HeaderPair[]): void {
+    setHeaders(sent: HeaderPair[]): void {
       headers = sent;
     },
-    /** Before the file gets its final name. */
+    /** Opens the growing file. Call it before the commit renames the file: the handle stays valid afterwards. */
     async follow(path: string): Promise<void> {
       const opened = await open(path, "r");
       if (isClosed) await opened.close();
       else file = opened;
     },
-    grown(bytes: number): void {
+    setFileBytes(bytes: number): void {
       fileBytes = bytes;
       allBytes = bytes;
-      tell();
+      wakeWaiters();
     },
-    /** The data in the file. */
-    async *written(): AsyncGenerator<Buffer> {
+    /** Reads the part of the archive that is in the file. */
+    async *readStored(): AsyncGenerator<Buffer> {
       for (let at = 0; at < fileBytes; ) {
         const piece = await readFile(at, fileBytes);
         at += piece.length;
         yield piece;
       }
     },
-    /** Resolves when the client has received enough. @throws AppError `cancelled` if it is gone. */
-    async give(chunk: Buffer): Promise<void> {
+    /**
+     * Queues data that isn't in the file, and waits while more than `waitingBytesMax` is queued.
+     * @throws AppError `cancelled` if the client is gone.
+     */
+    async sendUnstored(chunk: Buffer): Promise<void> {
       unwritten.push(chunk);
       unwrittenBytes += chunk.length;
       allBytes += chunk.length;
-      tell();
-      while (!isClosed && unwrittenBytes > waitingBytesMax) await change();
+      wakeWaiters();
+      while (!isClosed && unwrittenBytes > waitingBytesMax) await nextChange();
       if (isClosed) throw clientGone();
     },
-    /** The archive is verified. A later failure to store it doesn't affect the client. */
+    /** Releases the last bytes, because the archive is verified. A later failure to store it doesn't affect the client. */
     release(): void {
       isWhole = failure === null;
-      tell();
+      wakeWaiters();
     },
     /** Resolves when the client has received everything. @throws AppError `cancelled` if it left earlier. */
-    async taken(): Promise<void> {
-      while (!isClosed && !isTaken) await change();
+    async untilReceived(): Promise<void> {
+      while (!isClosed && !isTaken) await nextChange();
       if (!isTaken) throw clientGone();
     },
     fail(reason: AppError): void {
       if (!isWhole) failure ??= reason;
-      tell();
+      wakeWaiters();
     },
   };
 }

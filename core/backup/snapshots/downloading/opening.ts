@@ -18,17 +18,19 @@ export function createOpening({
   archives: ArchiveStore;
   store: Pick<SnapshotStore, "goodOf">;
   mountCheck: Pick<MountCheck, "isThere">;
-  integrity: Pick<ReturnType<typeof createIntegrity>, "noteSize">;
+  integrity: Pick<ReturnType<typeof createIntegrity>, "checkSize">;
   /** @throws AppError `not_found` */
   row: (id: string) => Promise<SnapshotRecord>;
 }) {
   /** A row whose archive is there. @throws AppError `not_found`. */
-  async function kept(id: string): Promise<{ found: SnapshotRecord; bytes: number; changedAtMs: number }> {
-    const stored = await row(id);
-    const isKept = keptStates.includes(stored.state);
+  async function findStored(
+    id: string,
+  ): Promise<{ found: SnapshotRecord; bytes: number; changedAtMs: number }> {
+    const savedRow = await row(id);
+    const isKept = keptStates.includes(savedRow.state);
     const facts = await archives.stat(id);
-    const found = isKept ? await integrity.noteSize(stored, facts) : stored;
-    if (facts !== null && isKept) return { found, ...facts };
+    const snapshot = isKept ? await integrity.checkSize(savedRow, facts) : savedRow;
+    if (facts !== null && isKept) return { found: snapshot, ...facts };
     throw new AppError({ code: "not_found", userMessage: await whyMissing(id, isKept) });
   }
 
@@ -40,20 +42,20 @@ export function createOpening({
 
   /** The archive's data, with the facts for the headers of a download. @throws AppError `not_found`. */
   async function openArchive(id: string) {
-    const { found, bytes, changedAtMs } = await kept(id);
+    const { found: snapshot, bytes, changedAtMs } = await findStored(id);
     return {
       bytes,
       changedAtMs,
-      sha256: found.archiveSha256 ?? "",
-      fileName: found.fileName ?? `${id}.snap`,
-      isRemoteOnly: isRemoteOnly(found),
-      takenAt: found.takenAt,
-      state: found.state,
-      failureCode: found.failureCode,
-      failureText: found.failureText,
-      datacenter: found.datacenter,
-      tokenAccessorId: found.tokenAccessorId,
-      raftIndex: found.raftIndex === null ? null : Number(found.raftIndex),
+      sha256: snapshot.archiveSha256 ?? "",
+      fileName: snapshot.fileName ?? `${id}.snap`,
+      isRemoteOnly: isRemoteOnly(snapshot),
+      takenAt: snapshot.takenAt,
+      state: snapshot.state,
+      failureCode: snapshot.failureCode,
+      failureText: snapshot.failureText,
+      datacenter: snapshot.datacenter,
+      tokenAccessorId: snapshot.tokenAccessorId,
+      raftIndex: snapshot.raftIndex === null ? null : Number(snapshot.raftIndex),
       open: (range?: ByteRange) => archives.open(id, range),
     };
   }
@@ -62,7 +64,7 @@ export function createOpening({
     openArchive,
 
     /**
-     * The same for sending it to a Consul server.
+     * Opens an archive that will be sent to a Consul server, and refuses a corrupt one.
      * @param purpose `This archive can't be <purpose>.`
      * @throws AppError `archive_invalid` if it is damaged, `not_found` if it is missing.
      */
@@ -82,12 +84,12 @@ export function createOpening({
 
     /** For reading an archive's contents. @throws AppError `not_found`. */
     async stored(id: string): Promise<StoredArchive> {
-      const { found } = await kept(id);
-      return { id, store: archives, stateSha256: found.stateSha256 ?? "" };
+      const { found: snapshot } = await findStored(id);
+      return { id, store: archives, stateSha256: snapshot.stateSha256 ?? "" };
     },
 
-    /** The same for reading only the index. Doesn't check whether the archive still exists. */
-    async storedUnseen(id: string): Promise<StoredArchive> {
+    /** Like `stored`, for callers that only read the index. Doesn't check whether the archive still exists. */
+    async storedUnchecked(id: string): Promise<StoredArchive> {
       return { id, store: archives, stateSha256: (await row(id)).stateSha256 ?? "" };
     },
 
@@ -104,9 +106,12 @@ export function createOpening({
       }));
     },
 
-    /** Checks the archive before an operation that needs it. Call it outside of the transaction. */
+    /**
+     * Updates the snapshot's state if its archive is missing, truncated or back, so that the next operation sees it.
+     * Call it before that operation's transaction, in which a returned archive can't be verified.
+     */
     async checkArchive(id: string): Promise<void> {
-      await kept(id).catch(() => undefined);
+      await findStored(id).catch(() => undefined);
     },
   };
 }

@@ -28,7 +28,7 @@ export function createRemoteArchives(deps: {
   isInTransaction: () => boolean;
 }) {
   const { store, archives, clock } = deps;
-  const outside = new AsyncResource("fetch");
+  const outsideTransaction = new AsyncResource("fetch");
   const fetches = new Map<string, { done: Promise<void>; progress: Fetching | null }>();
   const faults = new Map<string, string>();
   let fromCopies: FromCopies = async () => {
@@ -37,7 +37,7 @@ export function createRemoteArchives(deps: {
 
   /** Writes an archive again. @throws AppError if the data differs. The existing file then stays. */
   async function write(id: string, source: Readable, onBytes: (bytes: number) => void): Promise<void> {
-    const wanted = (await store.find(id))?.archiveSha256;
+    const expectedSha256 = (await store.find(id))?.archiveSha256;
     const writer = await archives.create(id);
     const hash = createHash("sha256");
     try {
@@ -46,7 +46,7 @@ export function createRemoteArchives(deps: {
         await writer.write(chunk as Buffer);
         onBytes((chunk as Buffer).length);
       }
-      if (hash.digest("hex") !== wanted) {
+      if (hash.digest("hex") !== expectedSha256) {
         const userMessage = "The copy doesn't match the original archive.";
         throw new AppError({ code: "storage_failed", userMessage });
       }
@@ -62,8 +62,8 @@ export function createRemoteArchives(deps: {
       const progress = { from, bytesDone: 0, bytes };
       const running = fetches.get(id);
       if (running !== undefined) running.progress = progress;
-      await write(id, source, (more) => {
-        progress.bytesDone += more;
+      await write(id, source, (newBytes) => {
+        progress.bytesDone += newBytes;
       });
     });
     const fetched = { ...asLocal, fetchedAt: new Date(clock.nowMs()) };
@@ -72,7 +72,7 @@ export function createRemoteArchives(deps: {
   }
 
   /** All callers share one download, which continues without them. @returns false if the archive is already here. */
-  async function bringHere(id: string): Promise<boolean> {
+  async function downloadIfRemote(id: string): Promise<boolean> {
     const running = fetches.get(id);
     if (running !== undefined) {
       await running.done;
@@ -88,7 +88,7 @@ export function createRemoteArchives(deps: {
       return done;
     };
     // The end of the download is saved after the caller's transaction, which therefore can't wait for it.
-    const done = outside.runInAsyncScope(begin);
+    const done = outsideTransaction.runInAsyncScope(begin);
     if (deps.isInTransaction())
       throw new AppError({
         code: "conflict",
@@ -99,7 +99,7 @@ export function createRemoteArchives(deps: {
     return true;
   }
 
-  const reaching: ArchiveStore = {
+  const archivesWithRemote: ArchiveStore = {
     ...archives,
     async stat(id, part = "archive") {
       const facts = await archives.stat(id, part);
@@ -113,7 +113,7 @@ export function createRemoteArchives(deps: {
         return await archives.open(id, range, part);
       } catch (error) {
         const isMissing = isAppError(error) && error.code === "not_found" && part === "archive";
-        if (!isMissing || !(await bringHere(id))) throw error;
+        if (!isMissing || !(await downloadIfRemote(id))) throw error;
         return archives.open(id, range, part);
       }
     },
@@ -121,17 +121,17 @@ export function createRemoteArchives(deps: {
 
   return {
     /** The archive store for all other code. */
-    archives: reaching,
+    archives: archivesWithRemote,
     write,
-    fetchWith(give: FromCopies): void {
-      fromCopies = give;
+    setCopyReader(reader: FromCopies): void {
+      fromCopies = reader;
     },
     /** The progress of a download, or its last error. */
     progressOf: (id: string) => ({
       fetching: fetches.get(id)?.progress ?? null,
       fetchFault: faults.get(id) ?? null,
     }),
-    bringHere,
+    downloadIfRemote,
     /**
      * An archive can exist although its row says otherwise: after a stop, or with an older database. It stays, and is
      * among the first to be verified again. Removing it requires reading a copy first.

@@ -25,15 +25,15 @@ export function createHistory(deps: {
   row: (id: string) => Promise<SnapshotRecord>;
   /** The progress of a running snapshot, which is newer than its row. */
   progressOf: (id: string) => Parameters<typeof toSnapshotRow>[1];
-  detailOf: (found: SnapshotRecord, reach?: Reach) => Promise<SnapshotDetail>;
+  detailOf: (snapshot: SnapshotRecord, reach?: Reach) => Promise<SnapshotDetail>;
 }) {
   const { store, diskSpace, clock, row, progressOf, detailOf } = deps;
 
   return {
     /** @param reach where the caller can read; null: everywhere. */
     async page(input: z.output<typeof listInput>, reach: Reach = null): Promise<SnapshotPage> {
-      const found = await store.page(input, reach);
-      return { ...found, rows: found.rows.map((found) => toSnapshotRow(found, progressOf(found.id))) };
+      const page = await store.page(input, reach);
+      return { ...page, rows: page.rows.map((snapshot) => toSnapshotRow(snapshot, progressOf(snapshot.id))) };
     },
     get: async (id: string, reach?: Reach): Promise<SnapshotDetail> => detailOf(await row(id), reach),
     /** The datacenter of a snapshot. @throws AppError `not_found`. */
@@ -56,7 +56,7 @@ export function createHistory(deps: {
       return {
         ...(await store.storedIn(reach)),
         freeBytes: (await diskSpace.state([])).freeBytes,
-        recent: recent.map((found) => toSnapshotRow(found, progressOf(found.id))),
+        recent: recent.map((snapshot) => toSnapshotRow(snapshot, progressOf(snapshot.id))),
       };
     },
     charts: (reach: Reach, filter: ChartsInput) => chartsOf(store, clock.nowMs(), reach, filter),
@@ -82,8 +82,8 @@ export function createHistory(deps: {
     keptDatacenters: store.keptDatacenters,
     /** The latest finished attempt to take a snapshot. */
     async newestAttempt(dc: Datacenter) {
-      const found = (await store.lastAttempts([dc], new Date(clock.nowMs()))).get(keyOf(dc));
-      return found === undefined ? null : { ...found, takenAt: new Date(found.takenAt) };
+      const attempt = (await store.lastAttempts([dc], new Date(clock.nowMs()))).get(keyOf(dc));
+      return attempt === undefined ? null : { ...attempt, takenAt: new Date(attempt.takenAt) };
     },
     newestFileAt: store.newestFileAt,
     lastProven: store.lastProven,
@@ -91,16 +91,16 @@ export function createHistory(deps: {
     pinsThatEnded: () => store.pinsThatEnded(new Date(clock.nowMs()), new Date(clock.seenMs())),
 
     /** The snapshot of a request, or null if it was never created. */
-    async takenBy(requestId: string): Promise<SnapshotDetail | null> {
-      const found = await store.findByRequest(requestId);
-      return found === null ? null : detailOf(found);
+    async findByRequest(requestId: string): Promise<SnapshotDetail | null> {
+      const snapshot = await store.findByRequest(requestId);
+      return snapshot === null ? null : detailOf(snapshot);
     },
 
     /** The size and duration of a datacenter's last stored snapshot, as an estimate for the next one. */
     async lastOf(clusterId: string, datacenter: string) {
-      const found = await store.lastKept(clusterId, datacenter);
-      const bytes = found?.archiveBytes ?? null;
-      return { bytes: bytes === null ? null : Number(bytes), ms: found?.durationMs ?? null };
+      const snapshot = await store.lastKept(clusterId, datacenter);
+      const bytes = snapshot?.archiveBytes ?? null;
+      return { bytes: bytes === null ? null : Number(bytes), ms: snapshot?.durationMs ?? null };
     },
 
     runningIn: (clusterId: string, datacenter: string) => store.runningIn(clusterId, datacenter),

@@ -9,7 +9,7 @@ import type { SnapshotStore } from "../store.ts";
 import { toSnapshotRow } from "./rows.ts";
 
 const days = 30;
-/** Clocks are set by seconds all the time. */
+/** Clocks are often corrected by a few seconds, so a snapshot only counts as dated in the future beyond this margin. */
 const slackMs = 60_000;
 /** More points than this don't show on a line of 400 pixels. */
 const sizesMax = 400;
@@ -29,22 +29,22 @@ export async function chartsOf(
   reach: Reach,
   { clusterId, datacenter, from, to }: ChartsInput,
 ): Promise<SnapshotCharts> {
-  const all = historySpan(nowMs);
+  const span = historySpan(nowMs);
   const fromMs = Math.max(
-    all[0].getTime(),
+    span[0].getTime(),
     from === undefined ? nowMs - chartDays * dayMs : Date.parse(from),
   );
-  const datacenters = (await store.namedDatacenters(reach, [new Date(fromMs), new Date(to ?? all[1])])).sort(
+  const datacenters = (await store.namedDatacenters(reach, [new Date(fromMs), new Date(to ?? span[1])])).sort(
     compareDatacenters,
   );
   const matching = datacenters.filter(
-    (one) =>
-      one.isDrawn &&
-      one.clusterId === (clusterId || one.clusterId) &&
-      one.datacenter === (datacenter || one.datacenter),
+    (dc) =>
+      dc.isDrawn &&
+      dc.clusterId === (clusterId || dc.clusterId) &&
+      dc.datacenter === (datacenter || dc.datacenter),
   );
   const charted = await Promise.all(
-    matching.slice(0, chartedMax).map(async (one) => ({ ...one, ...(await historyOf(store, one, all)) })),
+    matching.slice(0, chartedMax).map(async (dc) => ({ ...dc, ...(await historyOf(store, dc, span)) })),
   );
   return { datacenters, matching: matching.length, charted };
 }
@@ -72,14 +72,14 @@ export async function summarize(
   reach: Reach,
   hasHistory: boolean,
 ): Promise<Omit<SnapshotSummary, "store" | "recordsFault">> {
-  const all = historySpan(nowMs);
+  const span = historySpan(nowMs);
   const [stored, dcs] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
   const datacenters = await Promise.all(
-    dcs.map((dc) => summaryOf(store, dc, hasHistory ? all : null, withSlack(nowMs))),
+    dcs.map((dc) => summaryOf(store, dc, hasHistory ? span : null, withSlack(nowMs))),
   );
   return {
     ...stored,
-    datacenters: datacenters.filter((one) => one !== null).sort(compareDatacenters),
+    datacenters: datacenters.filter((summary) => summary !== null).sort(compareDatacenters),
   };
 }
 

@@ -1,17 +1,17 @@
 import { type Database, inPages } from "#core/engine/db/index.ts";
 import { keptStates, missingCode } from "../contract.ts";
-import { createAsk } from "./ask.ts";
 import { isKeptSql } from "./page-sql.ts";
-import { kept } from "./row-filters.ts";
+import { hasArchive } from "./row-filters.ts";
+import { createSqlQueries } from "./sql-queries.ts";
 
 const idsAtOnce = 5_000;
-const here = { ...kept, awayAt: null };
+const localArchives = { ...hasArchive, awayAt: null };
 const missing = { state: "corrupt", failureCode: missingCode } as const;
 
 /** Which archives should be on the archive disk, and which of them are due to be verified. */
 export function createIntegrityStore(db: Database) {
   const { prisma, dialect } = db;
-  const { ask, askJson } = createAsk(prisma);
+  const { queryRows, queryJson } = createSqlQueries(prisma);
 
   return {
     /**
@@ -21,7 +21,7 @@ export function createIntegrityStore(db: Database) {
     longestUnread: (before: Date, now: Date) =>
       prisma.snapshot.findFirst({
         where: {
-          ...here,
+          ...localArchives,
           NOT: missing,
           OR: [{ checkedAt: null }, { checkedAt: { lt: before } }, { checkedAt: { gt: now } }],
         },
@@ -36,7 +36,7 @@ export function createIntegrityStore(db: Database) {
         { verifiedAt: null },
         { NOT: { checkedAt: { equals: prisma.snapshot.fields.verifiedAt } } },
       ];
-      const where = { ...kept, checkedAt: { gte: time, lte: now }, OR: readAgain };
+      const where = { ...hasArchive, checkedAt: { gte: time, lte: now }, OR: readAgain };
       const { _sum } = await prisma.snapshot.aggregate({ where, _sum: { archiveBytes: true } });
       return Number(_sum.archiveBytes ?? 0n);
     },
@@ -49,11 +49,14 @@ export function createIntegrityStore(db: Database) {
         (page) => prisma.snapshot.findMany({ ...page({ awayAt: null }), select }),
         rowsAtOnce,
       )) {
-        const found = rows.filter(({ state }) => keptStates.includes(state));
-        if (found.length > 0) yield found;
+        const keptRows = rows.filter(({ state }) => keptStates.includes(state));
+        if (keptRows.length > 0) yield keptRows;
       }
     },
-    /** For an archive folder that lacks archives: except for these, snapshots with a good or unread copy exist only there. */
+    /**
+     * For a new archive folder: marks snapshots as remote-only if their archive isn't in `present`, and they have a copy
+     * that is good or waits to be verified.
+     */
     leaveToCopies: (now: Date, present: readonly string[]) =>
       prisma.$executeRawUnsafe(
         `UPDATE "Snapshot" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND "id" NOT IN (${dialect.texts("?")})
@@ -66,16 +69,16 @@ export function createIntegrityStore(db: Database) {
     async remoteOnlyIds(): Promise<ReadonlySet<string>> {
       const text = `SELECT ${dialect.jsonText(dialect.jsonList('"id"'))} AS "json" FROM "Snapshot"
         WHERE "awayAt" IS NOT NULL AND ${isKeptSql}`;
-      return new Set((await askJson<string[]>({ text, params: [] })).flat());
+      return new Set((await queryJson<string[]>({ text, params: [] })).flat());
     },
     /** Which of these IDs have no row. */
     async withoutRow(ids: readonly string[]): Promise<string[]> {
       const text = `SELECT "value" FROM (${dialect.texts("?")}) AS "given"
         WHERE NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "given"."value")`;
-      const found: { value: string }[][] = [];
+      const batches: { value: string }[][] = [];
       for (let at = 0; at < ids.length; at += idsAtOnce)
-        found.push(await ask({ text, params: [JSON.stringify(ids.slice(at, at + idsAtOnce))] }));
-      return found.flat().map(({ value }) => value);
+        batches.push(await queryRows({ text, params: [JSON.stringify(ids.slice(at, at + idsAtOnce))] }));
+      return batches.flat().map(({ value }) => value);
     },
   };
 }

@@ -3,8 +3,8 @@ import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { isFoundCopySql } from "../found-copy.ts";
 import type { SnapshotSource, SnapshotState } from "../names.ts";
-import { createAsk } from "./ask.ts";
 import { notReplacedSql } from "./row-filters.ts";
+import { createSqlQueries } from "./sql-queries.ts";
 import type { Span } from "./summary-sql.ts";
 
 type Latest = {
@@ -47,7 +47,7 @@ const toIso = (stored: string): string => new Date(stored).toISOString();
 
 /** The latest snapshots of many datacenters in one query, by `keyOf`. Uploads don't count. */
 export function createLatestStore({ prisma, dialect }: Database) {
-  const { askJson } = createAsk(prisma);
+  const { queryJson } = createSqlQueries(prisma);
   const index = dialect.indexedBy(byDatacenter);
   const row = dialect.jsonObject({
     ...Object.fromEntries(columns.map((name) => [name, `"${name}"`])),
@@ -59,7 +59,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
   const latest =
     (condition: string, indexed = "", origin = isTaken) =>
     async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
-      const rows = await askJson<Datacenter & Latest>({
+      const rows = await queryJson<Datacenter & Latest>({
         text: `SELECT ${dialect.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
           SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${origin} AND ${condition} ${newestFirst} LIMIT 1)
           FROM ${dialect.elements("?", "dc")})`,
@@ -108,12 +108,17 @@ export function createLatestStore({ prisma, dialect }: Database) {
     ): Promise<Map<string, number[]>> {
       const sizes = `(SELECT ${dialect.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}
         WHERE ${inDatacenter} AND ${isTaken} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
-      const found = dialect.jsonArray(dialect.json('"dc"."value"'), dialect.json(sizes));
-      const rows = await askJson<[[string, string], number[]]>({
-        text: `SELECT ${dialect.jsonText(found)} AS "json" FROM ${dialect.elements("?", "dc")}`,
+      const entry = dialect.jsonArray(dialect.json('"dc"."value"'), dialect.json(sizes));
+      const rows = await queryJson<[[string, string], number[]]>({
+        text: `SELECT ${dialect.jsonText(entry)} AS "json" FROM ${dialect.elements("?", "dc")}`,
         params: [...period, toPairs(datacenters)],
       });
-      return new Map(rows.map(([[clusterId, datacenter], its]) => [keyOf({ clusterId, datacenter }), its]));
+      return new Map(
+        rows.map(([[clusterId, datacenter], archiveSizes]) => [
+          keyOf({ clusterId, datacenter }),
+          archiveSizes,
+        ]),
+      );
     },
   };
 }

@@ -12,17 +12,17 @@ type Filter = Omit<z.output<typeof listInput>, "cursor" | "limit">;
 
 const sql = (text: string, ...params: Sql["params"]): Sql => ({ text, params });
 
-function all(parts: readonly Sql[]): Sql {
+function allOf(parts: readonly Sql[]): Sql {
   if (parts.length === 0) return sql("TRUE");
   return sql(parts.map(({ text }) => `(${text})`).join(" AND "), ...parts.flatMap(({ params }) => params));
 }
 
-function any(parts: readonly Sql[]): Sql {
+function anyOf(parts: readonly Sql[]): Sql {
   if (parts.length === 0) return sql("FALSE");
   return sql(parts.map(({ text }) => `(${text})`).join(" OR "), ...parts.flatMap(({ params }) => params));
 }
 
-const everyRow = all([]);
+const everyRow = allOf([]);
 /** The index contains all filtered columns. The rows are ten times as large. Counting every row needs neither. */
 const from = (dialect: SqlDialect, { text }: Sql): string =>
   text === everyRow.text
@@ -43,18 +43,18 @@ export function matchingSql(dialect: SqlDialect, filter: Filter, reach: Reach): 
   const same = Object.entries({ clusterId, datacenter, state, source }).flatMap(([column, value]) =>
     value === undefined ? [] : [sql(`"${column}" = ?`, value)],
   );
-  return all([
+  return allOf([
     ...same,
     ...(pinned === undefined ? [] : [sql(`"pinned" = ${pinned ? "TRUE" : "FALSE"}`)]),
     ...(filter.from === undefined ? [] : [sql(`"takenAt" >= ?`, new Date(filter.from))]),
     ...(filter.to === undefined ? [] : [sql(`"takenAt" < ?`, new Date(filter.to))]),
-    ...(reach === null ? [] : [any(reach.map(inScopeSql))]),
+    ...(reach === null ? [] : [anyOf(reach.map(inScopeSql))]),
     ...(q === undefined || q === "" ? [] : [textSql(dialect, q)]),
   ]);
 }
 
 const inScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }) =>
-  all([
+  allOf([
     clusterId === null ? sql(`"clusterId" IS NULL`) : sql(`"clusterId" = ?`, clusterId),
     ...(datacenter === null ? [] : [sql(`"datacenter" = ?`, datacenter)]),
   ]);
@@ -63,7 +63,7 @@ const inScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; datac
 function textSql(dialect: SqlDialect, q: string): Sql {
   const digits = q.replace(/,/g, "");
   const checksum = q.replace(/\s/g, "");
-  return any([
+  return anyOf([
     sql(`${dialect.joined(...searched)} ${dialect.like} ?`, `%${q}%`),
     sql(`"id" ${dialect.like} ?`, `${q}%`),
     ...(/^[0-9a-f]+$/i.test(checksum) ? [sql(`"archiveSha256" ${dialect.like} ?`, `${checksum}%`)] : []),
@@ -79,9 +79,9 @@ function beyondSql({ takenAt, id, direction }: Cursor): Sql {
 
 /** The ids behind a cursor, in its direction's order. */
 export function idsSql(dialect: SqlDialect, matching: Sql, cursor: Cursor | null, limit: number): Sql {
-  const wanted = cursor === null ? matching : all([beyondSql(cursor), matching]);
+  const condition = cursor === null ? matching : allOf([beyondSql(cursor), matching]);
   const order = cursor?.direction === "newer" ? `"takenAt", "id"` : `"takenAt" DESC, "id" DESC`;
-  return sql(`SELECT "id" ${from(dialect, wanted)} ORDER BY ${order} LIMIT ${limit}`, ...wanted.params);
+  return sql(`SELECT "id" ${from(dialect, condition)} ORDER BY ${order} LIMIT ${limit}`, ...condition.params);
 }
 
 /** The number of matches, and how many of them are newer than the first row of a page. null: it is the first page. */
@@ -100,7 +100,7 @@ export const isKeptSql = `"state" IN (${keptStates.map((state) => `'${state}'`).
 
 /** The number of visible archives, and the size of the local ones. */
 export function storedSql(reach: Reach): Sql {
-  const { text, params } = all(reach === null ? [] : [any(reach.map(inScopeSql))]);
+  const { text, params } = allOf(reach === null ? [] : [anyOf(reach.map(inScopeSql))]);
   return sql(
     `SELECT count(*) AS "count", CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
       WHERE ${isKeptSql} AND ${text}`,

@@ -3,17 +3,17 @@ import type { Database } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { listInput } from "../contract.ts";
-import { createAsk } from "./ask.ts";
 import { type Cursor, idsSql, matchingSql, countsSql as pageCountsSql, storedSql } from "./page-sql.ts";
 import { newestFirst } from "./row-filters.ts";
+import { createSqlQueries } from "./sql-queries.ts";
 
 /** The list of snapshots, page by page. */
 export function createPageStore(db: Database) {
   const { prisma, dialect } = db;
-  const { ask } = createAsk(prisma);
+  const { queryRows } = createSqlQueries(prisma);
 
   async function storedIn(reach: Reach) {
-    const [stored] = await ask<{ count: bigint; bytes: number }>(storedSql(reach));
+    const [stored] = await queryRows<{ count: bigint; bytes: number }>(storedSql(reach));
     return { storedCount: Number(stored?.count), storedBytes: Number(stored?.bytes) };
   }
 
@@ -22,21 +22,21 @@ export function createPageStore(db: Database) {
       const matching = matchingSql(dialect, input, reach);
       const cursor = input.cursor === undefined ? null : parseCursor(input.cursor);
       const backwards = cursor?.direction === "newer";
-      const found = await ask<{ id: string }>(idsSql(dialect, matching, cursor, input.limit + 1));
-      const ids = found.slice(0, input.limit).map(({ id }) => id);
+      const idRows = await queryRows<{ id: string }>(idsSql(dialect, matching, cursor, input.limit + 1));
+      const ids = idRows.slice(0, input.limit).map(({ id }) => id);
       const rows = await prisma.snapshot.findMany({ where: { id: { in: ids } }, orderBy: newestFirst });
       const first = rows[0];
-      const isAll = cursor === null && found.length <= input.limit;
+      const isAll = cursor === null && idRows.length <= input.limit;
       const [counts] =
         isAll || first === undefined
-          ? [{ total: found.length, offset: 0 }]
-          : await ask<{ total: bigint; offset: bigint }>(
+          ? [{ total: idRows.length, offset: 0 }]
+          : await queryRows<{ total: bigint; offset: bigint }>(
               pageCountsSql(dialect, matching, cursor === null ? null : first),
             );
       const { total, offset } = { total: Number(counts?.total), offset: Number(counts?.offset) };
       const stored = await storedIn(reach);
       const last = rows.at(-1);
-      const moreOlder = backwards ? true : found.length > input.limit;
+      const moreOlder = backwards ? true : idRows.length > input.limit;
       return {
         rows,
         total,

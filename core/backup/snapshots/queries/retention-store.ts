@@ -1,9 +1,9 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { SnapshotSource } from "../names.ts";
-import { createAsk } from "./ask.ts";
 import { isKeptSql } from "./page-sql.ts";
-import { kept, newestFirst } from "./row-filters.ts";
+import { hasArchive, newestFirst } from "./row-filters.ts";
+import { createSqlQueries } from "./sql-queries.ts";
 
 /** The data of a snapshot that retention needs. Times in ms since 1970. */
 export type KeptSnapshot = {
@@ -12,7 +12,7 @@ export type KeptSnapshot = {
   takenAt: number;
   /** When it was added, which is later than `takenAt` for uploads. */
   receivedAt: number;
-  /** The same by the time that Snapkeep saw pass. */
+  /** When it was added, by Snapkeep's running time, which changes of the clock don't affect. */
   seenAt: number;
   /** Uploaded or found, and not taken here. */
   isFile: boolean;
@@ -38,7 +38,7 @@ type KeptColumns = [
 /** What retention reads about snapshots and their pins. */
 export function createRetentionStore(db: Database) {
   const { prisma, dialect } = db;
-  const { askJson } = createAsk(prisma);
+  const { queryJson } = createSqlQueries(prisma);
 
   return {
     /**
@@ -58,8 +58,8 @@ export function createRetentionStore(db: Database) {
       );
       const text = `SELECT ${dialect.jsonText(dialect.jsonList(columns))} AS "json" FROM "Snapshot"
         WHERE "clusterId" = ? AND "datacenter" = ? AND ${dialect.unindexed('"foundIn"')} IS NULL AND ${isKeptSql}`;
-      const [found = []] = await askJson<KeptColumns[]>({ text, params: [clusterId, datacenter] });
-      return found.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source]) => ({
+      const [rows = []] = await queryJson<KeptColumns[]>({ text, params: [clusterId, datacenter] });
+      return rows.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source]) => ({
         id,
         state,
         takenAt: Date.parse(takenAt),
@@ -74,14 +74,14 @@ export function createRetentionStore(db: Database) {
     },
     /** The number and size of snapshots subject to retention, by datacenter. */
     async keptDatacenters() {
-      const found = await prisma.snapshot.groupBy({
+      const groups = await prisma.snapshot.groupBy({
         by: ["clusterId", "datacenter"],
-        where: { ...kept, foundIn: null },
+        where: { ...hasArchive, foundIn: null },
         _count: true,
         _sum: { archiveBytes: true },
         _min: { takenAt: true },
       });
-      return found.map(({ clusterId, datacenter, _count, _sum, _min }) => ({
+      return groups.map(({ clusterId, datacenter, _count, _sum, _min }) => ({
         clusterId,
         datacenter,
         kept: _count,
@@ -92,12 +92,12 @@ export function createRetentionStore(db: Database) {
     /** When the latest good one of the uploaded and imported snapshots was taken. */
     async newestFileAt({ clusterId, datacenter }: Datacenter): Promise<Date | null> {
       const where = { clusterId, datacenter, mode: "file", state: "verified" } as const;
-      const found = await prisma.snapshot.findFirst({
+      const snapshot = await prisma.snapshot.findFirst({
         where,
         orderBy: newestFirst,
         select: { takenAt: true },
       });
-      return found?.takenAt ?? null;
+      return snapshot?.takenAt ?? null;
     },
     /** @param seen the time during which Snapkeep was running, so that a wrong clock ends no pin */
     async pinsThatEnded(now: Date, seen: Date): Promise<string[]> {

@@ -72,19 +72,19 @@ const forEachPart = (
 });
 
 /** A number of snapshots, and the time of the last one. */
-type Some = [count: number, latestAt: string | null];
-export type Counts = [good: number, stale: Some, failed: Some];
+type CountAndLatest = [count: number, latestAt: string | null];
+export type Counts = [good: number, stale: CountAndLatest, failed: CountAndLatest];
 
 /**
  * The number of good, stale and failed snapshots. Each of these is a range of an index, which takes a third of the time
  * of one pass over all states.
  */
 export function countsSql(dialect: SqlDialect, dc: Datacenter, parts: string): Sql {
-  const some = dialect.jsonArray("count(*)", dialect.jsonTime('max("takenAt")'));
+  const countAndLatest = dialect.jsonArray("count(*)", dialect.jsonTime('max("takenAt")'));
   const answer = dialect.jsonArray(
     inPart(dialect, "count(*)", `"state" = 'verified'`),
-    dialect.json(inPart(dialect, some, `"state" = 'stale'`)),
-    dialect.json(inPart(dialect, some, `"state" IN ('failed', 'corrupt')`)),
+    dialect.json(inPart(dialect, countAndLatest, `"state" = 'stale'`)),
+    dialect.json(inPart(dialect, countAndLatest, `"state" IN ('failed', 'corrupt')`)),
   );
   return forEachPart(dialect, answer, dc, parts);
 }

@@ -1,9 +1,9 @@
 import type { Database } from "#core/engine/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { type Reach, touches, withinReach } from "#core/platform/access/contract.ts";
-import { createAsk } from "./ask.ts";
 import { createLatestStore } from "./latest-store.ts";
 import { newestFirst } from "./row-filters.ts";
+import { createSqlQueries } from "./sql-queries.ts";
 import {
   type Counts,
   countsSql,
@@ -25,7 +25,7 @@ const latestAttempts = 10;
 export function createSummaryStore(db: Database) {
   const { prisma, dialect } = db;
   const latest = createLatestStore(db);
-  const { ask, askJson } = createAsk(prisma);
+  const { queryRows, queryJson } = createSqlQueries(prisma);
 
   async function lastGoodRow(dc: Datacenter, now: Date) {
     const good = (await latest.lastVerified([dc], now)).get(keyOf(dc));
@@ -36,13 +36,13 @@ export function createSummaryStore(db: Database) {
     ...latest,
     /** The visible datacenters with at least one attempt to take a snapshot. */
     async datacenters(reach: Reach): Promise<Datacenter[]> {
-      const datacenters = await ask<Datacenter>({ text: datacentersSql, params: [] });
+      const datacenters = await queryRows<Datacenter>({ text: datacentersSql, params: [] });
       return datacenters.filter((dc) => touches(reach, dc));
     },
     /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
     async namedDatacenters(reach: Reach, period: Span) {
       type NamedDatacenterRow = Datacenter & { clusterName: string | null; drawnId: string | null };
-      return (await ask<NamedDatacenterRow>(namedDatacentersSql(period))).flatMap(
+      return (await queryRows<NamedDatacenterRow>(namedDatacentersSql(period))).flatMap(
         ({ clusterName, drawnId, ...dc }) =>
           clusterName !== null && touches(reach, dc)
             ? [{ ...dc, clusterName, isDrawn: drawnId !== null }]
@@ -63,10 +63,10 @@ export function createSummaryStore(db: Database) {
     },
     /** The size of each datacenter's latest archive. */
     async latestSizes(): Promise<number[]> {
-      const found = await ask<{ bytes: number | bigint | null }>({ text: latestSizesSql, params: [] });
-      return found.map(({ bytes }) => Number(bytes ?? 0));
+      const rows = await queryRows<{ bytes: number | bigint | null }>({ text: latestSizesSql, params: [] });
+      return rows.map(({ bytes }) => Number(bytes ?? 0));
     },
-    takenDatacenters: () => ask<Datacenter>({ text: takenDatacentersSql, params: [] }),
+    takenDatacenters: () => queryRows<Datacenter>({ text: takenDatacentersSql, params: [] }),
     /**
      * The latest good snapshot and the latest attempt. Uploads don't count. `ahead`: a snapshot dated after `now` by a
      * wrong clock, which would hide all others.
@@ -86,18 +86,18 @@ export function createSummaryStore(db: Database) {
     },
     /** The number of good, stale and failed snapshots in each part of a period. */
     async counts(dc: Datacenter, period: Span, parts: number): Promise<Counts[]> {
-      const [counts = []] = await askJson<Counts[]>(countsSql(dialect, dc, partsOf(period, parts)));
+      const [counts = []] = await queryJson<Counts[]>(countsSql(dialect, dc, partsOf(period, parts)));
       return counts;
     },
     /** The sizes in a period, oldest first. If there are more than `most`, the latest one in each part of it. */
     async sizes(dc: Datacenter, period: Span, most: number) {
-      const [all = []] = await askJson<(Size | null)[]>(sizesSql(dialect, dc, period, most + 1));
-      const [found = []] =
-        all.length <= most
-          ? [all]
-          : await askJson<(Size | null)[]>(newestSizesSql(dialect, dc, partsOf(period, most)));
-      return found
-        .filter((one) => one !== null)
+      const [allSizes = []] = await queryJson<(Size | null)[]>(sizesSql(dialect, dc, period, most + 1));
+      const [sizes = []] =
+        allSizes.length <= most
+          ? [allSizes]
+          : await queryJson<(Size | null)[]>(newestSizesSql(dialect, dc, partsOf(period, most)));
+      return sizes
+        .filter((size) => size !== null)
         .map(([takenAt, archiveBytes, raftIndex]) => ({
           takenAt: new Date(takenAt).toISOString(),
           archiveBytes,

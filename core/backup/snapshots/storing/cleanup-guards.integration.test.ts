@@ -61,6 +61,6 @@ it.each([
   await fixture.addCopies({ "s@a": {} });
   await fixture.read("s@a");
   fixture.disk.remove = isLocal ? fail : (id) => fixture.local.remove(id).then(fail);
-  await expect(fixture.snapshots.leaveTo(await fixture.copy("s@a"))).rejects.toThrow("EIO");
+  await expect(fixture.snapshots.removeLocalArchive(await fixture.copy("s@a"))).rejects.toThrow("EIO");
   expect(await fixture.db.prisma.snapshot.count({ where: { awayAt: null } })).toBe(Number(isLocal));
 });

@@ -30,7 +30,7 @@ type Deps = {
   deletion: Pick<Deletion, "removeSnapshot" | "removeStray">;
   outcomes: Outcomes;
   mountCheck: MountCheck;
-  settle: (end: JobEnd) => Promise<void>;
+  saveEnd: (end: JobEnd) => Promise<void>;
   audit: AuditService;
   clock: Clock;
   log: Logger;
@@ -43,16 +43,19 @@ type Deps = {
 export function createCleanup(deps: Deps) {
   const { store, mountCheck, log } = deps;
   const failure = "unfinished snapshot could not be cleaned up";
-  /** The rows that nothing works on: those from before the start, and deletions that the last round saw, too. */
+  /**
+   * The IDs of unfinished rows that no job will finish: those from before Snapkeep started, and deletions that were
+   * already unfinished in the previous round. A deletion that has just begun is left to its caller.
+   */
   let abandoned = new Set<string>();
 
-  async function settleAll(rows: readonly SnapshotRecord[]): Promise<CleanupReport> {
+  async function finishAll(rows: readonly SnapshotRecord[]): Promise<CleanupReport> {
     const report = { kept: 0, failed: 0, removed: 0, partials: 0, left: rows.length };
     // Without the archive folder, nothing can be marked as failed, missing or deleted.
     if (rows.length === 0 || !(await mountCheck.isThere())) return report;
     for (const row of rows) {
       try {
-        report[await settleOne(deps, row)] += 1;
+        report[await finishRow(deps, row)] += 1;
         report.left -= 1;
       } catch (error) {
         // One unreadable archive must not block all others.
@@ -67,7 +70,7 @@ export function createCleanup(deps: Deps) {
     const rows = await store.unfinished();
     const due = rows.filter(({ id }) => abandoned.has(id));
     abandoned = new Set([...due, ...rows.filter(({ state }) => state === "deleting")].map(({ id }) => id));
-    await settleAll(due);
+    await finishAll(due);
   }
 
   return {
@@ -77,24 +80,24 @@ export function createCleanup(deps: Deps) {
     async afterCrash(): Promise<CleanupReport> {
       const rows = await store.unfinished();
       abandoned = new Set(rows.map(({ id }) => id));
-      const report = await settleAll(rows);
+      const report = await finishAll(rows);
       if (!(await mountCheck.isThere())) return report;
       return { ...report, partials: await deps.archives.removePartials(await store.remoteOnlyIds()) };
     },
   };
 }
 
-async function settleOne(deps: Deps, row: SnapshotRecord): Promise<"kept" | "failed" | "removed"> {
+async function finishRow(deps: Deps, row: SnapshotRecord): Promise<"kept" | "failed" | "removed"> {
   if (row.state === "deleting") {
     await finishDelete(deps, row);
     return "removed";
   }
-  if (await settleWhole(deps, row)) return "kept";
-  await settleCutOff(deps, row);
+  if (await keepIfComplete(deps, row)) return "kept";
+  await markInterrupted(deps, row);
   return "failed";
 }
 
-async function settleWhole(deps: Deps, row: SnapshotRecord): Promise<boolean> {
+async function keepIfComplete(deps: Deps, row: SnapshotRecord): Promise<boolean> {
   if ((await deps.archives.stat(row.id)) === null) return false;
   const { report, inspection } = await inspectArchive(await deps.archives.open(row.id));
   if (!report.ok) {
@@ -103,11 +106,11 @@ async function settleWhole(deps: Deps, row: SnapshotRecord): Promise<boolean> {
   }
   const { leader, consulVersion, durationMs } = row;
   const facts = { leader, consulVersion, durationMs, ...loadProblemColumn(inspection, consulVersion) };
-  await deps.settle(deps.outcomes.kept(row, { report, facts, subject: subjectOf(row) }));
+  await deps.saveEnd(deps.outcomes.endAsStored(row, { report, facts, subject: subjectOf(row) }));
   return true;
 }
 
-async function settleCutOff(deps: Deps, row: SnapshotRecord): Promise<void> {
+async function markInterrupted(deps: Deps, row: SnapshotRecord): Promise<void> {
   const failure = new AppError({
     code: "stopping",
     userMessage: "Snapkeep stopped before the snapshot was complete. Nothing was stored.",
@@ -115,21 +118,21 @@ async function settleCutOff(deps: Deps, row: SnapshotRecord): Promise<void> {
   });
   const subject = subjectOf(row);
   const { outcomes } = deps;
-  await deps.settle(
+  await deps.saveEnd(
     row.state === "uploading"
-      ? outcomes.refused(row, failure, subject)
-      : outcomes.failed(row, { failure, durationMs: row.durationMs, subject }),
+      ? outcomes.endAsRejected(row, failure, subject)
+      : outcomes.endAsFailed(row, { failure, durationMs: row.durationMs, subject }),
   );
 }
 
 async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   await deps.deletion.removeSnapshot(row.id);
   // The row has the correlation ID of its creation. That of the deletion is in the audit log.
-  const began = (await deps.audit.openIntents()).filter(
+  const openIntents = (await deps.audit.openIntents()).filter(
     (act) => act.action === "snapshot.delete" && act.target.id === row.id,
   );
-  for (const act of began) await deps.audit.write(act, "ok", "finished after a restart");
-  if (began.length > 0) return;
+  for (const act of openIntents) await deps.audit.write(act, "ok", "finished after a restart");
+  if (openIntents.length > 0) return;
   // So far, the audit log only says that the deletion has failed.
   const target = toSnapshotTarget(row);
   const subject = systemSubject({ action: "snapshot.delete", by: "snapkeep", target });

@@ -5,7 +5,10 @@ import { bytesText } from "#core/kernel/words.ts";
 import type { MountCheck } from "../checking/mount-check.ts";
 import type { SnapshotSummary } from "../contract.ts";
 
-/** Early enough that users can free space before a snapshot fails: ten more of each datacenter, or a gigabyte. */
+/**
+ * Disk space is low if ten more snapshots of each datacenter wouldn't fit, or less than a gigabyte is free. That leaves
+ * users the time to free space before a snapshot fails.
+ */
 const roundsAhead = 10;
 const lowBytes = 1e9;
 

@@ -11,7 +11,7 @@ export function startHeartbeat(
   deps: { store: SnapshotStore; clock: Clock; log: Logger },
   { id, progress }: TransferJob,
 ): () => Promise<void> {
-  let beating: Promise<unknown> = Promise.resolve();
+  let lastWrite: Promise<unknown> = Promise.resolve();
   let saved = { phase: "asking", bytesDone: 0 };
   const beat = () => {
     const { phase, bytesDone } = progress.now();
@@ -19,7 +19,7 @@ export function startHeartbeat(
     if (phase === saved.phase && bytesDone === saved.bytesDone) return;
     saved = { phase, bytesDone };
     const data = { phase, bytesDone: BigInt(bytesDone), heartbeatAt: new Date(deps.clock.nowMs()) };
-    beating = deps.store
+    lastWrite = deps.store
       .updateIf(id, ["taking", "uploading"], data)
       .catch((error: unknown) => deps.log.warn({ err: error, snapshotId: id }, "heartbeat failed"));
   };
@@ -27,6 +27,6 @@ export function startHeartbeat(
   timer.unref();
   return async () => {
     clearInterval(timer);
-    await beating;
+    await lastWrite;
   };
 }

@@ -13,8 +13,8 @@ export function loadProblemColumn(
   inspection: Inspection | null,
   consulVersion: string | null,
 ): { loadProblemJson: string | null } {
-  const found = describeOwnLoad(inspection?.loadFaults ?? [], consulVersion);
-  return { loadProblemJson: found === null ? null : JSON.stringify(found) };
+  const problem = describeOwnLoad(inspection?.loadFaults ?? [], consulVersion);
+  return { loadProblemJson: problem === null ? null : JSON.stringify(problem) };
 }
 
 export function toLoadProblem(json: string | null): SnapshotRow["loadProblem"] {

@@ -10,7 +10,10 @@ import type { SnapshotState } from "../contract.ts";
 import { createdAtOf, fileNameOf } from "../history/rows.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 
-/** The final states of snapshots, uploads and imports. */
+/**
+ * Builds the end of a snapshot, an upload or an import: the row's final state and the audit entry. Nothing is written
+ * until the caller passes it to `job.end` or `saveEnd`.
+ */
 export type Outcomes = ReturnType<typeof createOutcomes>;
 
 /** Facts that aren't in the archive. */
@@ -38,7 +41,7 @@ type NewSnapshot = Parameters<SnapshotStore["create"]>[0];
 export const oldestPlausible = Date.UTC(2014, 0, 1);
 
 /** A complete archive in the store. */
-type Kept = { report: VerifyReport; facts: AnswerFacts; subject: AuditSubject };
+type VerifiedArchive = { report: VerifyReport; facts: AnswerFacts; subject: AuditSubject };
 
 export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: Clock }) {
   async function changeBytes(
@@ -49,14 +52,18 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
   ): Promise<bigint | null> {
     // Uploads without a cluster can't be compared with each other.
     if (row.datacenter === null || row.clusterId === null) return null;
-    const before = await store.previous(row.clusterId, row.datacenter, takenAt, tx);
-    return before?.archiveBytes === null || before === null ? null : bytes - before.archiveBytes;
+    const previous = await store.previous(row.clusterId, row.datacenter, takenAt, tx);
+    return previous?.archiveBytes === null || previous === null ? null : bytes - previous.archiveBytes;
   }
 
-  async function makeAvailable(row: SnapshotRecord, { report, facts }: Kept, tx: Tx): Promise<void> {
+  async function makeAvailable(
+    row: SnapshotRecord,
+    { report, facts }: VerifiedArchive,
+    tx: Tx,
+  ): Promise<void> {
     const { meta } = report;
     if (meta === null) throw new Error("a verified archive has metadata");
-    const inArchive = row.mode === "file" ? plausible(createdAtOf(meta.id), clock.nowMs()) : null;
+    const inArchive = row.mode === "file" ? timeIfPlausible(createdAtOf(meta.id), clock.nowMs()) : null;
     const takenAt = facts.takenAt ?? inArchive ?? row.takenAt;
     const archiveBytes = BigInt(report.archiveBytes);
     const datacenter = facts.datacenter ?? row.datacenter;
@@ -92,27 +99,27 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
   }
 
   return {
-    kept(row: SnapshotRecord, kept: Kept): JobEnd {
-      const { report } = kept;
+    endAsStored(row: SnapshotRecord, archive: VerifiedArchive): JobEnd {
+      const { report } = archive;
       const size = bytesText(report.archiveBytes);
       return {
-        subject: subjectOfKept(row, kept),
+        subject: subjectWithDatacenter(row, archive),
         outcome: "ok",
         text: goodStateOf(row) === "stale" ? `stale, ${size}` : size,
-        row: (tx) => makeAvailable(row, kept, tx),
+        row: (tx) => makeAvailable(row, archive, tx),
       };
     },
 
     /** Creates the row for an archive that is already stored. */
-    imported: (row: NewSnapshot, kept: Kept): JobEnd => ({
-      subject: subjectOfKept(row, kept),
+    endAsImported: (row: NewSnapshot, archive: VerifiedArchive): JobEnd => ({
+      subject: subjectWithDatacenter(row, archive),
       outcome: "ok",
-      text: bytesText(kept.report.archiveBytes),
-      row: async (tx) => makeAvailable(await store.create(row, tx), kept, tx),
+      text: bytesText(archive.report.archiveBytes),
+      row: async (tx) => makeAvailable(await store.create(row, tx), archive, tx),
     }),
 
     /** A failed or cancelled snapshot stays in the history with its reason. */
-    failed(
+    endAsFailed(
       row: SnapshotRecord,
       {
         failure,
@@ -134,7 +141,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
     },
 
     /** A rejected upload only leaves its audit entry. */
-    refused: (row: SnapshotRecord, failure: AppError, subject: AuditSubject): JobEnd => ({
+    endAsRejected: (row: SnapshotRecord, failure: AppError, subject: AuditSubject): JobEnd => ({
       subject,
       outcome: "failed",
       text: failure.userMessage,
@@ -155,15 +162,15 @@ export function goodStateOf(row: SnapshotRecord): "verified" | "stale" {
   return Number(row.lastContactMs) > row.maxStaleMs ? "stale" : "verified";
 }
 
-function plausible(time: Date | null, nowMs: number): Date | null {
+function timeIfPlausible(time: Date | null, nowMs: number): Date | null {
   if (time === null) return null;
   return time.getTime() > oldestPlausible && time.getTime() < nowMs + dayMs ? time : null;
 }
 
 /** The datacenter of an upload or import may only be known once its archive has been read. */
-function subjectOfKept(
+function subjectWithDatacenter(
   row: Pick<NewSnapshot, "id" | "clusterId" | "datacenter">,
-  { subject, facts }: Kept,
+  { subject, facts }: VerifiedArchive,
 ): AuditSubject {
   const { id, clusterId = null } = row;
   const datacenter = facts.datacenter ?? row.datacenter ?? null;

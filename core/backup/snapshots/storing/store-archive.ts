@@ -8,7 +8,10 @@ import { deliverUnstored, isStoreFault } from "../downloading/deliver-unstored.t
 import type { Delivery } from "../downloading/delivery.ts";
 import { createContentsPart } from "./contents-part.ts";
 
-/** Gets the outline of a good archive, which is then stored without an index, because a user is waiting. */
+/**
+ * Receives the outline of a verified archive. Passing it skips the contents index, which takes longer to build. It is
+ * for snapshots that a user is waiting for.
+ */
 export type OnOutline = (outline: Outline) => void;
 
 export type StoreResult = {
@@ -42,13 +45,13 @@ export async function storeArchive(options: {
   const { id, store, signal, onBytes, fingerprintKey, delivery } = options;
   const source = options.source[Symbol.asyncIterator]();
   /** @returns why the archive could not be stored. */
-  const withoutStore = async (failure: unknown, unwritten: Buffer[]): Promise<unknown> => {
+  const deliverIfPossible = async (failure: unknown, unwritten: Buffer[]): Promise<unknown> => {
     try {
       if (delivery === undefined || !isStoreFault(failure)) return failure;
       return await deliverUnstored({
         failure,
         unwritten,
-        source: leftOpen(source),
+        source: withoutClosing(source),
         delivery,
         signal,
         onBytes,
@@ -58,7 +61,7 @@ export async function storeArchive(options: {
     }
   };
   const archive = await store.create(id).catch(async (error: unknown) => {
-    throw await withoutStore(error, []);
+    throw await deliverIfPossible(error, []);
   });
   const contents = createContentsPart(store, id);
   const thread = openArchiveThread(
@@ -67,10 +70,10 @@ export async function storeArchive(options: {
       : { kind: "verify", outline: { fingerprintKey } },
     { onOutput: (bytes) => contents.write(bytes) },
   );
-  const verifying = feed(thread, archive.growing, delivery);
+  const verifying = feedVerifier(thread, archive.growing, delivery);
   try {
     if (archive.growing !== undefined) await delivery?.follow(archive.growing.path);
-    for await (const chunk of leftOpen(source)) {
+    for await (const chunk of withoutClosing(source)) {
       signal.throwIfAborted();
       onBytes(chunk.length);
       await Promise.all([archive.write(chunk), verifying.write(chunk)]);
@@ -81,18 +84,18 @@ export async function storeArchive(options: {
     if (report.ok) delivery?.release();
     if (outline !== undefined) options.onOutline?.(outline);
     if (!isIndexed) await contents.abort();
-    return { report, inspection, writer: together(archive, contents) };
+    return { report, inspection, writer: withContents(archive, contents) };
   } catch (error) {
     thread.abort();
     await contents.abort();
     await archive.abort();
     const failure: unknown = signal.aborted && signal.reason instanceof Error ? signal.reason : error;
-    throw await withoutStore(failure, verifying.unwritten());
+    throw await deliverIfPossible(failure, verifying.unwritten());
   }
 }
 
 /** Continues a source without closing it at the end, so that the next reader can continue, too. */
-const leftOpen = (source: AsyncIterator<Buffer>): AsyncIterable<Buffer> => ({
+const withoutClosing = (source: AsyncIterator<Buffer>): AsyncIterable<Buffer> => ({
   [Symbol.asyncIterator]: () => ({ next: () => source.next() }),
 });
 
@@ -101,7 +104,7 @@ const leftOpen = (source: AsyncIterator<Buffer>): AsyncIterable<Buffer> => ({
  * waits for the disk, and the data is on the disk when the verification ends. Written buffers are freed, so no other
  * code may keep them.
  */
-function feed(
+function feedVerifier(
   { sources: [bytes], follow, result }: ArchiveThread<unknown>,
   growing: GrowingFile | undefined,
   delivery: Delivery | undefined,
@@ -116,28 +119,28 @@ function feed(
   result.catch((reason: unknown) => {
     failure = { reason };
   });
-  let given = 0;
-  let written = 0;
+  let receivedBytes = 0;
+  let writtenBytes = 0;
   let isLast = false;
   const unwritten: { chunk: Buffer; end: number }[] = [];
-  const tell = () => follow(growing.path, written, isLast && written === given);
+  const reportWritten = () => follow(growing.path, writtenBytes, isLast && writtenBytes === receivedBytes);
   growing.onGrown((now) => {
-    written = now;
-    // Otherwise, they would stay until the next garbage collection, and a fast sender would fill the memory.
+    writtenBytes = now;
+    // Frees the chunks that are on the disk. Left to the garbage collector, those of a fast sender would fill the memory.
     const done = unwritten.findIndex(({ end }) => end > now);
     for (const { chunk } of unwritten.splice(0, done === -1 ? unwritten.length : done)) freeBuffer(chunk);
-    tell();
-    delivery?.grown(now);
+    reportWritten();
+    delivery?.setFileBytes(now);
   });
   return {
     async write(chunk: Buffer): Promise<void> {
       if (failure !== null) throw failure.reason;
-      given += chunk.length;
-      unwritten.push({ chunk, end: given });
+      receivedBytes += chunk.length;
+      unwritten.push({ chunk, end: receivedBytes });
     },
     async end(): Promise<void> {
       isLast = true;
-      if (written === given) tell();
+      if (writtenBytes === receivedBytes) reportWritten();
       await growing.finish();
     },
     /** Data that isn't in the file yet. */
@@ -146,7 +149,10 @@ function feed(
 }
 
 /** Commits the index first, so that a visible archive has one, unless the index could not be written. */
-function together(archive: ArchiveWriter, contents: ReturnType<typeof createContentsPart>): ArchiveWriter {
+function withContents(
+  archive: ArchiveWriter,
+  contents: ReturnType<typeof createContentsPart>,
+): ArchiveWriter {
   return {
     write: (chunk) => archive.write(chunk),
     async commit() {

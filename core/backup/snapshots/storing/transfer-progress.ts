@@ -11,7 +11,7 @@ export type Progress = {
   firstByteMs: number | null;
 };
 
-/** The rate is over this much of the past: steady enough to read, quick enough to show a stall. */
+/** The transfer rate is the average of this period: long enough to be steady, and short enough to show a stall. */
 const rateWindowMs = 4_000;
 
 export type TransferProgress = ReturnType<typeof createTransferProgress>;
@@ -34,7 +34,7 @@ export function createTransferProgress(clock: Clock, bytesExpected: number | nul
     enter(next: TakePhase): void {
       phase = next;
     },
-    answered(afterMs: number): void {
+    markFirstByte(afterMs: number): void {
       firstByteMs = afterMs;
       phase = "streaming";
     },

@@ -11,7 +11,7 @@ import type { AnswerFacts } from "../storing/outcomes.ts";
 import type { FetchDeps, Fetched } from "./fetch.ts";
 
 /** Additional requests are limited to this time, so that a datacenter in trouble doesn't delay its own snapshot. */
-const sideQuestionMs = 3_000;
+const extraRequestMs = 3_000;
 
 export function answerColumns(answer: SnapshotAnswer) {
   return {
@@ -26,7 +26,7 @@ export function answerColumns(answer: SnapshotAnswer) {
 }
 
 /** Reads the leader, its version and the token's AccessorID. All can stay unknown. */
-export async function askAround(
+export async function readClusterFacts(
   { clusters }: FetchDeps,
   client: ConsulClient,
   input: TakeInput,
@@ -39,34 +39,34 @@ export async function askAround(
     !input.token && (await clusters.get(input.clusterId)).hasToken
       ? readTokenSelf(client, undefined, input.datacenter, staleAt)
       : null;
-  const limit = <T>(work: Promise<T>): Promise<T | null> =>
+  const nullIfFailedOrSlow = <T>(work: Promise<T>): Promise<T | null> =>
     Promise.race([
       work.catch(() => null),
-      new Promise<null>((resolve) => setTimeout(resolve, sideQuestionMs, null).unref()),
+      new Promise<null>((resolve) => setTimeout(resolve, extraRequestMs, null).unref()),
     ]);
-  const [leader, health, self] = await Promise.all([
-    limit(readLeader(client, input.datacenter)),
-    limit(readAutopilot(client, input.datacenter, input.token)),
-    limit(readSavedToken()),
+  const [leader, health, token] = await Promise.all([
+    nullIfFailedOrSlow(readLeader(client, input.datacenter)),
+    nullIfFailedOrSlow(readAutopilot(client, input.datacenter, input.token)),
+    nullIfFailedOrSlow(readSavedToken()),
   ]);
   return {
     leader,
     consulVersion: health?.Servers[0]?.Version ?? null,
-    tokenAccessorId: self?.accessorId ?? null,
+    tokenAccessorId: token?.accessorId ?? null,
   };
 }
 
 export function toAnswerFacts(
-  around: Awaited<ReturnType<typeof askAround>> | null,
+  clusterFacts: Awaited<ReturnType<typeof readClusterFacts>> | null,
   { inspection, transfer }: Pick<Fetched, "inspection" | "transfer">,
   durationMs: number,
 ): AnswerFacts {
-  const consulVersion = around?.consulVersion ?? inspection?.serverVersions.names[0] ?? null;
+  const consulVersion = clusterFacts?.consulVersion ?? inspection?.serverVersions.names[0] ?? null;
   return {
-    leader: around?.leader ?? null,
-    leaderName: inspection?.servers.find(({ address }) => address === around?.leader)?.node ?? null,
+    leader: clusterFacts?.leader ?? null,
+    leaderName: inspection?.servers.find(({ address }) => address === clusterFacts?.leader)?.node ?? null,
     consulVersion,
-    tokenAccessorId: around?.tokenAccessorId ?? null,
+    tokenAccessorId: clusterFacts?.tokenAccessorId ?? null,
     ...loadProblemColumn(inspection, consulVersion),
     durationMs,
     ...transfer,

@@ -55,7 +55,7 @@ export async function fetchSnapshot(deps: FetchDeps, options: FetchOptions): Pro
   const { clusterId, datacenter, stale, token, address, signal, turn = outOfTurn } = options;
   const startedMs = deps.clock.monotonicMs();
   const client = await deps.clusters.client(clusterId);
-  const asked = client
+  const response = client
     .getSnapshot({
       datacenter,
       stale,
@@ -69,20 +69,20 @@ export async function fetchSnapshot(deps: FetchDeps, options: FetchOptions): Pro
       const elapsedMs = deps.clock.monotonicMs() - startedMs;
       throw await explainSilence(client, error, { address, token, elapsedMs });
     });
-  const answer = await turn.waitFor(asked);
+  const answer = await turn.waitFor(response);
   try {
     await options.onAnswer?.(client, answer);
-    options.delivery?.answered(answer.headers);
+    options.delivery?.setHeaders(answer.headers);
     const transfer = createTransfer(client, answer, token);
     const { fingerprintKey } = deps;
     const source = turn.receive(transfer.bytes());
-    const intake = await storeArchive({ ...options, source, fingerprintKey });
-    if (!intake.report.ok) {
-      await intake.writer.abort();
+    const stored = await storeArchive({ ...options, source, fingerprintKey });
+    if (!stored.report.ok) {
+      await stored.writer.abort();
       // Behind a gateway, a truncated stream can look complete.
-      throw (await transfer.cutByLimit()) ?? badArchive(intake.report, "consul");
+      throw (await transfer.cutByLimit()) ?? badArchive(stored.report, "consul");
     }
-    return { ...intake, answer, transfer: await transfer.facts() };
+    return { ...stored, answer, transfer: await transfer.facts() };
   } finally {
     // Always closes the response, so that Consul doesn't wait for a reader.
     answer.body.on("error", () => undefined).destroy();

@@ -8,7 +8,7 @@ export type TurnDeps = {
   turns: JobQueue;
   store: SnapshotStore;
   clock: SeenClock;
-  /** By the last health check. */
+  /** Whether the last health check failed. Snapshots of such datacenters go last. */
   isUnreachable: (dc: Datacenter) => boolean;
 };
 
@@ -29,7 +29,7 @@ export async function takeInTurn<T>(
   await store.updateIf(row.id, ["taking"], { phase: "waiting" });
   return turns.run(job, async (turn) => {
     progress.enter("asking");
-    // Consul returns its current state, not that of the time of the request.
+    // The snapshot is dated when it leaves the queue, because Consul returns the state of that moment.
     const now = new Date(clock.nowMs());
     const seenAt = new Date(clock.seenMs());
     return work(await store.update(row.id, { takenAt: now, startedAt: now, seenAt, phase: "asking" }), turn);

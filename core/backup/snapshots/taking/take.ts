@@ -11,7 +11,7 @@ import { startHeartbeat } from "../storing/heartbeat.ts";
 import type { Outcomes } from "../storing/outcomes.ts";
 import { commitOrRemove, type OnOutline } from "../storing/store-archive.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";
-import { answerColumns, askAround, toAnswerFacts } from "./answer-facts.ts";
+import { answerColumns, readClusterFacts, toAnswerFacts } from "./answer-facts.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { nameEarlierLeaders } from "./leader-names.ts";
 import { type TurnDeps, takeInTurn } from "./take-turn.ts";
@@ -46,36 +46,39 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
   const { row, subject } = take;
   let startedMs = deps.clock.monotonicMs();
   const elapsedMs = () => Math.round(deps.clock.monotonicMs() - startedMs);
-  const keep = async () => {
-    if (take.temporary !== undefined) return keepTemporary(deps, take, take.temporary, job);
-    return takeInTurn(deps, take, job, (begun, turn) => {
+  const takeAndStore = async () => {
+    if (take.temporary !== undefined) return storeTemporary(deps, take, take.temporary, job);
+    return takeInTurn(deps, take, job, (startedRow, turn) => {
       // The duration without the waiting time, because it is the estimate for the next snapshot.
       startedMs = deps.clock.monotonicMs();
       const stopBeat = startHeartbeat(deps, job);
-      return keepSnapshot(deps, { ...take, row: begun, turn }, job, elapsedMs).finally(stopBeat);
+      return fetchAndStore(deps, { ...take, row: startedRow, turn }, job, elapsedMs).finally(stopBeat);
     });
   };
-  const about = { snapshotId: row.id, cluster: row.clusterName, datacenter: row.datacenter };
-  const end = await keep().catch((error: unknown) => {
+  const logFields = { snapshotId: row.id, cluster: row.clusterName, datacenter: row.datacenter };
+  const end = await takeAndStore().catch((error: unknown) => {
     const failure = toTakeFailure(error, row.clusterName);
-    deps.log.warn({ ...about, code: failure.code, reason: failure.message }, "snapshot failed");
+    deps.log.warn({ ...logFields, code: failure.code, reason: failure.message }, "snapshot failed");
     take.delivery?.fail(failure);
-    return deps.outcomes.failed(row, { failure, durationMs: elapsedMs(), subject });
+    return deps.outcomes.endAsFailed(row, { failure, durationMs: elapsedMs(), subject });
   });
   await job.end(end);
   if (end.outcome === "ok")
-    deps.log.info({ ...about, result: end.text, durationMs: elapsedMs() }, "snapshot finished");
+    deps.log.info({ ...logFields, result: end.text, durationMs: elapsedMs() }, "snapshot finished");
 }
 
-/** @returns the end of the row. The archive is already stored, so a restart would keep it. */
-async function keepSnapshot(
+/**
+ * Downloads, verifies and commits the archive.
+ * @returns the job's end, which the caller saves. If Snapkeep is killed before that, the next start keeps the archive.
+ */
+async function fetchAndStore(
   deps: TakeDeps,
   { row, input, subject, delivery, onOutline, before, turn }: Take & { turn: Turn },
   { signal, progress }: TransferJob,
   elapsedMs: () => number,
 ): Promise<JobEnd> {
-  let answered = row;
-  let around: ReturnType<typeof askAround> | null = null;
+  let rowWithHeaders = row;
+  let clusterFacts: ReturnType<typeof readClusterFacts> | null = null;
   const { report, inspection, writer, transfer } = await fetchSnapshot(deps, {
     ...input,
     id: row.id,
@@ -90,23 +93,23 @@ async function keepSnapshot(
     onBytes: progress.addBytes,
     onAllRead: () => progress.enter("verifying"),
     onAnswer: async (client, answer) => {
-      progress.answered(answer.firstByteMs);
+      progress.markFirstByte(answer.firstByteMs);
       // Saved immediately, because a restart after a crash needs the headers to finish a complete archive.
-      answered = await deps.store.update(row.id, { ...answerColumns(answer), phase: "streaming" });
-      around = askAround(deps, client, input, answer.address);
+      rowWithHeaders = await deps.store.update(row.id, { ...answerColumns(answer), phase: "streaming" });
+      clusterFacts = readClusterFacts(deps, client, input, answer.address);
     },
   });
   progress.enter("storing");
-  const facts = toAnswerFacts(await around, { inspection, transfer }, elapsedMs());
+  const facts = toAnswerFacts(await clusterFacts, { inspection, transfer }, elapsedMs());
   await commitOrRemove(deps.deletion, row.id, writer);
   if (before?.leaderName === null)
     await nameEarlierLeaders(deps.store, row, inspection?.servers ?? []).catch((error: unknown) =>
       deps.log.warn({ err: error }, "leaders of earlier snapshots could not be named"),
     );
-  return deps.outcomes.kept(answered, { report, facts, subject });
+  return deps.outcomes.endAsStored(rowWithHeaders, { report, facts, subject });
 }
 
-async function keepTemporary(
+async function storeTemporary(
   deps: TakeDeps,
   { row, input, subject }: Take,
   temporary: TemporaryToKeep,
@@ -114,12 +117,17 @@ async function keepTemporary(
 ): Promise<JobEnd> {
   const { answer, report, durationMs } = temporary;
   progress.enter("storing");
-  const answered = await deps.store.update(row.id, { ...answerColumns(answer), phase: "storing" });
-  const around = await askAround(deps, await deps.clusters.client(input.clusterId), input, answer.address);
-  const tokenAccessorId = around.tokenAccessorId ?? temporary.previousAccessorId;
-  const facts = toAnswerFacts({ ...around, tokenAccessorId }, temporary, durationMs);
+  const rowWithHeaders = await deps.store.update(row.id, { ...answerColumns(answer), phase: "storing" });
+  const clusterFacts = await readClusterFacts(
+    deps,
+    await deps.clusters.client(input.clusterId),
+    input,
+    answer.address,
+  );
+  const tokenAccessorId = clusterFacts.tokenAccessorId ?? temporary.previousAccessorId;
+  const facts = toAnswerFacts({ ...clusterFacts, tokenAccessorId }, temporary, durationMs);
   await commitOrRemove(deps.deletion, row.id, await copyTemporary(temporary, deps.archives, row.id, signal));
-  return deps.outcomes.kept(answered, { report, facts, subject });
+  return deps.outcomes.endAsStored(rowWithHeaders, { report, facts, subject });
 }
 
 function toTakeFailure(error: unknown, clusterName: string): AppError {

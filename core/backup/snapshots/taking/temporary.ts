@@ -45,7 +45,7 @@ export async function takeTemporary(deps: FetchDeps, options: TemporaryOptions):
 export type TemporaryToKeep = TemporarySnapshot & {
   id: string;
   store: RemovableStore;
-  /** Set if a token took it that was saved for the cluster at an earlier time. */
+  /** The AccessorID of the token that took the snapshot, if that was one of the cluster's earlier tokens. */
   previousAccessorId: string | null;
 };
 

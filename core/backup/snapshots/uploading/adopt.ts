@@ -11,7 +11,7 @@ import { loadProblemColumn } from "../storing/load-problem.ts";
 import type { Outcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
 import { timeInName } from "./name-time.ts";
-import { onlyOne } from "./upload.ts";
+import { onlyDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
 export type AdoptedSnapshot = Pick<
@@ -28,7 +28,7 @@ export type ForeignArchive = {
   /** The ID of the destination. */
   foundIn: string;
   changedAt: Date;
-  /** What its name says if Snapkeep wrote it. */
+  /** The ID and the time in the file name, if Snapkeep wrote the file. */
   own: { snapshotId: string; takenAt: Date } | null;
   clusterId: string | null;
   clusterName: string;
@@ -51,46 +51,54 @@ export function createAdopter(deps: {
   store: SnapshotStore;
   archives: ArchiveStore;
   outcomes: Outcomes;
-  settle: (end: JobEnd) => Promise<void>;
+  saveEnd: (end: JobEnd) => Promise<void>;
   clock: SeenClock;
   fingerprintKey: string;
 }) {
   const { store, archives, outcomes, clock, fingerprintKey } = deps;
 
-  /** The snapshot with these bytes. Copies of several snapshots can have the same, so the name comes first. */
-  async function sameAs(own: ForeignArchive["own"], sha256: string): Promise<{ id: string } | null> {
-    const named = own === null ? null : await store.find(own.snapshotId);
-    return named?.archiveSha256 === sha256 ? named : store.goodBySha256(sha256);
+  /**
+   * Finds the snapshot that has this archive. Several snapshots can have identical archives, so the one that the file
+   * name refers to is preferred.
+   */
+  async function findDuplicate(own: ForeignArchive["own"], sha256: string): Promise<{ id: string } | null> {
+    const namedRow = own === null ? null : await store.find(own.snapshotId);
+    return namedRow?.archiveSha256 === sha256 ? namedRow : store.goodBySha256(sha256);
   }
 
-  /** A copy doesn't name the token that took it. A restore onto new servers needs it, so the one before it counts. */
+  /**
+   * A restore onto new servers needs the AccessorID of the token that took the snapshot. A copy doesn't contain it, so
+   * this uses the AccessorID of the datacenter's previous good snapshot.
+   */
   async function accessorBefore({ clusterId, own }: ForeignArchive, datacenter: string | null) {
     if (own === null || clusterId === null || datacenter === null) return null;
     const dc = { clusterId, datacenter };
-    const before = (await store.lastGood([dc], own.takenAt)).get(keyOf(dc));
-    return (before && (await store.find(before.id))?.tokenAccessorId) ?? null;
+    const previous = (await store.lastGood([dc], own.takenAt)).get(keyOf(dc));
+    return (previous && (await store.find(previous.id))?.tokenAccessorId) ?? null;
   }
 
   return async (foreign: ForeignArchive): Promise<Adoption> => {
     const { source, name, own, signal, subject, saveLocation } = foreign;
-    // A snapshot that was still running when the database was backed up has failed, as far as its row knows.
-    const isFree = own !== null && ["failed", undefined].includes((await store.find(own.snapshotId))?.state);
-    const id = isFree ? own.snapshotId : newSnapshotId();
+    // The copy keeps its ID if no row has it, or only a failed one. In a restored database, a snapshot that was still
+    // running during the backup is marked as failed, although it has finished and was copied afterwards.
+    const isIdFree =
+      own !== null && ["failed", undefined].includes((await store.find(own.snapshotId))?.state);
+    const id = isIdFree ? own.snapshotId : newSnapshotId();
     const startedMs = clock.monotonicMs();
-    const taken = { id, source, fingerprintKey, signal, onBytes: () => undefined };
+    const storeOptions = { id, source, fingerprintKey, signal, onBytes: () => undefined };
     const { report, inspection, writer } = await storeArchive({
-      ...taken,
+      ...storeOptions,
       store: withArchiveWriter(archives, noArchive),
     });
-    const known = report.ok ? await sameAs(own, report.digests.archiveSha256) : null;
-    if (!report.ok || known !== null) await writer.abort();
+    const duplicate = report.ok ? await findDuplicate(own, report.digests.archiveSha256) : null;
+    if (!report.ok || duplicate !== null) await writer.abort();
     if (!report.ok) return { kind: "bad", text: report.findings[0]?.text ?? "The archive is invalid." };
-    const snapshot = known === null ? null : await store.find(known.id);
+    const snapshot = duplicate === null ? null : await store.find(duplicate.id);
     if (snapshot !== null) return { kind: "known", snapshot };
 
     await writer.commit();
     const consulVersion = inspection?.serverVersions.names[0] ?? null;
-    const datacenter = onlyOne(inspection?.datacenters);
+    const datacenter = onlyDatacenter(inspection?.datacenters);
     const facts = {
       leader: null,
       consulVersion,
@@ -100,23 +108,23 @@ export function createAdopter(deps: {
       ...(own !== null && { takenAt: own.takenAt }),
       durationMs: Math.round(clock.monotonicMs() - startedMs),
     };
-    const about = { ...subject, target: { id, label: name } };
+    const auditSubject = { ...subject, target: { id, label: name } };
     // After the database was rolled back, the archive can still be in the archive folder.
     const isLocal = (await archives.stat(id))?.bytes === report.archiveBytes;
     const row = { ...rowOf(foreign, id, clock), ...(isLocal && asLocal) };
-    const end = outcomes.imported(row, { report, facts, subject: about });
-    await deps.settle({
+    const end = outcomes.endAsImported(row, { report, facts, subject: auditSubject });
+    await deps.saveEnd({
       ...end,
       row: async (tx) => {
-        if (isFree) await store.removeFailed(id, tx);
+        if (isIdFree) await store.removeFailed(id, tx);
         await end.row?.(tx);
-        const made = await store.find(id, tx);
-        if (made !== null) await saveLocation(made, tx);
+        const createdRow = await store.find(id, tx);
+        if (createdRow !== null) await saveLocation(createdRow, tx);
       },
     });
-    const made = await store.find(id);
-    if (made === null) throw new Error("an adopted snapshot has a row");
-    return { kind: "new", snapshot: made };
+    const createdRow = await store.find(id);
+    if (createdRow === null) throw new Error("an adopted snapshot has a row");
+    return { kind: "new", snapshot: createdRow };
   };
 }
 

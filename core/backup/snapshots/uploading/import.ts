@@ -10,14 +10,14 @@ import { AppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, snapshotIdOf } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import { createSettle } from "#core/platform/jobs/index.ts";
+import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { createMountCheck } from "../checking/mount-check.ts";
 import { isRemoteOnly } from "../names.ts";
 import { createSnapshotStore } from "../store.ts";
 import { loadProblemColumn } from "../storing/load-problem.ts";
 import { createOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
-import { onlyOne } from "./upload.ts";
+import { onlyDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
 export type ImportOptions = {
@@ -71,14 +71,14 @@ export function createImporter(deps: Deps) {
   const store = createSnapshotStore(db);
   const outcomes = createOutcomes({ store, clock });
   const mountCheck = createMountCheck({ ...deps, store, mayBeNew: false });
-  const settle = createSettle({ db, audit });
+  const saveEnd = createSaveEnd({ db, audit });
 
   /** Uses the ID in the file name if it is free. */
   async function chooseId({ name, isInStore }: ImportOptions, sha256: string) {
-    const named = idIn(name);
-    for (const id of [named, snapshotIdOf(sha256)]) {
+    const idInName = idIn(name);
+    for (const id of [idInName, snapshotIdOf(sha256)]) {
       if (id === null || (await store.find(id)) !== null) continue;
-      if (isInStore && id === named) return { id, isThere: true };
+      if (isInStore && id === idInName) return { id, isThere: true };
       if ((await archives.stat(id)) === null) return { id, isThere: false };
       // An interrupted import left this file before its row was written.
       if ((await digestOf(await archives.open(id))) === sha256) return { id, isThere: true };
@@ -107,22 +107,22 @@ export function createImporter(deps: Deps) {
       const { file, onBytes } = options;
       const open = () => createReadStream(file, { highWaterMark: readBytes });
       const sha256 = await digestOf(open());
-      const known = await store.ownBySha256(sha256);
-      if (known !== null && !isRemoteOnly(known) && (await archives.stat(known.id)) === null)
+      const duplicate = await store.ownBySha256(sha256);
+      if (duplicate !== null && !isRemoteOnly(duplicate) && (await archives.stat(duplicate.id)) === null)
         throw new AppError({
           code: "conflict",
-          userMessage: `It is in the history as ${known.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${known.id}.snap.`,
+          userMessage: `It is in the history as ${duplicate.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${duplicate.id}.snap.`,
         });
-      if (known !== null) return { kind: "known", id: known.id };
+      if (duplicate !== null) return { kind: "known", id: duplicate.id };
       // A server that uses another folder would never find the archive.
       if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertThere();
       const { id, isThere } = await chooseId(options, sha256);
-      const { how, writer: own } = await openWriter(id, isThere, options);
+      const { how, writer: archiveWriter } = await openWriter(id, isThere, options);
       const startedMs = clock.monotonicMs();
       const { report, inspection, writer } = await storeArchive({
         id,
         source: open(),
-        store: withArchiveWriter(archives, own),
+        store: withArchiveWriter(archives, archiveWriter),
         fingerprintKey,
         signal: new AbortController().signal,
         onBytes,
@@ -139,7 +139,7 @@ export function createImporter(deps: Deps) {
         });
       }
       await writer.commit();
-      const datacenter = onlyOne(inspection?.datacenters);
+      const datacenter = onlyDatacenter(inspection?.datacenters);
       const consulVersion = inspection?.serverVersions.names[0] ?? null;
       const facts = {
         leader: null,
@@ -148,9 +148,9 @@ export function createImporter(deps: Deps) {
         datacenter,
         durationMs: Math.round(clock.monotonicMs() - startedMs),
       };
-      const about = { ...subject, target: { id, label: options.name } };
+      const auditSubject = { ...subject, target: { id, label: options.name } };
       const row = rowOf(options, id, clock, datacenter);
-      await settle(outcomes.imported(row, { report, facts, subject: about }));
+      await saveEnd(outcomes.endAsImported(row, { report, facts, subject: auditSubject }));
       return { kind: "imported", id, how };
     },
 

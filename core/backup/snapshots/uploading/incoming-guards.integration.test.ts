@@ -11,7 +11,7 @@ import { content, daysAgo, type SnapshotChange } from "#testing/fixtures/deletio
 import { prepareRetentionFixtures, type RetentionFixture } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createImporter, type ImportOptions } from "./import.ts";
-import { onlyOne, uploadContext } from "./upload.ts";
+import { onlyDatacenter, uploadContext } from "./upload.ts";
 
 const newFixture = prepareRetentionFixtures();
 const id = "s-000000000001";
@@ -138,7 +138,7 @@ it.each([
   [{ names: ["dc1", "dc2"], hasMore: false }, null],
   [{ names: ["dc1"], hasMore: true }, null],
 ])("an archive with the datacenters %j belongs to %s", (datacenters, datacenter) => {
-  expect(onlyOne(datacenters)).toBe(datacenter);
+  expect(onlyDatacenter(datacenters)).toBe(datacenter);
 });
 
 it.each<[string, string | RegExp, SnapshotChange, boolean]>([

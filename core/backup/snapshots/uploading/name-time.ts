@@ -12,6 +12,6 @@ export function timeInName(name: string, nowMs: number): Date | null {
   const [, seconds] = unixTime.exec(file) ?? [];
   const [, year, month, day, hour = "00", minute = "00", second = "00"] = dayAndTime.exec(file) ?? [];
   const times = [Number(seconds) * 1_000, Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`)];
-  const found = times.find((time) => time > oldestPlausible && time < nowMs + dayMs);
-  return found === undefined ? null : new Date(found);
+  const timeMs = times.find((time) => time > oldestPlausible && time < nowMs + dayMs);
+  return timeMs === undefined ? null : new Date(timeMs);
 }

@@ -50,16 +50,16 @@ export async function runUpload(deps: Deps, upload: Upload, job: TransferJob): P
   // Otherwise, a sender without data would block the shutdown.
   addAbortSignal(job.signal, source);
   let failure: AppError | null = null;
-  const end = await keepUpload(deps, upload, job).catch((error: unknown) => {
+  const end = await storeUpload(deps, upload, job).catch((error: unknown) => {
     failure = toAppError(error);
-    return deps.outcomes.refused(row, failure, subject);
+    return deps.outcomes.endAsRejected(row, failure, subject);
   });
   await stopBeat();
   await job.end(end);
   return failure;
 }
 
-async function keepUpload(
+async function storeUpload(
   deps: Deps,
   { row, source, subject }: Upload,
   { signal, progress }: TransferJob,
@@ -85,11 +85,11 @@ async function keepUpload(
     leader: null,
     consulVersion,
     ...loadProblemColumn(inspection, consulVersion),
-    datacenter: row.datacenter ?? onlyOne(inspection?.datacenters),
+    datacenter: row.datacenter ?? onlyDatacenter(inspection?.datacenters),
     durationMs: Math.round(deps.clock.monotonicMs() - startedMs),
   };
   await commitOrRemove(deps.deletion, row.id, writer);
-  return deps.outcomes.kept(row, { report, facts, subject });
+  return deps.outcomes.endAsStored(row, { report, facts, subject });
 }
 
 /**
@@ -98,33 +98,33 @@ async function keepUpload(
  */
 async function* wholeBody(source: Readable, bytesExpected: number, idleMs: number): AsyncGenerator<Buffer> {
   let bytes = 0;
-  let waiting = true;
-  const patience = setTimeout(() => {
+  let isWaitingForSender = true;
+  const idleTimer = setTimeout(() => {
     // A slow disk is not the sender's fault.
-    if (waiting) source.destroy(stoodStill(bytes, bytesExpected));
-    else patience.refresh();
+    if (isWaitingForSender) source.destroy(timedOutError(bytes, bytesExpected));
+    else idleTimer.refresh();
   }, idleMs);
   try {
     const chunks: AsyncIterable<Buffer> = source.iterator({ destroyOnReturn: false });
     for await (const chunk of chunks) {
-      waiting = false;
+      isWaitingForSender = false;
       bytes += chunk.length;
       if (bytes > bytesExpected) throw lengthDiffers(bytesExpected, "more");
       yield chunk;
-      waiting = true;
-      patience.refresh();
+      isWaitingForSender = true;
+      idleTimer.refresh();
     }
   } catch (error) {
     if (isAppError(error)) throw error;
-    throw cutOff(bytes, bytesExpected, error);
+    throw interruptedError(bytes, bytesExpected, error);
   } finally {
-    clearTimeout(patience);
+    clearTimeout(idleTimer);
   }
-  if (bytes !== bytesExpected) throw cutOff(bytes, bytesExpected, undefined);
+  if (bytes !== bytesExpected) throw interruptedError(bytes, bytesExpected, undefined);
 }
 
 /** The datacenter in an archive, if all its nodes are in the same one. */
-export function onlyOne(list: NameList | undefined): string | null {
+export function onlyDatacenter(list: NameList | undefined): string | null {
   return list?.names.length === 1 && !list.hasMore ? (list.names[0] ?? null) : null;
 }
 
@@ -137,7 +137,7 @@ export function lengthDiffers(bytesExpected: number, sent: number | "more"): App
   });
 }
 
-function stoodStill(bytes: number, bytesExpected: number): AppError {
+function timedOutError(bytes: number, bytesExpected: number): AppError {
   return new AppError({
     code: "cancelled",
     userMessage: `The upload timed out after ${bytes.toLocaleString("en")} of ${bytesExpected.toLocaleString("en")} bytes. Nothing was stored.`,
@@ -145,7 +145,7 @@ function stoodStill(bytes: number, bytesExpected: number): AppError {
   });
 }
 
-function cutOff(bytes: number, bytesExpected: number, cause: unknown): AppError {
+function interruptedError(bytes: number, bytesExpected: number, cause: unknown): AppError {
   return new AppError({
     code: "cancelled",
     userMessage: `The upload was interrupted after ${bytes.toLocaleString("en")} of ${bytesExpected.toLocaleString("en")} bytes. Nothing was stored.`,

@@ -128,8 +128,8 @@ export const foundFault = (code: string): Error => Object.assign(new Error(byCod
 export function readFault(error: unknown): Fault {
   if (isAppError(error)) return { cause: "a file that its URL names can't be used", isLasting: true };
   const message = error instanceof Error ? error.message : "";
-  const known = byText.find(([text]) => text.test(message))?.[1] ?? byCode[codeOf(error)];
-  if (known !== undefined) return known;
+  const explanation = byText.find(([text]) => text.test(message))?.[1] ?? byCode[codeOf(error)];
+  if (explanation !== undefined) return explanation;
   // The server's own words can contain names.
   if (error instanceof Error && "severity" in error)
     return { cause: `the server reports error ${codeOf(error)}`, isLasting: false };

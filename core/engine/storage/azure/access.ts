@@ -27,34 +27,34 @@ export function readAccess(
   typed: TypedAccess & { signIn?: "key" | "identity" | undefined },
 ): AzureAccess | AccessProblem {
   const fields = ["key", "account", "container"] as const;
-  let found = none;
+  let merged = none;
   for (const field of fields) {
     const text = typed[field].replace(/\s+/g, "");
-    const told = text === "" ? none : readField(field, text);
-    if ("problem" in told) return told;
+    const parsed = text === "" ? none : readField(field, text);
+    if ("problem" in parsed) return parsed;
     for (const name of ["account", "container", "endpoint"] as const) {
-      if (told[name] !== "" && found[name] !== "" && told[name] !== found[name])
-        return { field, problem: `Conflicting values: ${found[name]} and ${told[name]}` };
+      if (parsed[name] !== "" && merged[name] !== "" && parsed[name] !== merged[name])
+        return { field, problem: `Conflicting values: ${merged[name]} and ${parsed[name]}` };
     }
-    found = merge(found, told);
+    merged = merge(merged, parsed);
   }
-  return complete(found, typed.signIn === "identity");
+  return complete(merged, typed.signIn === "identity");
 }
 
-const merge = (one: AzureAccess, other: AzureAccess): AzureAccess => ({
-  endpoint: one.endpoint || other.endpoint,
-  account: one.account || other.account,
-  container: one.container || other.container,
-  accountKey: one.accountKey || other.accountKey,
-  sas: one.sas || other.sas,
+const merge = (first: AzureAccess, second: AzureAccess): AzureAccess => ({
+  endpoint: first.endpoint || second.endpoint,
+  account: first.account || second.account,
+  container: first.container || second.container,
+  accountKey: first.accountKey || second.accountKey,
+  sas: first.sas || second.sas,
 });
 
-function complete(found: AzureAccess, usesIdentity: boolean): AzureAccess | AccessProblem {
-  const { account, container, accountKey, sas } = found;
-  if (account === "" && found.endpoint === "")
+function complete(merged: AzureAccess, usesIdentity: boolean): AzureAccess | AccessProblem {
+  const { account, container, accountKey, sas } = merged;
+  if (account === "" && merged.endpoint === "")
     return { field: "account", problem: "Enter the name of the storage account" };
   if (container === "") return { field: "container", problem: "Enter a container" };
-  const access = { ...found, endpoint: found.endpoint || `https://${account}.blob.core.windows.net` };
+  const access = { ...merged, endpoint: merged.endpoint || `https://${account}.blob.core.windows.net` };
   const hasKey = accountKey !== "" || sas !== "";
   if (usesIdentity)
     return hasKey ? { field: "key", problem: "Use either a key or the host's identity" } : access;
@@ -123,9 +123,9 @@ function readConnectionString(field: keyof TypedAccess, text: string): AzureAcce
     parts.get("blobendpoint") ?? (account === "" ? null : `${protocol}://${account}.blob.${suffix}`);
   if (address === null)
     return { field, problem: "This connection string doesn't contain a blob storage account" };
-  const told = readAddress(field, address);
-  if ("problem" in told) return told;
+  const parsed = readAddress(field, address);
+  if ("problem" in parsed) return parsed;
   const accountKey = parts.get("accountkey") ?? "";
   const sas = (parts.get("sharedaccesssignature") ?? "").replace(/^\?/, "");
-  return { ...told, account: account || told.account, accountKey, sas };
+  return { ...parsed, account: account || parsed.account, accountKey, sas };
 }

@@ -81,7 +81,7 @@ export function explained(
   const [message = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
   // The server may not be Azure, and may respond with a page.
   const words = message.startsWith("<") ? [code] : [code, message];
-  const known =
+  const explanation =
     whyNotLetIn(error, sas) ??
     (usesIdentity ? identityAdvice[code] : undefined) ??
     advice[code] ??
@@ -90,10 +90,10 @@ export function explained(
   return foreignFailure(
     {
       code: code.startsWith("BlobImmutable") ? "conflict" : "storage_failed",
-      userMessage: known === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${known}${help}`,
+      userMessage: explanation === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${explanation}${help}`,
     },
     {
-      said: known === undefined ? [...new Set(words.filter((text) => text !== ""))].join(": ") : "",
+      said: explanation === undefined ? [...new Set(words.filter((text) => text !== ""))].join(": ") : "",
       secrets: [accountKey, sas, new URLSearchParams(sas).get("sig")],
       cause: error,
     },

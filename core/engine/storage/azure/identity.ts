@@ -38,10 +38,10 @@ export function createHostIdentity(endpoint: string, signal: AbortSignal): Token
       } catch (cause) {
         const message = cause instanceof Error ? cause.message : String(cause);
         // Entra's own words come after a general text of the library.
-        const said = message.split("More details:").at(-1)?.trim() ?? "";
+        const details = message.split("More details:").at(-1)?.trim() ?? "";
         throw foreignFailure(
           { code: "storage_failed", userMessage: "Can't sign in to Azure with the host's identity." },
-          { said, secrets: [process.env.AZURE_CLIENT_SECRET, process.env.IDENTITY_HEADER], cause },
+          { said: details, secrets: [process.env.AZURE_CLIENT_SECRET, process.env.IDENTITY_HEADER], cause },
         );
       }
     },

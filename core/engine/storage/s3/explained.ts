@@ -45,15 +45,15 @@ export function explained(error: unknown, verb: string, config: Access, proxies:
   const { name = "", message = String(error) } = error instanceof Error ? error : {};
   const isLocked =
     lockedName.test(name) || lockedText.test(`${message} ${Reflect.get(Object(error), "Details")}`);
-  const known = isLocked ? lockedWords : (advice[name] ?? connectionWords(error));
+  const explanation = isLocked ? lockedWords : (advice[name] ?? connectionWords(error));
   const help = proxyHelp(proxies, config.endpoint || awsEndpoint, error);
   return foreignFailure(
     {
       code: isLocked ? "conflict" : "storage_failed",
-      userMessage: known === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${known}${help}`,
+      userMessage: explanation === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${explanation}${help}`,
     },
     {
-      said: known === undefined ? [...new Set([name, message])].join(": ") : "",
+      said: explanation === undefined ? [...new Set([name, message])].join(": ") : "",
       secrets: [config.secretAccessKey, config.sessionToken, config.accessKeyId],
       cause: error,
     },

@@ -59,10 +59,10 @@ export function createS3Driver(
     const isFinal = head.ObjectLockMode === "COMPLIANCE";
     if (head.ObjectLockRetainUntilDate !== undefined)
       return { until: head.ObjectLockRetainUntilDate, isFinal };
-    const found = await client
+    const response = await client
       .send(new GetObjectRetentionCommand(where), untilStopped)
       .catch(nullWithoutLock);
-    const { RetainUntilDate: until, Mode } = found?.Retention ?? {};
+    const { RetainUntilDate: until, Mode } = response?.Retention ?? {};
     return until === undefined ? null : { until, isFinal: Mode === "COMPLIANCE" };
   }
   /** Also finds a lock that the bucket's default created. Only versions can be locked. */
@@ -80,13 +80,13 @@ export function createS3Driver(
     client.send(new DeleteObjectCommand(whereIs(name, version)), untilStopped);
   /** In a bucket with versions, deleting a name only hides the object. @returns null if the name doesn't exist. */
   async function versionAt(name: string): Promise<{ version: string | null } | null> {
-    const found = await client
+    const head = await client
       .send(new HeadObjectCommand(whereIs(name, null)), untilStopped)
       .catch((error: unknown) => {
         if (error instanceof Error && error.name === "NotFound") return null;
         throw error;
       });
-    return found === null ? null : { version: found.VersionId ?? null };
+    return head === null ? null : { version: head.VersionId ?? null };
   }
 
   return {
@@ -104,8 +104,8 @@ export function createS3Driver(
       const parts = { partBytes: Math.max(partBytes, Math.ceil(bytes / 9_000)), signal };
       try {
         const { VersionId: version = null } = await putInParts(client, object, source, parts);
-        const found = lock === "none" ? null : await lockOf(name, version);
-        return { version, lockedUntil: found?.until ?? null };
+        const objectLock = lock === "none" ? null : await lockOf(name, version);
+        return { version, lockedUntil: objectLock?.until ?? null };
       } catch (error) {
         throw explain(error, `write to ${Bucket}`);
       }
@@ -121,20 +121,27 @@ export function createS3Driver(
     },
     async check() {
       if (!hasLocks) return;
-      const found = await client
+      const response = await client
         .send(new GetObjectLockConfigurationCommand({ Bucket }), untilStopped)
         .catch((error: unknown) => explain(error, `read the Object Lock settings of ${Bucket}`));
-      if (!(found instanceof AppError) && found.ObjectLockConfiguration?.ObjectLockEnabled === "Enabled")
+      if (
+        !(response instanceof AppError) &&
+        response.ObjectLockConfiguration?.ObjectLockEnabled === "Enabled"
+      )
         return;
-      const isRefused = found instanceof AppError;
-      const userMessage = `${Bucket} has no Object Lock, so its copies can be deleted.${isRefused ? ` ${found.userMessage}` : ""}`;
-      throw new AppError({ code: "storage_failed", userMessage, ...(isRefused ? { said: found.said } : {}) });
+      const isRefused = response instanceof AppError;
+      const userMessage = `${Bucket} has no Object Lock, so its copies can be deleted.${isRefused ? ` ${response.userMessage}` : ""}`;
+      throw new AppError({
+        code: "storage_failed",
+        userMessage,
+        ...(isRefused ? { said: response.said } : {}),
+      });
     },
     async remove(name, version = null) {
       try {
-        const found = version === null ? await versionAt(name) : { version };
-        if (found === null) await assertBucket();
-        else await removeAt(name, found.version);
+        const target = version === null ? await versionAt(name) : { version };
+        if (target === null) await assertBucket();
+        else await removeAt(name, target.version);
       } catch (error) {
         throw explain(error, `delete from ${Bucket}`);
       }
@@ -206,8 +213,8 @@ export function createS3Driver(
       try {
         // Changing the mode would need the permission to remove locks. New settings only apply to new copies.
         const before = await readLock(name, version);
-        const own = before?.isFinal ? "COMPLIANCE" : "GOVERNANCE";
-        const Retention = { Mode: before === null ? lockMode : own, RetainUntilDate: until } as const;
+        const currentMode = before?.isFinal ? "COMPLIANCE" : "GOVERNANCE";
+        const Retention = { Mode: before === null ? lockMode : currentMode, RetainUntilDate: until } as const;
         await client.send(
           new PutObjectRetentionCommand({ ...whereIs(name, version), Retention }),
           untilStopped,

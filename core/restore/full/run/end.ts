@@ -1,5 +1,5 @@
 import type { Outcome } from "#core/engine/consul/index.ts";
-import { createSettle } from "#core/platform/jobs/index.ts";
+import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { warningsBut, warningText } from "../preflight/line.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 import { acceptedOf, auditOutcome, isProvenBefore } from "./outcome-words.ts";
@@ -30,13 +30,13 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
     watchUntil: isWatched ? watchUntil : null,
     ...(isWatched ? {} : { runner: null }),
   } as const;
-  const settle = createSettle(deps);
+  const saveEnd = createSaveEnd(deps);
   await job.write(async () => {
     const text = `${outcome.text}${await unacceptedText(deps, row)}`;
     const before = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
     progress.phase = phase;
-    const written = settle({
+    const written = saveEnd({
       subject,
       outcome: auditOutcome[outcome.state],
       text,
