@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { toAppError } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 import { toWebHeaders } from "./request-context.ts";
@@ -52,7 +53,14 @@ export function sendChanges(
     if (res.destroyed) return;
     const caller = await runtime
       .callerOf(toWebHeaders(req), context.address, context.requestId)
-      .catch(() => null);
+      .catch((error: unknown) => {
+        if (toAppError(error).code !== "unauthenticated")
+          runtime.log.warn(
+            { err: error, requestId: context.requestId },
+            "session of an event stream could not be checked",
+          );
+        return null;
+      });
     if (caller === null) res.end();
   }
 

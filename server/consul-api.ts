@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import { agentPaths, agentQuestion } from "#core/platform/clusters/contract.ts";
 import {
@@ -81,8 +81,13 @@ async function answer(exchange: ConsulExchange, request: ConsulRequest): Promise
  */
 async function refuseUnserved(exchange: ConsulExchange, { token }: ConsulRequest, requestText: string) {
   const { runtime, res, context } = exchange;
-  const caller = await callerOf(exchange, token).catch(() => null);
   const { requestId, address } = context;
+  const caller = await callerOf(exchange, token).catch((error: unknown) => {
+    // The response is the same without a valid token.
+    if (toAppError(error).code !== "unauthenticated")
+      runtime.log.warn({ err: error, requestId }, "API token could not be checked");
+    return null;
+  });
   runtime.log.warn(
     { requestId, address, by: caller?.name, asked: requestText },
     "request for Consul isn't served",

@@ -81,8 +81,11 @@ async function main(): Promise<void> {
     );
   let active: () => Runtime | null = () => null;
   const openMetrics = () => listenForMetrics(env, () => active());
-  // The active instance can have this port, if it runs on the same host.
-  let metrics = await openMetrics().catch(() => null);
+  // The active instance can have this port, if it runs on the same host. The attempt below then has to succeed.
+  let metrics = await openMetrics().catch((error: unknown) => {
+    log.debug({ err: error }, "metrics port isn't available yet");
+    return null;
+  });
   const url = databaseUrl(env);
   const standby = url === null ? null : await startStandby({ env, log, url, migrationsFolder });
   if (standby !== null) stopOnSignal(standby.stop);

@@ -97,7 +97,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     ...remoteArchives.progressOf(snapshot.id),
   });
 
-  const opening = createOpening({ archives, store, mountCheck, integrity, row });
+  const opening = createOpening({ archives, store, mountCheck, integrity, row, log });
 
   /** Downloads an archive that only exists as copies. `get` returns the progress. */
   async function fetch(id: string): Promise<void> {

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isAppError } from "#core/kernel/errors.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
 
@@ -21,7 +22,10 @@ export async function unlessAclsDisabled<T>(
 ): Promise<T | null> {
   if (!clientsWithAcls.has(client)) {
     const options = address === undefined ? { timeoutMs } : { timeoutMs, address };
-    const agent = await client.getJson("/v1/agent/self", options).catch(() => null);
+    const agent = await client.getJson("/v1/agent/self", options).catch((error: unknown) => {
+      // The token may lack agent:read. If Consul is down, `read` reports that.
+      if (!isAppError(error)) throw error;
+    });
     if (agentWithoutAcls.safeParse(agent).success) return null;
     clientsWithAcls.add(client);
   }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { unlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
@@ -138,7 +138,11 @@ export async function readAutopilot(
   const path = `/v1/operator/autopilot/health?${dcQuery(datacenter)}`;
   if (autopilotDenials.has(client)) {
     const right = { Resource: "operator", Access: "read" } as const;
-    const allowed = await readRights(client, { datacenter, token }, [right]).catch(() => null);
+    const allowed = await readRights(client, { datacenter, token }, [right]).catch((error: unknown) => {
+      // Consul is down, or a gateway has sent a page instead of JSON. The request below reports that.
+      if (isAppError(error) || error instanceof SyntaxError) return null;
+      throw error;
+    });
     if (allowed?.[0] === false) {
       // Callers expect this function to fail with "no leader" if there is none, so it sends another request to the leader.
       await client.getJson(`/v1/catalog/service/consul?${dcQuery(datacenter)}&leader=`, { token });

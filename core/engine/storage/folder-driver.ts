@@ -45,7 +45,7 @@ function faultOf(code: string, message: string, root: string): string {
  */
 export function createFolderDriver(root: string, signal: AbortSignal): RemovableDriver {
   async function assertThere(): Promise<void> {
-    const stats = await stat(root).catch(() => null);
+    const stats = await stat(root).catch(nullWhenMissing).catch(fail);
     if (stats?.isDirectory()) return;
     throw new AppError({
       code: "storage_failed",

@@ -1,5 +1,6 @@
 import type { ArchiveStore, ByteRange } from "#core/engine/storage/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { createIntegrity } from "../checking/integrity.ts";
 import { type MountCheck, missingStoreText } from "../checking/mount-check.ts";
 import type { StoredArchive } from "../checking/verify-stored.ts";
@@ -14,7 +15,9 @@ export function createOpening({
   mountCheck,
   integrity,
   row,
+  log,
 }: {
+  log: Logger;
   archives: ArchiveStore;
   store: Pick<SnapshotStore, "goodOf">;
   mountCheck: Pick<MountCheck, "isThere">;
@@ -111,7 +114,11 @@ export function createOpening({
      * Call it before that operation's transaction, in which a returned archive can't be verified.
      */
     async checkArchive(id: string): Promise<void> {
-      await findStored(id).catch(() => undefined);
+      await findStored(id).catch((error: unknown) => {
+        // The operation itself reports a missing snapshot or archive.
+        if (!isAppError(error) || error.code !== "not_found")
+          log.warn({ err: error, snapshotId: id }, "archive could not be checked");
+      });
     },
   };
 }

@@ -10,6 +10,7 @@ export function createContentsPart(store: ArchiveStore, id: string) {
 
   const giveUp = async (): Promise<void> => {
     isGivenUp = true;
+    // A partial index that can't be removed now is removed at the next start.
     await writer?.abort().catch(() => undefined);
   };
   const unlessGivenUp = async (act: () => Promise<unknown>): Promise<void> => {

@@ -5,6 +5,8 @@ import {
   readTokenSelf,
   type SnapshotAnswer,
 } from "#core/engine/consul/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { TakeInput } from "../contract.ts";
 import { loadProblemColumn } from "../storing/load-problem.ts";
 import type { AnswerFacts } from "../storing/outcomes.ts";
@@ -27,7 +29,7 @@ export function answerColumns(answer: SnapshotAnswer) {
 
 /** Reads the leader, its version and the token's AccessorID. All can stay unknown. */
 export async function readClusterFacts(
-  { clusters }: FetchDeps,
+  { clusters, log }: FetchDeps & { log: Logger },
   client: ConsulClient,
   input: TakeInput,
   address: string,
@@ -41,7 +43,14 @@ export async function readClusterFacts(
       : null;
   const nullIfFailedOrSlow = <T>(work: Promise<T>): Promise<T | null> =>
     Promise.race([
-      work.catch(() => null),
+      work.catch((error: unknown) => {
+        // Consul's refusals are expected: there may be no leader, or the token may lack operator:read.
+        log[isAppError(error) ? "debug" : "warn"](
+          { err: error },
+          "cluster details of a snapshot could not be read",
+        );
+        return null;
+      }),
       new Promise<null>((resolve) => setTimeout(resolve, extraRequestMs, null).unref()),
     ]);
   const [leader, health, token] = await Promise.all([

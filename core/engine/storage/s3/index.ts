@@ -68,6 +68,7 @@ export function createS3Driver(
   /** Also finds a lock that the bucket's default created. Only versions can be locked. */
   async function lockOf(name: string, version: string | null): Promise<DriverLock | null> {
     if (hasLocks) return readLock(name, version);
+    // Snapkeep asked for no lock, so no error of this extra request may fail a copy that is already written.
     return version === null ? null : readLock(name, version).catch(() => null);
   }
   /** For a missing object, some services return the same error as for a missing bucket. */
