@@ -101,7 +101,7 @@ export const allExcused = (missing: Missing): Missing => ({
   records: missing.records.map((record) => ({ ...record, isExcused: true })),
 });
 
-export const recordKey = ({ kind, names }: MissingRecord): string => `${kind} ${names}`;
+export const missingRecordKey = ({ kind, names }: MissingRecord): string => `${kind} ${names}`;
 
 export function toNameSet(hashes: Buffer): NameSet {
   const names = createNameSet();
@@ -112,12 +112,12 @@ export function toNameSet(hashes: Buffer): NameSet {
 /** The keys and records that aren't in a part of them. */
 export function without(all: Missing, part: Missing): Missing {
   const keys = toNameSet(part.keys);
-  const records = new Set(part.records.map(recordKey));
+  const records = new Set(part.records.map(missingRecordKey));
   return {
     keys: keys.lacking(all.keys),
     watchedKeys: keys.lacking(all.watchedKeys),
     excusedKeys: keys.lacking(all.excusedKeys),
-    records: all.records.filter((one) => !records.has(recordKey(one))),
+    records: all.records.filter((one) => !records.has(missingRecordKey(one))),
     shortfalls: [],
   };
 }

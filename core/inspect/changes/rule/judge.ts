@@ -10,7 +10,13 @@ import {
   isCountedIn,
   type LostPart,
 } from "../losses/lost-counts.ts";
-import { type Missing, type MissingRecord, recordKey, type Shortfall, sizeOf } from "../losses/missing.ts";
+import {
+  type Missing,
+  type MissingRecord,
+  missingRecordKey,
+  type Shortfall,
+  sizeOf,
+} from "../losses/missing.ts";
 import { toFolder } from "../losses/missing-parts.ts";
 import { type Aged, type AgeFacts, type Batches, judgeAges, type Named } from "./ages.ts";
 import { createRoutine, type Summary } from "./amounts.ts";
@@ -86,7 +92,7 @@ export async function judgeDeletion(deletion: Deletion, falls: Falls) {
     excusedKeys: unexcusedKeys.lacking(missing.keys),
     records: missing.records.map((record) => ({
       ...record,
-      isExcused: !unexcusedRecords.has(recordKey(record)),
+      isExcused: !unexcusedRecords.has(missingRecordKey(record)),
     })),
   });
   const lostShortfalls = shortfalls.filter(({ kind }) => tests.isTooMany({ kind, name: "" }));
@@ -138,7 +144,7 @@ function judgeRecords(records: readonly DeletedRecord[], { isExcused, isTooMany 
     ({ kind, record }) => `${record.isItem ? "config-entry" : kind} ${record.identity}`,
   );
   return {
-    unexcusedRecords: new Set([...unexcused].map(({ record }) => recordKey(record))),
+    unexcusedRecords: new Set([...unexcused].map(({ record }) => missingRecordKey(record))),
     lostRecords: [...wholes.values()]
       .filter((whole) => whole.some(isLost) || whole.every(({ record }) => record.isItem))
       .flatMap((whole) => whole.flatMap(({ record, isClaimed }) => (isClaimed ? [] : record))),

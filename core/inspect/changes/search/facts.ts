@@ -12,7 +12,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { snapshotInventory } from "../losses/inventory.ts";
 import type { Followed } from "../losses/loss.ts";
 import { countOfParts } from "../losses/lost-counts.ts";
-import { recordKey, together, toNameSet } from "../losses/missing.ts";
+import { missingRecordKey, together, toNameSet } from "../losses/missing.ts";
 import { toFolder } from "../losses/missing-parts.ts";
 import type { LossStore } from "../losses/store.ts";
 import { learnedMs, type Named } from "../rule/ages.ts";
@@ -39,7 +39,10 @@ export async function readDeletion(
       missing === null ? [] : { ...missing, shortfalls: snapshotId === base.id ? missing.shortfalls : [] },
     ),
   );
-  const [claimedKeys, claimedRecords] = [toNameSet(claimed.keys), new Set(claimed.records.map(recordKey))];
+  const [claimedKeys, claimedRecords] = [
+    toNameSet(claimed.keys),
+    new Set(claimed.records.map(missingRecordKey)),
+  ];
   const keyPaths =
     claimed.keys.length === 0 || absent.keyPaths.length === 0
       ? absent.keyPaths
@@ -48,7 +51,7 @@ export async function readDeletion(
     const counted = countOfParts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
     return count > counted ? { ...shortfall, count: count - counted, of: of - counted } : [];
   });
-  const hasNewRecords = absent.records.some((record) => !claimedRecords.has(recordKey(record)));
+  const hasNewRecords = absent.records.some((record) => !claimedRecords.has(missingRecordKey(record)));
   if (snapshot === null && keyPaths.length + shortfalls.length === 0 && !hasNewRecords) return null;
 
   const since = new Date(at.getTime() - learnedMs);
@@ -76,7 +79,7 @@ export async function readDeletion(
       age: ageOf(record.isItem ? await itemIndexOf(record) : record.createIndex),
       isYoung: weekAgo.lacksRecord(record),
       wasRestored: restored.hasRecord(record),
-      isClaimed: claimedRecords.has(recordKey(record)),
+      isClaimed: claimedRecords.has(missingRecordKey(record)),
     });
   const isEarlier = ({ id }: { id: string }) => id !== snapshot?.id;
   return {

@@ -3,7 +3,7 @@ import { isAmong, type KeyTest, keyNamesIn } from "#core/engine/archive/changes/
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { snapshotInventory } from "../losses/inventory.ts";
 import { wasLargeAt } from "../losses/loss.ts";
-import { type MissingRecord, recordKey } from "../losses/missing.ts";
+import { type MissingRecord, missingRecordKey } from "../losses/missing.ts";
 import { recordNamesIn } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
 import { remembered } from "../remembered.ts";
@@ -47,9 +47,12 @@ async function lookUp({ keyPaths, records }: Absent, index: ContentsIndex): Prom
     const hadTwin = permissions !== undefined && (await then.permissions())?.all.has(permissions);
     const entries = record.isItem ? await then.names("config-entry") : null;
     if (hadTwin || names.some((name) => [present, entries].some((set) => set?.has(Buffer.from(name)))))
-      existed.add(recordKey(record));
+      existed.add(missingRecordKey(record));
   }
-  return { lacksKey: (key) => !isAmong(keys, key), lacksRecord: (record) => !existed.has(recordKey(record)) };
+  return {
+    lacksKey: (key) => !isAmong(keys, key),
+    lacksRecord: (record) => !existed.has(missingRecordKey(record)),
+  };
 }
 
 /**
