@@ -9,9 +9,12 @@ import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-/** Moves all recorded times into the past. */
-function letPass({ dataFolder }: Snapkeep, ms: number): void {
-  const records = new Sqlite(path.join(dataFolder, "snapkeep.db"), { timeout: 10_000 });
+/** Snapkeep is stopped meanwhile, because a running search would write back the times of a loss that it has read. */
+const letPass = (snapkeep: Snapkeep, ms: number): Promise<void> =>
+  snapkeep.restart(() => moveTimesBack(snapkeep.dataFolder, ms));
+
+function moveTimesBack(dataFolder: string, ms: number): void {
+  const records = new Sqlite(path.join(dataFolder, "snapkeep.db"));
   const columns = {
     Snapshot: ["takenAt", "startedAt"],
     SnapshotChange: ["takenAt", "beforeAt"],
@@ -45,14 +48,14 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     await fill("checkout/", 30);
     await fill("search/", 60);
     await takeCompared(page, "three days ago");
-    letPass(snapkeep, 3 * dayMs);
+    await letPass(snapkeep, 3 * dayMs);
     await takeCompared(page, "before the accident");
-    letPass(snapkeep, 3_600_000);
+    await letPass(snapkeep, 3_600_000);
 
     // A third of the keys is no emergency.
     await empty("checkout/");
     const full = await takeCompared(page, "without a folder");
-    letPass(snapkeep, 3_600_000);
+    await letPass(snapkeep, 3_600_000);
     await page.goto("/");
     await expect(headline).toContainText("checkout/");
     await expect(glyph).toHaveAttribute("data-tone", "warn");
@@ -60,7 +63,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     await empty("");
     await takeCompared(page, "empty");
     await expect(glyph).toHaveAttribute("data-tone", "bad");
-    letPass(snapkeep, 11 * 60_000);
+    await letPass(snapkeep, 11 * 60_000);
     // The alert waits for a second look.
     await page.goto("/alerts");
     await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 60 of 60 keys.");

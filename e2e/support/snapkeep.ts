@@ -15,7 +15,7 @@ export type Snapkeep = {
   setupToken: string;
   setupLink: string;
   /** Restarts it with the same data and address. */
-  restart(): Promise<void>;
+  restart(whileStopped?: () => void): Promise<void>;
   stop(): Promise<void>;
 };
 
@@ -59,8 +59,9 @@ export async function startSnapkeep(
     dataFolder,
     setupLink: /Setup link: (\S+)/.exec(output)?.[1] ?? "",
     setupToken: /Setup token: (\S+)/.exec(output)?.[1] ?? "",
-    restart: async () => {
+    restart: async (whileStopped) => {
       await end(child);
+      whileStopped?.();
       child = begin();
       child.stdout?.on("data", (chunk: Buffer) => keepLog(chunk.toString()));
       await waitFor("it to answer again", async () => ((await fetch(`${baseUrl}/healthz`)).ok ? true : null));
