@@ -1,9 +1,12 @@
+import { QueryClient } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
+import type { NamedCluster } from "#app/_client/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
 import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { type RightsByPermission, ViewerProvider } from "#app/_client/viewer.tsx";
+import { loadQuery } from "#app/_server/load-query.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { fullVersion } from "#app/_server/release.ts";
 import { requestNonce, requestZone } from "#app/_server/request.ts";
@@ -18,18 +21,30 @@ import { VersionProvider } from "./_shell/version.tsx";
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
   const viewer = await requireViewer();
   const nonce = await requestNonce();
+  const clusters = await loadClusters();
   return (
     <Providers nonce={nonce} nowMs={Date.now()} timeZone={await requestZone()}>
       <EarlyActsScript nonce={nonce} />
       <ViewerProvider viewer={viewer} rights={rightsOf(viewer)}>
         <Prefetch queries={[datacentersQuery, worstVerdictsQuery, snapshotStatusQuery, newestRestoresQuery]}>
           <VersionProvider version={fullVersion}>
-            <Shell>{children}</Shell>
+            <Shell clusters={clusters}>{children}</Shell>
           </VersionProvider>
         </Prefetch>
       </ViewerProvider>
     </Providers>
   );
+}
+
+/**
+ * Labels need the clusters before the first render, or a button would say `dc1` for `production/dc1`. The list of
+ * datacenters can come later, because it waits for Consul. This one only needs the database.
+ */
+async function loadClusters(): Promise<NamedCluster[]> {
+  const client = new QueryClient();
+  await loadQuery(client, clustersQuery);
+  const clusters = client.getQueryData(clustersQuery.queryKey)?.clusters ?? [];
+  return clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name }));
 }
 
 /** The administrator has every permission, so that list is complete. */

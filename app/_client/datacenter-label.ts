@@ -1,5 +1,4 @@
 import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
-import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 
 type LabelStore = { labelOf?: LabelOf };
 const inThisBrowser: LabelStore = {};
@@ -13,9 +12,11 @@ function labelStore(): LabelStore {
   return (requests as { getStore: () => LabelStore | undefined } | undefined)?.getStore() ?? inThisBrowser;
 }
 
-/** Call it with every list of datacenters, before any of their labels is rendered. */
-export function noteDatacenters({ datacenters, unreached }: DatacenterList): void {
-  labelStore().labelOf = labelsAmong([...datacenters, ...unreached]);
+export type NamedCluster = { clusterId: string; clusterName: string };
+
+/** Call it with rows of all clusters that the user can see, before any label is rendered. */
+export function noteClusters(clusters: readonly NamedCluster[]): void {
+  labelStore().labelOf = labelsAmong(clusters);
 }
 
 /** `production/dc1` if the user can see more than one cluster, and otherwise `dc1`. */

@@ -5,7 +5,7 @@ import { type ReactNode, useEffect } from "react";
 import { Awake } from "#app/_client/awake.ts";
 import { followChanges, reloadMissedChanges } from "#app/_client/changes.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { noteDatacenters } from "#app/_client/datacenter-label.ts";
+import { type NamedCluster, noteClusters } from "#app/_client/datacenter-label.ts";
 import { AfterUpgrade } from "./after-upgrade.tsx";
 import { BottomTabs } from "./bottom-tabs.tsx";
 import { JobWatcher } from "./job-watcher.tsx";
@@ -18,14 +18,14 @@ import { TopBar } from "./top-bar.tsx";
 import { useReturnToLink } from "./use-return-to-link.ts";
 
 /** Must be rendered before all components that show a datacenter. */
-function DatacenterLabels(): null {
+function DatacenterLabels({ clusters }: { clusters: readonly NamedCluster[] }): null {
   const { data } = useQuery(datacentersQuery);
-  if (data !== undefined) noteDatacenters(data);
+  noteClusters(data === undefined ? clusters : [...data.datacenters, ...data.unreached]);
   return null;
 }
 
 /** The sidebar, the top bar, the scrolling page, and the tabs on phones. */
-export function Shell({ children }: { children: ReactNode }) {
+export function Shell({ clusters, children }: { clusters: readonly NamedCluster[]; children: ReactNode }) {
   const client = useQueryClient();
   const path = usePathname();
   useEffect(() => followChanges(client), [client]);
@@ -34,7 +34,7 @@ export function Shell({ children }: { children: ReactNode }) {
   useReturnToLink();
   return (
     <>
-      <DatacenterLabels />
+      <DatacenterLabels clusters={clusters} />
       <a href="#page" className={css.skip}>
         Skip to content
       </a>

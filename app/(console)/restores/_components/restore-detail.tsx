@@ -62,7 +62,11 @@ export function RestoreDetail({ id }: { id: string }) {
         <>
           <PageHead
             title={`${row.returnOf === null ? "Restore" : "Roll back"} ${datacenterLabel(row)}`}
-            sub={<>Started <Time at={row.startedAt} /></>}
+            sub={
+              <>
+                Started <Time at={row.startedAt} />
+              </>
+            }
             actions={
               isMoving(row) || row.state === "waiting" ? (
                 <Stepper steps={restoreStages} active={stageOf(row)} />
