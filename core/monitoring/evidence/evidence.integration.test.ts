@@ -138,7 +138,7 @@ describe("a report over a quarter", () => {
     });
     expect(found.changes.map(({ action }) => action)).toEqual(["cluster.add", "schedule.set"]);
     expect(found.chain).toMatchObject({ state: "intact", head: expect.stringMatching(/^[0-9a-f]{64}$/) });
-    expect(found.changes[1]?.sentence).toBe("ada set the schedule of dc1 in prod");
+    expect(found.changes[1]?.sentence).toBe("ada set the schedule of prod/dc1");
     expect(found.gaps).toEqual([
       expect.stringContaining("Snapkeep was first used on"),
       expect.stringContaining("Scheduled runs are recorded since"),
@@ -336,8 +336,8 @@ it("tells a rollback from the restore that it rolled back", async () => {
   const { rows } = await snapkeep.execute("audit.list", { outcome: "ok" });
   expect(rows.map(({ sentence }) => sentence.map(({ text }) => text).join(""))).toEqual(
     expect.arrayContaining([
-      expect.stringMatching(/^ada rolled back dc1 in prod to s-\w+$/),
-      "bob restored 1 key of payments/ in dc1 in prod",
+      expect.stringMatching(/^ada rolled back dc1 to s-\w+$/),
+      "bob restored 1 key from payments/ in dc1",
     ]),
   );
 });

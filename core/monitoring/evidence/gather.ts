@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
@@ -93,12 +94,16 @@ function toChange(row: Entries[number]): Evidence["changes"][number] {
     byName,
     action,
     target,
-    sentence: sentenceText(told),
+    sentence: sentenceText({ ...told, labelOf: labelInReport }),
     edits: editsOf(told),
     reason: row.reason ?? "",
     silenced: action.startsWith("silence.") ? periodOf(told) : null,
   };
 }
+
+/** Some targets name no cluster. */
+const labelInReport: LabelOf = ({ clusterName, datacenter }) =>
+  clusterName ? labelOf({ clusterName, datacenter }) : datacenter;
 
 function periodOf({ changes }: Told): Evidence["changes"][number]["silenced"] {
   const { startsAt: from, endsAt: until } = changes?.after ?? changes?.before ?? {};
