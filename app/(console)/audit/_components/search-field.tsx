@@ -12,7 +12,7 @@ export function SearchField({ value, onChange }: Props) {
       <input
         type="search"
         aria-label="Search by target, action, cluster, request ID or IP"
-        placeholder="Action, result, target or IP"
+        placeholder="Action, result, target"
         autoComplete="off"
         spellCheck={false}
         data-filter-input
