@@ -31,6 +31,22 @@ const glossary = [
   ["least age", "minimum age"],
   ["under way", "in progress"],
   ["snapkeep's (?:own )?records", "database"],
+  ["(?<!recovery\\s+point\\s+)objectives?", "RPO"],
+  ["would be lost with|only from this host", "off-host copy"],
+  ["a leader needs", "quorum"],
+  ["freshness", "staleness"],
+  ["restore (?:only a )?part(?=…)", "Restore selected…"],
+  ["full diff", "Compare with now"],
+].map(toRule);
+
+/** The code's names for things. The manual and the log can use them, but pages and messages say what happened. */
+const jargon = [
+  ['(?<![."])verdicts?|headlines?', "status, result"],
+  ["live checks?", "the check for deleted keys"],
+  ["young(?:er|est)?", "new, recent"],
+  ["routine", "expected, normal"],
+  ["usual number", "the count itself"],
+  ["read back", "verified"],
 ].map(toRule);
 
 /** Words in comments that hide who acts. */
@@ -63,6 +79,8 @@ function toRule([phrase, use]) {
 const comments = /^\s*(?:\/\*[\s\S]*?\*\/|\/\/.*$)/gm;
 /** `snapshot.take` or `GET /api/v1/custody`: a name for programs keeps its words. */
 const isName = (text) => /^["'`]?(?:[A-Z]+ \/)?[^\sA-Z]*$/.test(text);
+/** Outside of `app`, a text that begins in lower case is usually a log message or the name of a worker. */
+const isLogText = (text) => /^["'`][a-z]/.test(text);
 const isText = (node) =>
   ts.isStringLiteralLike(node) ||
   ts.isTemplateHead(node) ||
@@ -73,7 +91,8 @@ const isText = (node) =>
 export function findOldWords(file, source) {
   // Parsing takes most of the time, and few files need it.
   const code = source.replaceAll(comments, "");
-  const near = glossary.filter(({ phrase }) => code.search(phrase) !== -1);
+  const rules = file.startsWith("scripts") ? glossary : [...glossary, ...jargon];
+  const near = rules.filter(({ phrase }) => code.search(phrase) !== -1);
   if (near.length === 0) return [];
   const parsed = ts.createSourceFile(file, source, ts.ScriptTarget.Latest);
   const found = [];
@@ -82,7 +101,8 @@ export function findOldWords(file, source) {
     if (isText(node)) {
       const start = node.getStart(parsed);
       const text = source.slice(start, node.end);
-      for (const { phrase, use } of isName(text) ? [] : near)
+      const applies = (rule) => !jargon.includes(rule) || file.startsWith("app") || !isLogText(text);
+      for (const { phrase, use } of isName(text) ? [] : near.filter(applies))
         for (const { 0: old, index } of text.matchAll(phrase)) {
           const { line } = parsed.getLineAndCharacterOfPosition(start + index);
           found.push(`${file}:${line + 1} "${old.replaceAll(/\s+/g, " ")}": use ${use}`);
@@ -132,6 +152,8 @@ export function findOldNames(file, source) {
 
 /** Tests contain old texts, but their comments are checked, too. */
 const isTest = (file) => /\.(?:test|spec)\.\w+$/.test(file);
+/** Has the released wording of texts whose hash is stored. */
+const releasedTexts = path.join("core", "monitoring", "protection", "request-state.ts");
 const isRead = (file) =>
   /\.(?:tsx?|mjs)$/.test(file) &&
   !file.includes(path.join("db", "generated")) &&
@@ -158,7 +180,7 @@ export function checkWords(name) {
   const inManual = manual.flatMap((file) => findOldWordsInPage(file, readFileSync(inRepo(file), "utf8")));
   const inCode = filesIn(["app", "core", "server", "scripts", "testing", "e2e"], isRead).flatMap((file) => {
     const source = readFileSync(inRepo(file), "utf8");
-    const isShown = !isTest(file) && !/^(?:testing|e2e)/.test(file);
+    const isShown = !isTest(file) && file !== releasedTexts && !/^(?:testing|e2e)/.test(file);
     return [
       ...(isShown ? findOldWords(file, source) : []),
       ...findVagueComments(file, source),

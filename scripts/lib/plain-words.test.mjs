@@ -32,6 +32,26 @@ export const sent = "failed to read snapshot hashes: EOF";
   expect(findOldWords("a.ts", source)).toEqual([]);
 });
 
+it.each([
+  ["The objective is 24 h.", ["objective"]],
+  ["Recovery point\n  objective (RPO)", []],
+  ["dc1 would be lost with this host", ["would be lost with"]],
+  ["A leader needs 2.", ["A leader needs"]],
+  ["Restore part…", ["Restore part"]],
+  ["You can restore part of a snapshot.", []],
+  ["The live check failed.", ["live check"]],
+  ["Back up dc1: it has no off-host copy, and no quorum.", []],
+])("in the text %j, it refuses %j", (text, phrases) => {
+  const hits = findOldWords("a.tsx", `export const Text = () => <p>${text}</p>;`);
+  expect(hits.map((hit) => /"(.*)"/.exec(hit)?.[1])).toEqual(phrases);
+});
+
+it("lets the manual and the log use the code's names for things", () => {
+  const source = 'log.warn("live check failed"); fail("The live check failed.");';
+  expect(findOldWords("core/a.ts", source)).toHaveLength(1);
+  expect(findOldWordsInPage("a.md", "The live check finds young keys.")).toEqual([]);
+});
+
 it("finds words in comments that don't say who acts", () => {
   const source = `
 /**

@@ -56,6 +56,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
     "warnings-of-a-plan-links",
   ],
   "docs/schedules.md#schedules-and-retention": ["approval"],
+  "docs/schedules.md#the-rpo": ["the-objective"],
   "docs/upgrade-from-0-1.md#what-to-do": ["subjects-of-notifications", "log-messages"],
   "docs/upgrade.md#from-010-to-100": [
     "what-to-do",

@@ -22,7 +22,7 @@ const inForce = z.object({
 type InForce = z.infer<typeof inForce>;
 /** By `keyOf`, for the datacenters whose objective follows a schedule. */
 type AllInForce = Record<string, InForce>;
-const stored = storedJson("the objectives that follow schedules", z.record(z.string(), inForce));
+const stored = storedJson("the RPOs that follow schedules", z.record(z.string(), inForce));
 
 type Deps = { db: Database; store: Pick<ScheduleStore, "list" | "hasSnapshot">; clock: Clock; log: Logger };
 
@@ -94,7 +94,7 @@ export function createObjectives({ db, store, clock, log }: Deps) {
     // Pages and alerts must work on a full disk, too. The next call tries again.
     if (after !== before)
       await writeSetting(db.prisma, settingKey, after).catch((error: unknown) =>
-        log.warn({ err: error }, "objectives could not be saved"),
+        log.warn({ err: error }, "RPOs could not be saved"),
       );
     return withObjectives;
   };

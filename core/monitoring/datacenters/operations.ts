@@ -53,7 +53,7 @@ function pageOperations({ datacenters, clusters }: Deps) {
   } as const;
   return {
     "datacenters.get": operation({
-      api: [`GET ${path}`, "Get the verdict of a datacenter, its protection and its live state"],
+      api: [`GET ${path}`, "Get the status of a datacenter, its protection and its live state"],
       input: datacenterRef,
       output: datacenterPage,
       ...one,
@@ -101,7 +101,7 @@ function listOperations({ datacenters, health, alerts, schedules, clock }: Deps)
     "datacenters.list": operation({
       api: [
         "GET /verdicts",
-        "List the verdict and the protection of each datacenter, and the alerts by cause",
+        "List the status and the protection of each datacenter, and the alerts by cause",
       ],
       input: verdictListInput,
       sharesRun: true,

@@ -115,7 +115,7 @@ export async function renderMetrics(
   }
   const verdicts = new Gauge({
     name: "snapkeep_verdict",
-    help: "1 for the verdict of each datacenter, by its name in the API",
+    help: "1 for the status of each datacenter, by its name in the API",
     labelNames: [...datacenterLabels, "verdict"],
     registers,
   });

@@ -66,7 +66,7 @@ function Minutes({ draft, onChange, error }: Props) {
           data={presets.map((minutes) => ({ value: String(minutes), label: formatObjective(minutes) }))}
         />
         <NumberInput
-          aria-label="Objective in minutes"
+          aria-label="RPO in minutes"
           w={132}
           value={value}
           min={minutesMin}
