@@ -164,7 +164,7 @@ test("a closed value is closed, and is revealed with a reason that the audit log
 
   await page.goto("/audit?action=secret.reveal");
   const entry = page.getByRole("row").filter({ hasText: "INC-4821 payment outage" }).first();
-  await expect(entry).toContainText("secret.reveal");
+  await expect(entry).toContainText("revealed a secret");
 });
 
 test("revealed values are hidden after a minute", async ({ page }) => {
