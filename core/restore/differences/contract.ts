@@ -32,11 +32,11 @@ export const differenceList = z.object({
 export type DifferenceList = z.infer<typeof differenceList>;
 export type LeftOutReason = DifferenceList["leftOut"][number]["reason"];
 
-/** What the user has pointed at. The rows of a timeline have these values. */
+/** The change that the user picked, usually a row of the timeline. Only its keys and records are preselected. */
 export const differenceFocus = z.object({
   /** Folders, keys and record types with commas: `prefix:ID`, `key:ID` and `kind:TYPE`. IDs are in base64url. */
   within: z.string().max(100_000).optional(),
-  /** The first snapshot with a change. What no longer equals it isn't in the focus. */
+  /** The first snapshot that has the picked change. Records that were written again since then aren't preselected. */
   changedIn: z.string().min(1).max(60).optional(),
 });
 export type DifferenceFocus = z.infer<typeof differenceFocus>;

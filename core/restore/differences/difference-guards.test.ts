@@ -145,7 +145,7 @@ it.each<[string, DifferenceLine["after"], boolean, number[]]>([
 it("keeps the list short if each key has its own folder", () => {
   const keys = Array.from({ length: 1_000 }, (_, n) => [`jobs/${n}/state`, `${n}/state`]).flat();
   const folders = createFolders();
-  for (const key of keys) folders.take(key);
+  for (const key of keys) folders.add(key);
   expect(new Set(keys.map(folders.titleOf)).size).toBe(101);
 });
 

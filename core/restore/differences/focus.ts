@@ -1,4 +1,4 @@
-// Decides what the list preselects: only what the user has pointed at.
+// Decides which differences the list preselects: only those of the change that the user picked.
 import type { KeyPath } from "#core/engine/archive/changes/index.ts";
 import { shortKey } from "#core/engine/archive/contents-index/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
@@ -40,8 +40,8 @@ export function parseWithin(within = ""): RecordTest {
   function hasKey(key: Buffer): boolean {
     const short = shortKey(key);
     return (
-      keys.some((one) => one.equals(key) || one.equals(short)) ||
-      prefixes.some((one) => one.equals(key.subarray(0, one.length)))
+      keys.some((wantedKey) => wantedKey.equals(key) || wantedKey.equals(short)) ||
+      prefixes.some((prefix) => prefix.equals(key.subarray(0, prefix.length)))
     );
   }
   return (kind, id) => kinds.includes(kind) || (kind === "kv" && hasKey(bytesOf(id)));
@@ -61,5 +61,5 @@ export function isPreselected(
   { isWithin, hasChangedSince }: Focus,
 ): boolean {
   if (change === "added" || facts?.deletesItems || isAclKind(kind) || !isWithin(kind, id)) return false;
-  return ![id, facts?.identityNow ?? id].some((one) => hasChangedSince(kind, one));
+  return ![id, facts?.identityNow ?? id].some((identity) => hasChangedSince(kind, identity));
 }

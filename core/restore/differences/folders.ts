@@ -10,19 +10,19 @@ function foldersOf(key: string): { top: string; sub: string } {
 export function createFolders() {
   const subfolders = new Map<string, Set<string>>();
   return {
-    take(key: string): void {
+    add(key: string): void {
       const { top, sub } = foldersOf(key);
       if (!subfolders.has(top) && subfolders.size < topFoldersMax) subfolders.set(top, new Set());
-      const known = subfolders.get(top);
-      if (known !== undefined && known.size <= subfoldersMax) known.add(sub);
+      const siblings = subfolders.get(top);
+      if (siblings !== undefined && siblings.size <= subfoldersMax) siblings.add(sub);
     },
-    /** Call it after all keys were taken. */
+    /** Call it after all keys were added. */
     titleOf(key: string): string {
       const { top, sub } = foldersOf(key);
       if (top === "") return "Keys without a folder";
-      const known = subfolders.get(top);
-      if (known === undefined) return "Other folders";
-      return known.size > subfoldersMax ? top : sub;
+      const siblings = subfolders.get(top);
+      if (siblings === undefined) return "Other folders";
+      return siblings.size > subfoldersMax ? top : sub;
     },
   };
 }

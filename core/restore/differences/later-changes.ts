@@ -3,7 +3,7 @@ import { createNameSet } from "#core/engine/archive/changes/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { recordKey } from "#core/restore/partial/index.ts";
+import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { RecordTest } from "./focus.ts";
 import { createRecordSurvey } from "./record-facts.ts";
 
@@ -13,7 +13,9 @@ type Deps = {
 };
 
 /**
- * Finds what no longer is as a change has left it. It compares values, because indexes also differ after a restore.
+ * Finds the keys and records that were written again after the picked change. If Tuesday's deploy set `port` and
+ * Wednesday's hotfix set it again, undoing the deploy must leave `port` alone. It compares values, because a restore
+ * changes indexes, too.
  * @param changed the first snapshot with the change.
  * @throws AppError `archive_invalid`
  */
@@ -30,7 +32,7 @@ export async function findLaterChanges(
   try {
     for await (const { kind, id, change } of comparisons.linesBetween([changed, now]))
       if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
-      else survey.take(kind, id, change);
+      else survey.add(kind, id, change);
   } catch (error) {
     if (!isAppError(error) || error.code !== "archive_invalid") throw error;
     const userMessage =
@@ -39,7 +41,7 @@ export async function findLaterChanges(
   }
   const records = new Set<string>();
   for (const [key, { kind, isListed, identityNow }] of await survey.read())
-    if (isListed) records.add(key).add(identityNow === null ? key : recordKey(kind, identityNow));
+    if (isListed) records.add(key).add(identityNow === null ? key : toKindAndIdentity(kind, identityNow));
   return (kind, id) =>
-    kind === "kv" ? keys.has(Buffer.from(id, "base64url")) : records.has(recordKey(kind, id));
+    kind === "kv" ? keys.has(Buffer.from(id, "base64url")) : records.has(toKindAndIdentity(kind, id));
 }

@@ -5,7 +5,7 @@ import { restorableKinds } from "#core/restore/partial/contract.ts";
 import { isLock } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, LeftOutReason } from "./contract.ts";
 
-/** What a difference alone doesn't show. */
+/** Who owns a key or record, which its line in the comparison doesn't say. */
 export type Ownership = {
   /** The paths of Vault's storages on both sides. */
   vaults: readonly string[];
@@ -23,9 +23,12 @@ const catalogKinds: readonly string[] = ["node", "service", "check", "service-vi
 export const keyTextOf = ({ id }: DifferenceLine): string => Buffer.from(id, "base64url").toString("utf8");
 
 export const restorableKindOf = ({ kind }: DifferenceLine): DifferenceGroup["kind"] | undefined =>
-  kind === "kv" ? kind : restorableKinds.find((one) => one === kind);
+  kind === "kv" ? kind : restorableKinds.find((restorable) => restorable === kind);
 
-/** Running programs own much of what differs, and its old state would harm them. Returns null for all other data. */
+/**
+ * Why the list doesn't offer a difference, or null if it does. Running programs own locks, the catalog and Vault's
+ * storage, and restoring an old state would harm them.
+ */
 export function whyLeftOut(line: DifferenceLine, owners: Ownership): LeftOutReason | null {
   const { kind, change, byConsul } = line;
   if (kind === "kv") return whyKeyIsLeftOut(line, owners);

@@ -1,7 +1,7 @@
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { recordKey } from "#core/restore/partial/index.ts";
+import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList, LeftOutReason } from "./contract.ts";
 import { type Focus, isPreselected } from "./focus.ts";
 import { keyTextOf, restorableKindOf, whyLeftOut } from "./left-out.ts";
@@ -25,7 +25,7 @@ export async function* sortDifferences(
   const groups = new Map<string, GroupHead>();
   let id = 0;
   for await (const compared of lines) {
-    const facts = survey.records.get(recordKey(compared.kind, compared.id));
+    const facts = survey.records.get(toKindAndIdentity(compared.kind, compared.id));
     if (facts?.isListed === false) continue;
     const line = facts?.identityNow ? pairedWith(facts.identityNow, compared, survey) : compared;
     const reason = whyLeftOut(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
@@ -53,7 +53,7 @@ export async function* sortDifferences(
 }
 
 function pairedWith(identityNow: string, line: DifferenceLine, { added }: DifferenceSurvey): DifferenceLine {
-  const after = line.after ?? added.get(recordKey(line.kind, identityNow)) ?? null;
+  const after = line.after ?? added.get(toKindAndIdentity(line.kind, identityNow)) ?? null;
   return { ...line, change: "changed", after };
 }
 
@@ -63,14 +63,14 @@ export async function toDifferenceList(
 ): Promise<DifferenceList> {
   const groups: DifferenceGroup[] = [];
   const leftOut = new Map<LeftOutReason, number>();
-  for await (const one of sorted) {
-    if ("reason" in one) {
-      leftOut.set(one.reason, (leftOut.get(one.reason) ?? 0) + 1);
+  for await (const difference of sorted) {
+    if ("reason" in difference) {
+      leftOut.set(difference.reason, (leftOut.get(difference.reason) ?? 0) + 1);
       continue;
     }
-    const { id, line } = one;
-    const group: DifferenceGroup = groups[one.group.id] ?? {
-      ...one.group,
+    const { id, line } = difference;
+    const group: DifferenceGroup = groups[difference.group.id] ?? {
+      ...difference.group,
       removed: 0,
       changed: 0,
       added: 0,
@@ -80,7 +80,9 @@ export async function toDifferenceList(
     group[line.change === "touched" ? "changed" : line.change] += 1;
     if (group.items.length === itemsPerGroupMax) continue;
     const label =
-      line.kind === "kv" ? keyTextOf(line) : (records.get(recordKey(line.kind, line.id))?.label ?? line.id);
+      line.kind === "kv"
+        ? keyTextOf(line)
+        : (records.get(toKindAndIdentity(line.kind, line.id))?.label ?? line.id);
     group.items.push({ id, label: cleanText(label, labelCharsMax) });
   }
   const share = Math.ceil(itemsMax / groups.length);

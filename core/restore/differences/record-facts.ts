@@ -18,7 +18,7 @@ import {
   compareStored,
   hasSameName,
   type LinkNames,
-  recordKey,
+  toKindAndIdentity,
   toWantedRecord,
   type WantedRecord,
 } from "#core/restore/partial/index.ts";
@@ -42,15 +42,18 @@ type Side = {
 type Links = { names: LinkNames; idsNow: ReadonlySet<string> };
 
 const noLinks: Links = { names: { before: new Map(), after: new Map() }, idsNow: new Set() };
-const keyOf = ({ kind, identity }: WantedRecord): string => recordKey(kind, identity);
-const nameKeyOf = ({ kind, fields }: WantedRecord): string => recordKey(kind, recordName(kind, fields));
+const keyOf = ({ kind, identity }: WantedRecord): string => toKindAndIdentity(kind, identity);
+const nameKeyOf = ({ kind, fields }: WantedRecord): string =>
+  toKindAndIdentity(kind, recordName(kind, fields));
 
-/** Collects the differences of a comparison, and then reads the facts of each restorable record, by `recordKey`. */
+/**
+ * Collects the differences of a comparison, and then reads the facts of each restorable record, by `toKindAndIdentity`.
+ */
 export function createRecordSurvey(openA: Side["open"], openB: Side["open"]) {
   const [before, after] = [new Map<RecordKind, Set<string>>(), new Map<RecordKind, Set<string>>()];
   return {
-    take(kind: RecordKind, identity: string, change: DifferenceChange): void {
-      if (!restorableKinds.some((one) => one === kind)) return;
+    add(kind: RecordKind, identity: string, change: DifferenceChange): void {
+      if (!restorableKinds.some((restorable) => restorable === kind)) return;
       const sides = change === "added" ? [after] : change === "removed" ? [before] : [before, after];
       for (const side of sides) side.set(kind, (side.get(kind) ?? new Set<string>()).add(identity));
     },
@@ -63,13 +66,14 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
   const [before, after] = [await readSide(a, facts), await readSide(b, facts)];
   const links = [...after.values()].some(({ kind }) => isAclKind(kind)) ? await readLinks(a, b) : noLinks;
   const added = groupBy(
-    [...after.values()].filter((one) => !before.has(keyOf(one))),
+    [...after.values()].filter((record) => !before.has(keyOf(record))),
     nameKeyOf,
   );
   for (const [key, record] of before) {
     const { kind, identity, fields } = record;
     const now =
-      after.get(key) ?? added.get(nameKeyOf(record))?.find((one) => hasSameName(kind, fields, one.fields));
+      after.get(key) ??
+      added.get(nameKeyOf(record))?.find((candidate) => hasSameName(kind, fields, candidate.fields));
     if (now === undefined) continue;
     const { isEqual, deletesItems } = compareStored(record, now.fields, links.names);
     // An index leaves out very large fields.
@@ -93,17 +97,17 @@ function factsOf(record: WantedRecord): RecordFacts {
   return { kind, label, owner: ownerOf(record), identityNow: null, isListed: true, deletesItems: false };
 }
 
-/** Notes the facts that a record shows alone, and returns the records of users. */
+/** Saves the label and owner of each differing record of one side in `facts`. Returns the records that users own. */
 async function readSide({ identities, open }: Side, facts: Map<string, RecordFacts>) {
   const records = new Map<string, WantedRecord>();
   for (const [kind, wanted] of identities)
-    for await (const found of recordsOf(await open(), kind)) {
-      const record = wanted.has(found.identity) ? toWantedRecord(found) : null;
+    for await (const stored of recordsOf(await open(), kind)) {
+      const record = wanted.has(stored.identity) ? toWantedRecord(stored) : null;
       if (record === null) continue;
-      const own = factsOf(record);
-      if (own.owner === null) records.set(keyOf(record), record);
+      const recordFacts = factsOf(record);
+      if (recordFacts.owner === null) records.set(keyOf(record), record);
       // A record has an owner if it has one on either side.
-      if (own.owner !== null || !facts.has(keyOf(record))) facts.set(keyOf(record), own);
+      if (recordFacts.owner !== null || !facts.has(keyOf(record))) facts.set(keyOf(record), recordFacts);
     }
   return records;
 }

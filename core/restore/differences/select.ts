@@ -1,6 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
 import { type PlannedSelection, plannedKeysMax, type Selection } from "#core/restore/partial/contract.ts";
-import { recordKey, toBulkChoice, tooMuch } from "#core/restore/partial/index.ts";
+import { toBulkChoice, toKindAndIdentity, tooMuch } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList, DifferenceSelection } from "./contract.ts";
 import type { SortedDifference } from "./list.ts";
 
@@ -15,8 +15,8 @@ const invalid = (userMessage: string) =>
  * @throws AppError `invalid_input`
  */
 export function selectFrom(list: DifferenceList, input: DifferenceSelection, isOwnDatacenter: boolean) {
-  const all = list.groups.filter(({ action }) => action === "restore").map(({ id }) => id);
-  const groups = new Set(input.groups ?? (input.items === undefined ? all : []));
+  const restoreGroupIds = list.groups.filter(({ action }) => action === "restore").map(({ id }) => id);
+  const groups = new Set(input.groups ?? (input.items === undefined ? restoreGroupIds : []));
   const items = new Set(input.items);
   const except = new Set(input.except);
   const listed = new Set(list.groups.flatMap((group) => group.items.map(({ id }) => id)));
@@ -46,7 +46,7 @@ function toPlannedSelection({ action, kind, title }: DifferenceGroup): PlannedSe
 
 /**
  * Names each selected key and record, so that the plan leaves the rest of their folders alone.
- * @param showsTarget whether side B is from the target. Otherwise, the list says nothing about what the plan overwrites.
+ * @param showsTarget whether side B is from the target. Otherwise, the list doesn't show the values that the plan overwrites.
  */
 export async function collectChoice(
   sorted: AsyncIterable<SortedDifference>,
@@ -57,13 +57,13 @@ export async function collectChoice(
   const restored: Selection[] = [];
   const keys: Buffer[] = [];
   const configEntries: string[] = [];
-  for await (const one of sorted) {
-    if ("reason" in one || !isSelected(one.group.id, one.id)) continue;
+  for await (const difference of sorted) {
+    if ("reason" in difference || !isSelected(difference.group.id, difference.id)) continue;
     if (restored.length + keys.length >= plannedKeysMax) throw tooMuch();
-    const { kind, action } = one.group;
-    const { id, after } = one.line;
+    const { kind, action } = difference.group;
+    const { id, after } = difference.line;
     const index = after === null ? 0 : after.modifyIndex;
-    if (showsTarget && index !== null) listedIndexes.set(recordKey(kind, id), index);
+    if (showsTarget && index !== null) listedIndexes.set(toKindAndIdentity(kind, id), index);
     if (action === "restore") restored.push(kind === "kv" ? { keyId: id } : { kind, identity: id });
     else if (kind === "kv") keys.push(Buffer.from(id, "base64url"));
     else configEntries.push(id);

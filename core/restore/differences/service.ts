@@ -20,18 +20,18 @@ const listsKept = 8;
 
 /** Turns a comparison into a list to select from, and a selection into the input of a plan. */
 export function createDifferenceService({ comparisons, contents, snapshots }: Deps) {
-  /** The key is the comparison's pair of archives, so its lists end with it. */
-  const known = new WeakMap<object, { survey: DifferenceSurvey; lists: Map<string, Promise<Listed>> }>();
+  /** Keyed by the comparison's pair of archives, so that its lists are freed when the comparison expires. */
+  const cache = new WeakMap<object, { survey: DifferenceSurvey; lists: Map<string, Promise<Listed>> }>();
 
   async function surveyOf(id: string) {
     const archives = comparisons.archives(id);
     const [a, b] = archives;
     const survey =
-      known.get(archives)?.survey ??
+      cache.get(archives)?.survey ??
       (await surveyDifferences(comparisons.lines(id), await contents.indexOf(a), () => contents.indexOf(b)));
-    const found = known.get(archives) ?? { survey, lists: new Map<string, Promise<Listed>>() };
-    known.set(archives, found);
-    return found;
+    const entry = cache.get(archives) ?? { survey, lists: new Map<string, Promise<Listed>>() };
+    cache.set(archives, entry);
+    return entry;
   }
 
   async function focusOf({ id, within, changedIn }: ListRequest): Promise<Focus> {

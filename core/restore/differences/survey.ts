@@ -1,7 +1,7 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { vaultStorageOf } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
-import { recordKey } from "#core/restore/partial/index.ts";
+import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import { createFolders } from "./folders.ts";
 import { keyTextOf, restorableKindOf } from "./left-out.ts";
 import { createRecordSurvey } from "./record-facts.ts";
@@ -25,13 +25,13 @@ export async function surveyDifferences(
   for await (const line of lines) {
     if (line.kind === "kv") {
       const key = keyTextOf(line);
-      folders.take(key);
+      folders.add(key);
       const vault = vaultStorageOf(key);
       if (vault !== null) vaults.add(vault);
     } else {
-      records.take(line.kind, line.id, line.change);
+      records.add(line.kind, line.id, line.change);
       if (line.change === "added" && restorableKindOf(line) !== undefined)
-        added.set(recordKey(line.kind, line.id), line.after);
+        added.set(toKindAndIdentity(line.kind, line.id), line.after);
     }
   }
   return { folders, added, vaults: [...vaults], records: await records.read() };

@@ -216,7 +216,7 @@ describe("a request that was read earlier", () => {
     const jobs = createRestoreJobs({
       ...deps,
       repairs: createRepairs(deps),
-      keepAuthMethods: async () => [],
+      saveAuthMethods: async () => [],
     });
     return { jobs, ...createRestoreApprovals({ ...deps, jobs, newRows: createNewRows(deps) }) };
   }

@@ -26,20 +26,22 @@ type Deps = Pick<NewRowDeps, "snapshots" | "preflights" | "clock" | "runner"> & 
 export function createRestoreApprovals(deps: Deps) {
   const { db, store, snapshots, preflights, audit, clock, jobs, newRows } = deps;
 
-  async function assertApprovable(found: RestoreRecord, approver: Caller): Promise<void> {
-    const isWaiting = found.state === "waiting";
+  async function assertApprovable(request: RestoreRecord, approver: Caller): Promise<void> {
+    const isWaiting = request.state === "waiting";
     const whyNot = isWaiting
-      ? whyNotApprove(found, approver)
+      ? whyNotApprove(request, approver)
       : "This restore is no longer waiting for approval.";
     if (whyNot !== null) throw conflict(whyNot);
-    if (isExpired(found)) throw conflict("The request has expired. Submit a new one.");
-    if (found.runner !== null && !jobs.typedSecrets.has(found.id))
+    if (isExpired(request)) throw conflict("The request has expired. Submit a new one.");
+    if (request.runner !== null && !jobs.typedSecrets.has(request.id))
       throw conflict(
         "Snapkeep was restarted, so the ACL token entered for this restore is gone. Submit a new request.",
       );
-    if (found.preflightId !== null) await preflights.assertCurrent(await preflights.row(found.preflightId));
-    const archive = await snapshots.openArchive(found.snapshotId);
-    if (archive.sha256 !== found.archiveSha256) throw conflict("The archive has changed since the request.");
+    if (request.preflightId !== null)
+      await preflights.assertCurrent(await preflights.row(request.preflightId));
+    const archive = await snapshots.openArchive(request.snapshotId);
+    if (archive.sha256 !== request.archiveSha256)
+      throw conflict("The archive has changed since the request.");
   }
 
   /** If a request expires later than possible, the clock was set back, and its age is unknown. */
@@ -49,12 +51,12 @@ export function createRestoreApprovals(deps: Deps) {
   }
 
   /** No user did this, so the log names Snapkeep itself. */
-  async function expireOne(found: RestoreRecord): Promise<void> {
+  async function expireOne(request: RestoreRecord): Promise<void> {
     const text = "Nobody approved the request in time. Nothing was sent to Consul.";
     await db.transaction(async (tx) => {
-      if (await end(found.id, "expired", text, tx))
+      if (await end(request.id, "expired", text, tx))
         await audit.write(
-          restoreSubject(found, { action: "restore.request", by: "expiry" }),
+          restoreSubject(request, { action: "restore.request", by: "expiry" }),
           "failed",
           text,
           tx,
@@ -73,9 +75,9 @@ export function createRestoreApprovals(deps: Deps) {
 
   return {
     /** Starts exactly the requested restore. */
-    async approve(found: RestoreRecord, approver: Caller, tx: Tx): Promise<Prepared> {
-      await assertApprovable(found, approver);
-      await newRows.assertAlone(found.clusterId ?? "", found.datacenter, tx);
+    async approve(request: RestoreRecord, approver: Caller, tx: Tx): Promise<Prepared> {
+      await assertApprovable(request, approver);
+      await newRows.assertNoOtherWriter(request.clusterId ?? "", request.datacenter, tx);
       const now = new Date(clock.nowMs());
       const data = {
         state: "running",
@@ -85,12 +87,12 @@ export function createRestoreApprovals(deps: Deps) {
         approvedAt: now,
         runner: deps.runner,
       } as const;
-      if (!(await store.updateIf(found.id, "waiting", data, tx)))
+      if (!(await store.updateIf(request.id, "waiting", data, tx)))
         throw conflict("This restore is no longer waiting for approval.");
-      const text = `${approver.name} approved the request by ${found.byName}`;
-      await store.addEvent({ restoreId: found.id, at: now, kind: "step", step: "approval", text }, tx);
-      const secrets = jobs.typedSecrets.get(found.id) ?? { token: undefined, tokenAfter: undefined };
-      return { id: found.id, start: jobs.startOf({ ...found, ...data }, secrets) };
+      const text = `${approver.name} approved the request by ${request.byName}`;
+      await store.addEvent({ restoreId: request.id, at: now, kind: "step", step: "approval", text }, tx);
+      const secrets = jobs.typedSecrets.get(request.id) ?? { token: undefined, tokenAfter: undefined };
+      return { id: request.id, start: jobs.startOf({ ...request, ...data }, secrets) };
     },
 
     async decline(id: string, approver: Caller, reason: string, tx: Tx): Promise<void> {
@@ -106,8 +108,8 @@ export function createRestoreApprovals(deps: Deps) {
     },
 
     async expire(): Promise<void> {
-      for (const found of await store.waiting()) {
-        if (isExpired(found)) await expireOne(found);
+      for (const request of await store.waiting()) {
+        if (isExpired(request)) await expireOne(request);
       }
     },
   };

@@ -230,7 +230,7 @@ export const restoreDetail = restoreRow.extend({
     })
     .nullable(),
   withoutSafetyReason: z.string().nullable(),
-  /** The same for a rollback. */
+  /** Whether a rollback can skip its own safety snapshot. */
   withoutSafety,
   approval: z
     .object({

@@ -43,8 +43,8 @@ export async function resumeInterrupted(
     if (!isAgain) openIntents.add(row.correlationId);
     const at = new Date(deps.clock.nowMs());
     await store.addEvent({ restoreId: row.id, at, kind: "log", text: snapkeepStopped.line });
-    const left = await markInterrupted(deps, row, snapkeepStopped, deps.runner);
-    jobs.begin("comparing", { row: left, secrets, subject: restartSubject(left, isAgain) });
+    const interrupted = await markInterrupted(deps, row, snapkeepStopped, deps.runner);
+    jobs.begin("comparing", { row: interrupted, secrets, subject: restartSubject(interrupted, isAgain) });
   }
   for (const row of await store.watching())
     jobs.begin("watching", { row, secrets, subject: restartSubject(row) });

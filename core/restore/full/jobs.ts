@@ -10,7 +10,7 @@ export type RestoreJobs = ReturnType<typeof createRestoreJobs>;
 
 /** Where a run starts: at the beginning, at the comparison after the last byte, or at the monitoring. */
 type From = "checking" | "comparing" | "watching";
-type Begun = { row: RestoreRecord; secrets: Secrets; subject: AuditSubject };
+type RunStart = { row: RestoreRecord; secrets: Secrets; subject: AuditSubject };
 
 /** The running restores of this process, with their typed tokens. */
 export function createRestoreJobs(deps: RunDeps) {
@@ -20,7 +20,7 @@ export function createRestoreJobs(deps: RunDeps) {
   const typedSecrets = new Map<string, Secrets>();
 
   /** Starts the work on a committed row. */
-  function begin(from: From, begun: Begun): void {
+  function begin(from: From, begun: RunStart): void {
     const { id } = begun.row;
     const progress: RestoreProgress = {
       phase: from,
@@ -45,9 +45,9 @@ export function createRestoreJobs(deps: RunDeps) {
   }
 
   /** A new restore ends the monitoring of earlier ones, because later changes aren't theirs. */
-  async function endWatchesBut(found: RestoreRecord): Promise<void> {
-    for (const other of await store.watchingIn(found.clusterId ?? "", found.datacenter))
-      if (other.id !== found.id) jobs.get(other.id)?.progress.watching.abort(overtaken(other));
+  async function endEarlierMonitoring(restore: RestoreRecord): Promise<void> {
+    for (const other of await store.watchingIn(restore.clusterId ?? "", restore.datacenter))
+      if (other.id !== restore.id) jobs.get(other.id)?.progress.watching.abort(overtaken(other));
   }
 
   return {
@@ -59,7 +59,7 @@ export function createRestoreJobs(deps: RunDeps) {
     /** Returns the function that starts a run after its row and first audit entry are committed. */
     startOf(row: RestoreRecord, secrets: Secrets): (subject: AuditSubject) => void {
       return (subject) => {
-        endWatchesBut(row).catch((error: unknown) =>
+        endEarlierMonitoring(row).catch((error: unknown) =>
           log.warn({ err: error }, "monitoring of an earlier restore could not be ended"),
         );
         begin("checking", { row, secrets, subject });

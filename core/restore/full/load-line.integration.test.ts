@@ -42,7 +42,7 @@ afterAll(async () => {
 });
 
 const register = (body: unknown) => callConsul(agent, "PUT", "/v1/catalog/register", body);
-const lookAt = (snapshotId: string) => endedPreflight(snapkeep, { snapshotId, ...dc });
+const runPreflight = (snapshotId: string) => endedPreflight(snapkeep, { snapshotId, ...dc });
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
 
 describe("records that stop the target when it loads them", () => {
@@ -51,7 +51,7 @@ describe("records that stop the target when it loads them", () => {
     const check = { Node: "web-1", CheckID: "alive", Name: "alive", Status: "passing", ServiceID: "gone" };
     const archive = writeArchive({ records: [{ type: 0, value: { ...node, Check: check } }] });
     const snapshotId = await uploadArchive(snapkeep, archive, dc);
-    const found = await lookAt(snapshotId);
+    const found = await runPreflight(snapshotId);
     expect(line(found, "records")).toMatchObject({
       result: "block",
       title: `Consul ${agent.version} can't load some records in this snapshot`,
@@ -75,7 +75,7 @@ describe("records that stop the target when it loads them", () => {
       state: "verified",
       loadProblem: { title: `Consul ${agent.version} can't load this snapshot again` },
     });
-    const found = await lookAt(broken.id);
+    const found = await runPreflight(broken.id);
     expect(line(found, "records")).toMatchObject({
       result: "block",
       detail: expect.stringContaining("node Abc-0 / abc-0"),
@@ -91,7 +91,7 @@ describe("records that stop the target when it loads them", () => {
     await register({ Node: "abc-0", Address: "10.0.0.9", Check: { Node: "abc-0", ...check } });
     const whole = await snapkeep.take();
     expect(whole.loadProblem).toBeNull();
-    const fixed = await lookAt(whole.id);
+    const fixed = await runPreflight(whole.id);
     expect([line(fixed, "records")?.result, line(fixed, "way_back")?.result]).toEqual(["pass", "pass"]);
     const { status } = await askConsul(agent, "PUT", "/v1/snapshot", await fetchArchive(agent));
     expect(status).toBe(200);
@@ -114,7 +114,7 @@ describe("records that stop the target when it loads them", () => {
       outcomeText: expect.stringContaining("The safety snapshot can't be used for a rollback"),
     });
 
-    expect(line(await lookAt(good.id), "way_back")?.result).toBe("warning");
+    expect(line(await runPreflight(good.id), "way_back")?.result).toBe("warning");
     const fixing = await words.restore();
     expect(fixing).toMatchObject({ state: "succeeded", safetySnapshot: { state: "verified" } });
     expect(fixing.accepted).toContain("way_back");

@@ -10,7 +10,7 @@ import type { PreflightName, startRestoreInput } from "./contract.ts";
 import type { Preflights } from "./preflights.ts";
 import type { Secrets } from "./run/deps.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
-import { assertMayGoWithout } from "./without-safety.ts";
+import { assertMaySkipSafety } from "./without-safety.ts";
 
 export type NewRowDeps = {
   store: RestoreStore;
@@ -47,20 +47,20 @@ export function createNewRows(deps: NewRowDeps) {
    * Verifies that the preflight belongs to this restore. @returns the target's raft index at that time, and the
    * accepted warnings.
    */
-  async function bound(
+  async function bindToPreflight(
     input: z.output<typeof startRestoreInput>,
   ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[] }> {
     const { sha256 } = await snapshots.openArchive(input.snapshotId);
-    const found = await preflights.accept(input, sha256);
-    assertMayGoWithout(input.withoutSafetyReason, found.withoutSafety);
-    return found;
+    const binding = await preflights.accept(input, sha256);
+    assertMaySkipSafety(input.withoutSafetyReason, binding.withoutSafety);
+    return binding;
   }
 
   return {
-    bound,
+    bindToPreflight,
 
     /** @throws AppError `conflict` while something else writes there. */
-    async assertAlone(clusterId: string, datacenter: string, tx: Tx): Promise<void> {
+    async assertNoOtherWriter(clusterId: string, datacenter: string, tx: Tx): Promise<void> {
       if ((await store.busyIn(clusterId, datacenter, tx)) > 0)
         throw conflict(`Another restore of ${datacenter} is running. Wait until it finishes.`);
       if ((await deps.partialRestoresIn(clusterId, datacenter)) > 0)
@@ -76,7 +76,7 @@ export function createNewRows(deps: NewRowDeps) {
       if (tokenAfter === undefined || tokenAfter === "") return;
       // Otherwise, a user with access to one snapshot could use another's preflight to find out which tokens that one
       // contains.
-      await bound(input);
+      await bindToPreflight(input);
       const check = await preflights.checkToken(preflightId, tokenAfter);
       if (!check.inSnapshot)
         throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: check.text });

@@ -22,7 +22,7 @@ import type { Preflights } from "./preflights.ts";
 import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
-const all = { kind: "restore", id: null, label: "restores" };
+const allRestores = { kind: "restore", id: null, label: "restores" };
 const requesterOf = (context: ActContext) => ({ ...startedBy(context), subject: context.subject });
 
 export function createRestoreOperations(deps: {
@@ -67,7 +67,7 @@ export function createRestoreOperations(deps: {
       permission: "restore.read",
       audit: "none",
       auditAction: "restore.list",
-      target: () => all,
+      target: () => allRestores,
       run: (context, input) => restores.page(input, context.reach),
     }),
     "restores.get": operation({

@@ -13,7 +13,7 @@ import { storedLines, warningText, wasAccepted } from "./preflight/line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { linesOf } from "./preflight-row.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
-import { mayGoWithout } from "./without-safety.ts";
+import { maySkipSafety } from "./without-safety.ts";
 
 /** Binds a restore to its preflight: whether it can use the result, and what has changed since. */
 export function createPreflightBinding(deps: {
@@ -30,12 +30,12 @@ export function createPreflightBinding(deps: {
    * Checks that the preflight is still valid: no restore has been sent since, and the cluster is the same.
    * @throws AppError `conflict`.
    */
-  async function assertCurrent(found: PreflightRecord): Promise<void> {
-    const { updatedAt } = await clusters.get(found.clusterId);
-    if (Date.parse(updatedAt) !== found.clusterUpdatedAt?.getTime())
+  async function assertCurrent(preflight: PreflightRecord): Promise<void> {
+    const { updatedAt } = await clusters.get(preflight.clusterId);
+    if (Date.parse(updatedAt) !== preflight.clusterUpdatedAt?.getTime())
       throw conflict("The cluster settings have changed since the preflight. Run the checks again.");
-    if ((await store.sentSince(found, found.sendsBefore)) > 0)
-      throw conflict(`${found.datacenter} has been restored since the preflight. Run the checks again.`);
+    if ((await store.sentSince(preflight, preflight.sendsBefore)) > 0)
+      throw conflict(`${preflight.datacenter} has been restored since the preflight. Run the checks again.`);
   }
 
   return {
@@ -55,23 +55,23 @@ export function createPreflightBinding(deps: {
       },
       archiveSha256: string,
     ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[]; withoutSafety: WithoutSafety }> {
-      const found = await row(wanted.preflightId);
+      const preflight = await row(wanted.preflightId);
       const isSameRestore =
-        found.snapshotId === wanted.snapshotId &&
-        found.clusterId === wanted.clusterId &&
-        found.datacenter === wanted.datacenter &&
-        found.archiveSha256 === archiveSha256;
+        preflight.snapshotId === wanted.snapshotId &&
+        preflight.clusterId === wanted.clusterId &&
+        preflight.datacenter === wanted.datacenter &&
+        preflight.archiveSha256 === archiveSha256;
       if (!isSameRestore)
         throw conflict("This preflight is for another snapshot or target. Run the checks again.");
-      if (found.state !== "ready" || found.finishedAt === null)
+      if (preflight.state !== "ready" || preflight.finishedAt === null)
         throw conflict("The preflight hasn't finished successfully. Run the checks again.");
-      await assertCurrent(found);
-      const ageMs = clock.nowMs() - found.finishedAt.getTime();
+      await assertCurrent(preflight);
+      const ageMs = clock.nowMs() - preflight.finishedAt.getTime();
       // If the clock was set back, a preflight would look recent forever. So one from the future counts as outdated,
       // too.
       if (ageMs > preflightValidMs || ageMs < -60_000)
         throw conflict("The preflight is out of date. Run the checks again.");
-      const lines = linesOf(found);
+      const lines = linesOf(preflight);
       const blocks = lines.filter(({ result }) => result === "block");
       if (blocks.length > 0)
         throw conflict(`Blockers can't be overridden: ${blocks.map(({ title }) => title).join("; ")}.`);
@@ -86,8 +86,8 @@ export function createPreflightBinding(deps: {
           userMessage: `Accept all warnings first. Missing: ${missing.map(warningText).join("; ")}.`,
         });
       const accepted = warnings.map(({ name }) => name).filter((name) => wanted.accepted.includes(name));
-      const withoutSafety = await mayGoWithout(deps, found, lines);
-      return { liveIndex: found.liveIndex, accepted, withoutSafety };
+      const withoutSafety = await maySkipSafety(deps, preflight, lines);
+      return { liveIndex: preflight.liveIndex, accepted, withoutSafety };
     },
 
     assertCurrent,
@@ -105,8 +105,11 @@ export function createPreflightBinding(deps: {
       const lines = await checks.repeatQuickChecks(target, token);
       const blocks = lines.filter(({ result }) => result === "block");
       if (preflightId === null) return blocks;
-      const known = storedLines(await row(preflightId));
-      return [...blocks, ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, known))];
+      const earlierLines = storedLines(await row(preflightId));
+      return [
+        ...blocks,
+        ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, earlierLines)),
+      ];
     },
   };
 }

@@ -364,10 +364,10 @@ describe("three servers without ACLs", () => {
     await cluster?.stop();
   });
 
-  const lookAt = () => endedPreflight(snapkeep, { snapshotId, ...dc });
+  const runPreflight = () => endedPreflight(snapkeep, { snapshotId, ...dc });
 
   it("ACLs off passes; a store without room warns", async () => {
-    const found = await lookAt();
+    const found = await runPreflight();
     expect(line(found, "token")).toMatchObject({ result: "pass", title: "ACLs are disabled in the target" });
     expect(line(found, "room")).toMatchObject({
       result: "warning",
@@ -383,13 +383,13 @@ describe("three servers without ACLs", () => {
     const others = cluster.servers.filter((server) => server !== kept);
     await others[0]?.kill();
     const warned = await waitFor("autopilot to see it", async () => {
-      const found = await lookAt();
+      const found = await runPreflight();
       return line(found, "servers")?.result === "warning" ? found : null;
     });
     expect(line(warned, "servers")?.title).toMatch(/unhealthy|unknown/);
     await others[1]?.kill();
     const blocked = await waitFor("the leader to be missed", async () => {
-      const found = await lookAt();
+      const found = await runPreflight();
       return found.lines[0]?.title === "The target has no leader" ? found : null;
     });
     expect(blocked.lines[0]).toMatchObject({

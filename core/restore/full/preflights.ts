@@ -99,19 +99,19 @@ export function createPreflights(deps: PreflightsDeps) {
         onNews();
       },
     };
-    const found = await checks
+    const findings = await checks
       .runAll({ snapshotId, clusterId, datacenter }, context)
       .catch((error: unknown) => {
         log.warn({ preflightId: row.id, err: error }, "a preflight failed");
         return { failureText: toAppError(error).userMessage };
       });
-    await end(endOf(row, found, subject));
+    await end(endOf(row, findings, subject));
   }
 
   async function row(id: string): Promise<PreflightRecord> {
-    const found = await store.findPreflight(id);
-    if (found === null) throw noSuch("preflight");
-    return found;
+    const preflight = await store.findPreflight(id);
+    if (preflight === null) throw noSuch("preflight");
+    return preflight;
   }
 
   /** The progress of a running comparison, from 0 to 1. */
@@ -162,28 +162,30 @@ export function createPreflights(deps: PreflightsDeps) {
     row,
 
     async get(id: string): Promise<Preflight> {
-      const found = await row(id);
+      const preflight = await row(id);
       const live = jobs.get(id)?.progress ?? null;
-      const snapshot = await snapshots.get(found.snapshotId);
-      const finishedAt = found.finishedAt?.toISOString() ?? null;
-      const lines = live === null ? linesOf(found) : [...live.lines];
+      const snapshot = await snapshots.get(preflight.snapshotId);
+      const finishedAt = preflight.finishedAt?.toISOString() ?? null;
+      const lines = live === null ? linesOf(preflight) : [...live.lines];
       return {
         id,
-        state: found.state,
+        state: preflight.state,
         ...progressOf(live),
         snapshot,
-        target: await targetFacts(found.clusterId, found.datacenter, {
+        target: await targetFacts(preflight.clusterId, preflight.datacenter, {
           lines,
           archiveBytes: snapshot.archiveBytes,
         }),
-        byName: found.byName,
-        startedAt: found.startedAt.toISOString(),
+        byName: preflight.byName,
+        startedAt: preflight.startedAt.toISOString(),
         finishedAt,
         validUntil:
-          found.state !== "ready" || found.finishedAt === null ? null : validUntil(found.finishedAt),
+          preflight.state !== "ready" || preflight.finishedAt === null
+            ? null
+            : validUntil(preflight.finishedAt),
         lines,
-        impact: impactOf(found),
-        failureText: found.failureText,
+        impact: impactOf(preflight),
+        failureText: preflight.failureText,
       };
     },
 
@@ -195,13 +197,13 @@ export function createPreflights(deps: PreflightsDeps) {
 
     /** Ends the preflights of an earlier process. */
     async cleanUpAfterCrash(): Promise<number> {
-      const left = await store.runningPreflights();
-      for (const each of left) {
+      const interrupted = await store.runningPreflights();
+      for (const preflight of interrupted) {
         const failureText = "Snapkeep stopped during the preflight. Run the checks again.";
-        const subject = restoreSubject(each, { action: "restore.preflight", by: "restart" });
-        await jobs.saveEnd(endOf(each, { failureText }, subject));
+        const subject = restoreSubject(preflight, { action: "restore.preflight", by: "restart" });
+        await jobs.saveEnd(endOf(preflight, { failureText }, subject));
       }
-      return left.length;
+      return interrupted.length;
     },
 
     stop: () => jobs.stop(),

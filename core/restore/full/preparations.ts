@@ -8,25 +8,25 @@ import { approvalValidMs, type returnInput, type startRestoreInput } from "./con
 import type { RestoreJobs } from "./jobs.ts";
 import { type createNewRows, secretsFrom } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
-import { noCheck, noReturn } from "./rows.ts";
+import { whyNoComparison, whyNoRollback } from "./rows.ts";
 import type { RunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
-import { assertMayGoWithout, mayGoWithout } from "./without-safety.ts";
+import { assertMaySkipSafety, maySkipSafety } from "./without-safety.ts";
 
 type Deps = Pick<RunDeps, "store" | "snapshots" | "clusters" | "clock" | "watchMs"> & {
   runner: string;
   jobs: RestoreJobs;
   newRows: ReturnType<typeof createNewRows>;
   row: (id: string) => Promise<RestoreRecord>;
-  isOverrun: (found: RestoreRecord, tx: Tx) => Promise<boolean>;
-  safetyOf: (found: RestoreRecord) => Promise<SnapshotDetail | null>;
+  hasLaterRestore: (restore: RestoreRecord, tx: Tx) => Promise<boolean>;
+  safetyOf: (restore: RestoreRecord) => Promise<SnapshotDetail | null>;
 };
 
 type Requester = StartedBy & { subject?: AuditSubject };
 
 /** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */
 export function createPreparations(deps: Deps) {
-  const { store, clusters, clock, jobs, newRows, row, isOverrun, safetyOf } = deps;
+  const { store, clusters, clock, jobs, newRows, row, hasLaterRestore, safetyOf } = deps;
 
   const needsApproval = async (clusterId: string) =>
     (await clusters.get(clusterId)).restoreApproval === "second-person";
@@ -58,8 +58,8 @@ export function createPreparations(deps: Deps) {
       throw conflict("Restores in this cluster require approval. Request approval instead.");
     if (!isNeeded && isRequest)
       throw conflict("Restores in this cluster don't require approval. Start the restore directly.");
-    const { liveIndex, accepted } = await newRows.bound(input);
-    await newRows.assertAlone(input.clusterId, input.datacenter, tx);
+    const { liveIndex, accepted } = await newRows.bindToPreflight(input);
+    await newRows.assertNoOtherWriter(input.clusterId, input.datacenter, tx);
     const secrets = { ...secretsFrom(input), repairFor: input.repair ? by.subject : undefined };
     const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
     const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
@@ -70,10 +70,10 @@ export function createPreparations(deps: Deps) {
   }
 
   /** Whether a rollback needs no further approval: during the monitoring, and for as long if the outcome is unknown. */
-  async function isReturnFree(found: RestoreRecord, clusterId: string): Promise<boolean> {
-    const isWatched = found.phase === "watching" && (found.watchUntil?.getTime() ?? 0) > clock.nowMs();
-    const sinceEndMs = Math.abs(clock.nowMs() - (found.finishedAt?.getTime() ?? 0));
-    const isOpen = found.state === "unknown" && sinceEndMs <= deps.watchMs;
+  async function mayRollBackWithoutApproval(restore: RestoreRecord, clusterId: string): Promise<boolean> {
+    const isWatched = restore.phase === "watching" && (restore.watchUntil?.getTime() ?? 0) > clock.nowMs();
+    const sinceEndMs = Math.abs(clock.nowMs() - (restore.finishedAt?.getTime() ?? 0));
+    const isOpen = restore.state === "unknown" && sinceEndMs <= deps.watchMs;
     return isWatched || isOpen || !(await needsApproval(clusterId));
   }
 
@@ -90,24 +90,24 @@ export function createPreparations(deps: Deps) {
      */
     async prepareReturn(input: z.output<typeof returnInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
-      const found = await row(input.id);
-      const { safetySnapshotId, clusterId, datacenter } = found;
-      await assertConfirmed(input.confirmDatacenter, found);
+      const restore = await row(input.id);
+      const { safetySnapshotId, clusterId, datacenter } = restore;
+      await assertConfirmed(input.confirmDatacenter, restore);
       const parts = {
-        isOverrun: await isOverrun(found, tx),
-        isOtherConsul: await isOtherConsul(clusters, found),
+        hasLaterRestore: await hasLaterRestore(restore, tx),
+        isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       };
-      const whyNot = noReturn(found, await safetyOf(found), parts);
+      const whyNot = whyNoRollback(restore, await safetyOf(restore), parts);
       if (whyNot !== null || safetySnapshotId === null || clusterId === null)
         throw conflict(whyNot ?? "This restore can't be rolled back.");
-      if (!(await isReturnFree(found, clusterId)))
+      if (!(await mayRollBackWithoutApproval(restore, clusterId)))
         throw conflict(
           "Monitoring has ended, and restores in this cluster require approval. Request a restore of the safety snapshot.",
         );
-      await newRows.assertAlone(clusterId, datacenter, tx);
+      await newRows.assertNoOtherWriter(clusterId, datacenter, tx);
       const { reason, withoutSafetyReason } = input;
-      assertMayGoWithout(withoutSafetyReason, await mayGoWithout(deps, found, []));
+      assertMaySkipSafety(withoutSafetyReason, await maySkipSafety(deps, restore, []));
       const created = await newRows.create(
         {
           snapshotId: safetySnapshotId,
@@ -118,7 +118,7 @@ export function createPreparations(deps: Deps) {
           preflightId: null,
           accepted: [],
           liveIndex: null,
-          returnOf: found.id,
+          returnOf: restore.id,
           approvalExpiresAt: null,
           hasTypedToken: false,
         },
@@ -128,22 +128,22 @@ export function createPreparations(deps: Deps) {
       return { id: created.id, start: jobs.startOf(created, secretsFrom(input)) };
     },
 
-    /** Compares once more, where the outcome is not known. */
+    /** Prepares another comparison for a restore whose outcome is unknown. */
     async prepareCheck(id: string, token: string | undefined, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
-      const found = await row(id);
-      const whyNot = noCheck(found, {
-        isOverrun: await isOverrun(found, tx),
-        isOtherConsul: await isOtherConsul(clusters, found),
+      const restore = await row(id);
+      const whyNot = whyNoComparison(restore, {
+        hasLaterRestore: await hasLaterRestore(restore, tx),
+        isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       });
       if (whyNot !== null) throw conflict(whyNot);
-      await newRows.assertAlone(found.clusterId ?? "", found.datacenter, tx);
+      await newRows.assertNoOtherWriter(restore.clusterId ?? "", restore.datacenter, tx);
       const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
-      if (!(await store.updateIf(id, found.state, data, tx)))
+      if (!(await store.updateIf(id, restore.state, data, tx)))
         throw conflict("A comparison is already running.");
       const secrets = secretsFrom({ tokenAfter: token });
-      const claimed = { ...found, ...data };
+      const claimed = { ...restore, ...data };
       const start = (subject: AuditSubject) => jobs.begin("comparing", { row: claimed, secrets, subject });
       return { id, start };
     },

@@ -11,7 +11,7 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { returnInput } from "./contract.ts";
-import { createFresh } from "./run/sides.ts";
+import { createFreshSnapshots } from "./run/sides.ts";
 
 type Row = Parameters<typeof restoreRow>[1];
 const watchMs = 10 * minuteMs;
@@ -141,7 +141,7 @@ describe("a rollback without approval", () => {
 
 it("a restore isn't compared with another Consul that the cluster points to now", async () => {
   const row = await addRestore({ addressesJson: '["http://old.invalid"]' });
-  const fresh = createFresh(fixture.services, row);
+  const fresh = createFreshSnapshots(fixture.services, row);
   expect(await refusal(fresh.take(undefined, AbortSignal.abort()))).toContain("addresses have changed");
 });
 

@@ -20,7 +20,7 @@ import {
 import { nextStepsOf } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { withDeletedTokens } from "./preflight/late-impact.ts";
-import { type CheckResult, warningsBut } from "./preflight/line.ts";
+import { type CheckResult, unacceptedWarnings } from "./preflight/line.ts";
 import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { lateImpactOf } from "./run/late-impact.ts";
@@ -52,7 +52,7 @@ export type DetailParts = {
   safety: SnapshotDetail | null;
   returns: readonly { id: string }[];
   /** Another restore has sent data to the datacenter since, so its current data isn't from this one. */
-  isOverrun: boolean;
+  hasLaterRestore: boolean;
   /** The cluster no longer has the addresses of this restore. */
   isOtherConsul: boolean;
   withoutSafety: WithoutSafety;
@@ -72,10 +72,10 @@ export function toDetail(
   viewer: Caller,
 ): RestoreDetail {
   const shown = toRow(row, live);
-  const found = findingsOf(row);
+  const findings = findingsOf(row);
   const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
   const { workloads, deletedTokens } = lateImpactOf(row, parts.lines);
-  const whyNoReturn = noReturn(row, parts.safety, parts);
+  const whyNoReturn = whyNoRollback(row, parts.safety, parts);
   return {
     ...shown,
     steps: parts.steps.flatMap(toStep),
@@ -86,12 +86,12 @@ export function toDetail(
     withoutSafety: parts.withoutSafety,
     approval: toApproval(row, viewer),
     accepted: acceptedOf(row),
-    unaccepted: warningsBut(parts.lines, acceptedOf(row)).map(({ name, title }) => ({ name, title })),
+    unaccepted: unacceptedWarnings(parts.lines, acceptedOf(row)).map(({ name, title }) => ({ name, title })),
     nodeSource: nodeSourceOf(parts.lines),
     openRepairs: parts.openRepairs,
     preflightId: row.preflightId,
-    againstSnapshot: found.snapshot,
-    againstSafety: found.safety,
+    againstSnapshot: findings.snapshot,
+    againstSafety: findings.safety,
     removed: removedOf(row),
     checkedAt: iso(row.checkedAt),
     samples,
@@ -106,7 +106,7 @@ export function toDetail(
     canReturn: whyNoReturn === null,
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),
-    canCheckAgain: noCheck(row, parts) === null,
+    canCheckAgain: whyNoComparison(row, parts) === null,
     authMethods: parts.authMethods,
   };
 }
@@ -238,16 +238,19 @@ function toSafety(safety: SnapshotDetail | null): RestoreDetail["safetySnapshot"
   return { id, takenAt, archiveBytes, raftIndex, pinned, state };
 }
 
-type SinceThen = Pick<DetailParts, "isOverrun" | "isOtherConsul" | "nowMs">;
+type SinceThen = Pick<DetailParts, "hasLaterRestore" | "isOtherConsul" | "nowMs">;
 
 /** After this time, later changes hide the effects of a restore. */
 const checkForMs = 7 * 24 * 3_600_000;
 
 /** Why it can't be compared again, or null. A failed restore that had sent data can still have been applied later. */
-export function noCheck(row: RestoreRecord, { isOverrun, isOtherConsul, nowMs }: SinceThen): string | null {
+export function whyNoComparison(
+  row: RestoreRecord,
+  { hasLaterRestore, isOtherConsul, nowMs }: SinceThen,
+): string | null {
   const isOpen = row.state === "unknown" || (row.state === "failed" && row.firstByteSentAt !== null);
   if (!isOpen || row.clusterId === null) return "There is nothing to compare.";
-  if (isOverrun)
+  if (hasLaterRestore)
     return "Another restore has run since then, so the current data doesn't show the result of this one.";
   if (isOtherConsul)
     return `${otherConsulText}, so the current data doesn't show the result of this restore.`;
@@ -265,10 +268,10 @@ export function sinceSentMs({ firstByteSentAt }: RestoreRecord, nowMs: number): 
 const returnForMs = 24 * 3_600_000;
 
 /** Why a direct rollback isn't possible, or null. */
-export function noReturn(
+export function whyNoRollback(
   row: RestoreRecord,
   safety: SnapshotDetail | null,
-  { isOverrun, isOtherConsul, nowMs }: SinceThen,
+  { hasLaterRestore, isOtherConsul, nowMs }: SinceThen,
 ): string | null {
   if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so there is nothing to roll back.";
   if (row.state === "running" || row.state === "interrupted" || row.state === "waiting")
@@ -278,7 +281,7 @@ export function noReturn(
   if (safety.state !== "verified") return `The safety snapshot is ${safety.state}.`;
   if (safety.loadProblem?.isCertain) return `Can't roll back: ${safety.loadProblem.title}.`;
   if (row.clusterId === null) return "The cluster was removed from Snapkeep.";
-  if (isOverrun)
+  if (hasLaterRestore)
     return "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.";
   if (isOtherConsul)
     return `${otherConsulText}. Start a new restore of the safety snapshot to review the impact first.`;

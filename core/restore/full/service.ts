@@ -19,9 +19,9 @@ import { createRepairs } from "./repairs/service.ts";
 import { toDetail, toRow } from "./rows.ts";
 import type { RunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
-import { mayGoWithout } from "./without-safety.ts";
+import { maySkipSafety } from "./without-safety.ts";
 
-export type RestoreServiceDeps = Omit<RunDeps, "keepAuthMethods" | "repairs"> &
+export type RestoreServiceDeps = Omit<RunDeps, "saveAuthMethods" | "repairs"> &
   Pick<NewRowDeps, "runner" | "partialRestoresIn"> & { box: SecretBox };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
@@ -37,7 +37,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
   const { store, snapshots, clusters, preflights, clock, log } = deps;
   const authMethods = createKeptMethods(deps);
   const repairs = createRepairs(deps);
-  const jobs = createRestoreJobs({ ...deps, keepAuthMethods: authMethods.keep, repairs });
+  const jobs = createRestoreJobs({ ...deps, saveAuthMethods: authMethods.save, repairs });
   const newRows = createNewRows(deps);
   const approvals = createRestoreApprovals({ ...deps, jobs, newRows });
   const expiry = createRounds(approvals.expire, {
@@ -61,14 +61,15 @@ export function createRestoreService(deps: RestoreServiceDeps) {
   });
 
   async function row(id: string): Promise<RestoreRecord> {
-    const found = await store.find(id);
-    if (found === null) throw noSuch("restore");
-    return found;
+    const restore = await store.find(id);
+    if (restore === null) throw noSuch("restore");
+    return restore;
   }
 
   /** Whether another restore has sent data to the datacenter since this one. */
-  const isOverrun = async (found: RestoreRecord, tx?: Tx) =>
-    found.sendNumber !== null && (await store.sentSince(found, found.sendNumber, { ...(tx && { tx }) })) > 0;
+  const hasLaterRestore = async (restore: RestoreRecord, tx?: Tx) =>
+    restore.sendNumber !== null &&
+    (await store.sentSince(restore, restore.sendNumber, { ...(tx && { tx }) })) > 0;
   const safetyOf = async ({ safetySnapshotId }: RestoreRecord) =>
     safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(() => null);
 
@@ -77,34 +78,37 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     repairs,
 
     async page(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
-      const found = await store.page(readTimeCursor(input.cursor), input.limit, reach, input.snapshotId);
-      const { rows, nextCursor } = toTimePage(found, input.limit, ({ startedAt }) => startedAt);
-      return { rows: rows.map((each) => toRow(each, jobs.get(each.id)?.progress ?? null)), nextCursor };
+      const restores = await store.page(readTimeCursor(input.cursor), input.limit, reach, input.snapshotId);
+      const { rows, nextCursor } = toTimePage(restores, input.limit, ({ startedAt }) => startedAt);
+      return {
+        rows: rows.map((restore) => toRow(restore, jobs.get(restore.id)?.progress ?? null)),
+        nextCursor,
+      };
     },
 
     async get(id: string, viewer: Caller): Promise<RestoreDetail> {
-      const found = await row(id);
+      const restore = await row(id);
       const parts = {
         steps: await store.steps(id),
         log: await store.log(id, logLines),
         samples: await store.samples(id),
-        safety: await safetyOf(found),
+        safety: await safetyOf(restore),
         returns: await store.returnsOf(id),
-        isOverrun: await isOverrun(found),
-        isOtherConsul: await isOtherConsul(clusters, found),
-        withoutSafety: await mayGoWithout(deps, found, []),
-        authMethods: await authMethods.of(found),
-        lines: await store.linesToShow(found),
-        undoneLines: found.returnOf === null ? null : await store.linesToShow(await row(found.returnOf)),
-        openRepairs: await repairs.openOf(found),
+        hasLaterRestore: await hasLaterRestore(restore),
+        isOtherConsul: await isOtherConsul(clusters, restore),
+        withoutSafety: await maySkipSafety(deps, restore, []),
+        authMethods: await authMethods.of(restore),
+        lines: await store.linesToShow(restore),
+        undoneLines: restore.returnOf === null ? null : await store.linesToShow(await row(restore.returnOf)),
+        openRepairs: await repairs.openOf(restore),
         nowMs: clock.nowMs(),
       };
-      return toDetail(found, jobs.get(id)?.progress ?? null, parts, viewer);
+      return toDetail(restore, jobs.get(id)?.progress ?? null, parts, viewer);
     },
 
     /** Takes too long for a transaction. @throws AppError `invalid_input`. */
     assertTokenAfter: newRows.assertTokenAfter,
-    ...createPreparations({ ...deps, jobs, newRows, row, isOverrun, safetyOf }),
+    ...createPreparations({ ...deps, jobs, newRows, row, hasLaterRestore, safetyOf }),
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
@@ -140,8 +144,8 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Runs once at start. */
     async cleanUpAfterCrash(): Promise<{ settled: number; openIntents: Set<string> }> {
-      const left = await resumeInterrupted({ ...deps, jobs });
-      return { ...left, settled: left.settled + (await preflights.cleanUpAfterCrash()) };
+      const resumed = await resumeInterrupted({ ...deps, jobs });
+      return { ...resumed, settled: resumed.settled + (await preflights.cleanUpAfterCrash()) };
     },
 
     start(): void {

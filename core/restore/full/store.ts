@@ -67,19 +67,19 @@ export function createRestoreStore(db: Database) {
     watching: () => prisma.restore.findMany({ where: { phase: "watching", state: "succeeded" }, omit }),
     /**
      * Restores since then with an unknown result. Excludes those where the data was the same before, and those followed by
-     * a restore that has succeeded or is unknown itself. One that still runs or has failed settles nothing.
+     * a restore that has succeeded or is unknown itself. A later restore that still runs or has failed doesn't settle the result.
      */
     async unsettled(since: Date): Promise<RestoreRecord[]> {
       const where = { startedAt: { gt: since }, state: { in: ["interrupted", "unknown"] } } as const;
-      const found = (await prisma.restore.findMany({ where, omit })).filter(
+      const rows = (await prisma.restore.findMany({ where, omit })).filter(
         ({ verdict }) => verdict !== "both",
       );
       const isLast = await Promise.all(
-        found.map(
+        rows.map(
           async (row) => row.sendNumber === null || !(await isFollowedBy(row, ["succeeded", "unknown"])),
         ),
       );
-      return found.filter((_, index) => isLast[index]);
+      return rows.filter((_, index) => isLast[index]);
     },
     withOpenRepairs: async () => prisma.restore.findMany({ where: { openRepairsJson: { not: null } }, omit }),
     /** Whether a later restore has replaced the data of the same datacenter. */
@@ -87,35 +87,38 @@ export function createRestoreStore(db: Database) {
     /** The checks of a restore's preflight. A rollback has none. */
     linesOf: (row: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> =>
       preflightOf(row).then(storedLines),
-    /** The same for texts. Unreadable checks must neither keep a restore from ending nor hide its rollback. */
+    /**
+     * Like `linesOf`, but empty if the checks are unreadable. Unreadable checks must neither keep a restore from ending
+     * nor hide its rollback.
+     */
     linesToShow: (row: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> =>
       preflightOf(row).then(readableLines),
     busyIn: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.restore.count({ where: { clusterId, datacenter, state: busy } }),
     /** Every datacenter with a restore in progress, by `keyOf`. */
     async busyDatacenters(): Promise<string[]> {
-      const found = await prisma.restore.findMany({
+      const rows = await prisma.restore.findMany({
         where: { state: busy },
         select: { clusterId: true, datacenter: true },
       });
-      return found.map(keyOf);
+      return rows.map(keyOf);
     },
     busyInCluster: (clusterId: string, exceptId = "") =>
       prisma.restore.count({ where: { clusterId, id: { not: exceptId }, state: busy } }),
     /** The snapshots restored by rollbacks. Old audit entries name the previous restore instead. */
     async restoredByRollbacks(correlationIds: readonly string[]): Promise<Map<string, string>> {
       const where = { correlationId: { in: [...correlationIds] }, NOT: { returnOf: null } };
-      const found = await prisma.restore.findMany({
+      const rows = await prisma.restore.findMany({
         where,
         select: { correlationId: true, snapshotId: true },
       });
-      return new Map(found.map(({ correlationId, snapshotId }) => [correlationId, snapshotId]));
+      return new Map(rows.map(({ correlationId, snapshotId }) => [correlationId, snapshotId]));
     },
     /** The correlation IDs of the rollbacks to this safety snapshot. */
     async rollbacksTo(snapshotId: string): Promise<string[]> {
       const where = { snapshotId, NOT: { returnOf: null } };
-      const found = await prisma.restore.findMany({ where, select: { correlationId: true } });
-      return found.map(({ correlationId }) => correlationId);
+      const rows = await prisma.restore.findMany({ where, select: { correlationId: true } });
+      return rows.map(({ correlationId }) => correlationId);
     },
     busyAnywhere: () => prisma.restore.count({ where: { state: busy } }),
     /** Data is being sent from now on. Numbered, because a changed clock could mix up the order. */

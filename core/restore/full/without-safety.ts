@@ -8,17 +8,22 @@ type Target = { clusterId: string | null; datacenter: string };
 type Deps = { store: RestoreStore; snapshots: SnapshotService; clock: Clock };
 
 /**
- * These failures of a safety snapshot don't show that the datacenter can't provide one: another token or attempt may
+ * These failures of a safety snapshot don't prove that the datacenter can't provide one: another token or attempt may
  * succeed.
  */
-const saysNothing = new Set<string | null>(["cancelled", "stopping", "consul_denied", "unauthenticated"]);
+const inconclusiveFailures = new Set<string | null>([
+  "cancelled",
+  "stopping",
+  "consul_denied",
+  "unauthenticated",
+]);
 
 /**
  * Whether a restore can run without a safety snapshot. That is only allowed if there is evidence that none can be
  * taken: a preflight that could not read the live state, or a safety snapshot that just failed.
  * @param lines the checks of the preflight; empty for a rollback, which has none.
  */
-export async function mayGoWithout(
+export async function maySkipSafety(
   deps: Deps,
   dc: Target,
   lines: readonly PreflightLine[],
@@ -40,7 +45,7 @@ async function lastSafetyFailed({ store, snapshots, clock }: Deps, dc: Target): 
   const span = { since: new Date(nowMs - preflightValidMs), until: new Date(nowMs) };
   for (const { id, safetySnapshotId } of await store.safetiesSince(dc, span)) {
     const safety = await snapshots.get(safetySnapshotId ?? "").catch(() => null);
-    if (safety === null || saysNothing.has(safety.failureCode)) continue;
+    if (safety === null || inconclusiveFailures.has(safety.failureCode)) continue;
     return safety.state === "failed" ? id : null;
   }
   return null;
@@ -49,7 +54,7 @@ async function lastSafetyFailed({ store, snapshots, clock }: Deps, dc: Target): 
 /**
  * @throws AppError `invalid_input` if a user wants to skip the safety snapshot without evidence that none can be taken.
  */
-export function assertMayGoWithout(reason: string | undefined, { allowed, why }: WithoutSafety): void {
+export function assertMaySkipSafety(reason: string | undefined, { allowed, why }: WithoutSafety): void {
   if (reason === undefined || allowed) return;
   const userMessage = `A safety snapshot is required: ${why}`;
   throw new AppError({ code: "invalid_input", field: "withoutSafetyReason", userMessage });

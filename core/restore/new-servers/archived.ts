@@ -62,8 +62,8 @@ export function createArchived() {
 function datacentersOfIdentities(fields: RecordFields): string[][] {
   const withLists = [...listOf(fields.ServiceIdentities), ...listOf(fields.TemplatedPolicies)];
   return [
-    ...withLists.map((one) => listOf(mapOf(one).Datacenters).map(text)),
-    ...listOf(fields.NodeIdentities).map((one) => [text(mapOf(one).Datacenter)]),
+    ...withLists.map((identity) => listOf(mapOf(identity).Datacenters).map(text)),
+    ...listOf(fields.NodeIdentities).map((identity) => [text(mapOf(identity).Datacenter)]),
   ];
 }
 

@@ -69,8 +69,8 @@ const servicesSchema = z.object({
 export async function readServiceAddresses(where: Where, node: string): Promise<string[]> {
   const path = `/v1/catalog/node/${encodeURIComponent(node)}`;
   const json = await where.client.getJson(fromLeader(where, path), { token: where.token });
-  const found = parseAs(servicesSchema.nullable(), json, path);
-  return Object.values(found?.Services ?? {}).map(({ Address }) => Address);
+  const catalogEntry = parseAs(servicesSchema.nullable(), json, path);
+  return Object.values(catalogEntry?.Services ?? {}).map(({ Address }) => Address);
 }
 
 const session = z.object({ ID: z.string(), Name: z.string(), Node: z.string(), Behavior: z.string() });

@@ -20,8 +20,8 @@ export type Repaired = { repaired: string[]; endedSessions: number };
 
 /** Reads what a repair would change. @throws AppError `consul_denied` if the token can't read the nodes. */
 export async function planRepair(where: Where, { archived, replaced }: RepairBasis): Promise<RepairPlan> {
-  const found = await readStale(where, replaced);
-  const gone = found.members === null ? replaced : replacedAmong(found.members, archived);
+  const staleNodes = await readStale(where, replaced);
+  const gone = staleNodes.members === null ? replaced : replacedAmong(staleNodes.members, archived);
   const names = new Set(gone.map(({ name }) => name.toLowerCase()));
   const live = names.size === 0 || archived.sessions.size === 0 ? [] : await readSessions(where);
   const sessions = live.flatMap(({ ID: id, Name: name, Node: node, Behavior }) => {
@@ -29,7 +29,7 @@ export async function planRepair(where: Where, { archived, replaced }: RepairBas
     if (locks === undefined || !names.has(node.toLowerCase())) return [];
     return [{ id, name, node, deletesKeys: Behavior === "delete", locks }];
   });
-  return { ...found, sessions };
+  return { ...staleNodes, sessions };
 }
 
 /**
@@ -38,10 +38,10 @@ export async function planRepair(where: Where, { archived, replaced }: RepairBas
  */
 export async function repairNodes(
   where: Where,
-  known: RepairBasis,
+  basis: RepairBasis,
   { endSessions }: { endSessions: boolean },
 ): Promise<Repaired> {
-  const plan = await planRepair(where, known);
+  const plan = await planRepair(where, basis);
   const sessions = endSessions ? plan.sessions : [];
   await assertMayWrite(where, {
     node: plan.stale.map(({ live }) => live.name),
@@ -50,12 +50,12 @@ export async function repairNodes(
   const repaired: string[] = [];
   const refused = new Map<string, string>();
   const tries = new Map<string, number>();
-  for (let left = plan.stale; left.length > 0; ) {
-    const some = left.slice(0, nodesAtOnce);
-    const errors = await writeNodes(where, some);
+  for (let remaining = plan.stale; remaining.length > 0; ) {
+    const batch = remaining.slice(0, nodesAtOnce);
+    const errors = await writeNodes(where, batch);
     if (errors.size === 0) {
-      repaired.push(...some.map(({ live }) => live.name));
-      left = left.slice(nodesAtOnce);
+      repaired.push(...batch.map(({ live }) => live.name));
+      remaining = remaining.slice(nodesAtOnce);
       continue;
     }
     for (const [name, why] of errors) {
@@ -63,9 +63,9 @@ export async function repairNodes(
       if (tries.get(name) === triesMax) refused.set(name, why);
     }
     // Nothing of this transaction was written. A node may have changed, or may be right by now.
-    const { stale } = await readStale(where, known.replaced);
-    const wanted = new Set(left.map(({ live }) => live.name));
-    left = stale.filter(({ live }) => wanted.has(live.name) && !refused.has(live.name));
+    const { stale } = await readStale(where, basis.replaced);
+    const wanted = new Set(remaining.map(({ live }) => live.name));
+    remaining = stale.filter(({ live }) => wanted.has(live.name) && !refused.has(live.name));
   }
   for (const { id } of sessions) await endSession(where, id);
   if (refused.size === 0) return { repaired, endedSessions: sessions.length };
@@ -75,8 +75,8 @@ export async function repairNodes(
 }
 
 async function readStale(where: Where, replaced: readonly ReplacedNode[]): Promise<StaleNodes> {
-  const found = await findStaleNodes(where, replaced);
-  if (found !== null) return found;
+  const staleNodes = await findStaleNodes(where, replaced);
+  if (staleNodes !== null) return staleNodes;
   const userMessage = `The ACL token can't read the nodes of ${where.datacenter}. Use a token with node:write.`;
   throw new AppError({ code: "consul_denied", userMessage });
 }

@@ -83,9 +83,9 @@ export function staleAmong(
   const byName = new Map(catalog.map((node) => [node.Node.toLowerCase(), node]));
   const listedAs = ({ name }: LiveNode) => byName.get(name.toLowerCase());
   // Older knowledge only counts while the catalog has exactly the node of the archive.
-  const known =
+  const liveNodes =
     members?.filter(({ isAlive }) => isAlive) ?? replaced.filter((node) => listedAs(node)?.ID === node.oldId);
-  const stale = known.flatMap((live) => {
+  const stale = liveNodes.flatMap((live) => {
     const listed = listedAs(live);
     // Consul itself gives the name of a node without an ID to a member.
     if (listed === undefined || listed.ID === "" || live.id === "") return [];

@@ -33,9 +33,9 @@ export function otherNameWarning(
   const lost = bound.filter(
     ({ datacenters }) => from !== null && datacenters.includes(from) && !datacenters.includes(to),
   );
-  const groups = kinds.map(([one, more]) => {
-    const names = [...new Set(lost.filter(({ kind }) => kind === one).map(({ name }) => name))];
-    return { names, text: `${countOf(names.length, one, more)} (${someOf(names)})` };
+  const groups = kinds.map(([singular, plural]) => {
+    const names = [...new Set(lost.filter(({ kind }) => kind === singular).map(({ name }) => name))];
+    return { names, text: `${countOf(names.length, singular, plural)} (${someOf(names)})` };
   });
   const affected = groups.filter(({ names }) => names.length > 0);
   if (affected.length === 0) return null;

@@ -29,33 +29,33 @@ export function createApprovalCheck(deps: {
    * @param userId includes this user's other partial restores.
    * @returns why someone else must approve it, or null.
    */
-  async function neededFor(found: PartialRestoreRecord, userId = found.byUserId): Promise<string | null> {
-    assertReadable(found);
-    const { clusterId, datacenter } = found;
+  async function whyNeeded(plan: PartialRestoreRecord, userId = plan.byUserId): Promise<string | null> {
+    assertReadable(plan);
+    const { clusterId, datacenter } = plan;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
-    if (selectsAcls(parseSelections(found)))
+    if (selectsAcls(parseSelections(plan)))
       return "This plan can change ACL records, so someone else must approve it.";
-    const { keys, counts } = parseFacts(found);
+    const { keys, counts } = parseFacts(plan);
     if (counts.delete > 0) return "This plan deletes keys or records, so someone else must approve it.";
     if (keys === null) return "This plan was created by an older version, so someone else must approve it.";
     if (keys.written === 0) return null;
     const since = new Date(clock.nowMs() - dayMs);
     const others = await store.appliedBy({ clusterId, datacenter, userId, since });
-    for (const one of others) assertReadable(one);
-    const before = others.reduce((sum, one) => sum + (parseFacts(one).keys?.written ?? 0), 0);
-    const all = Math.min(keys.all, (await keysIn(clusterId, datacenter)) ?? keys.all);
-    if (keys.written + before <= all * shareWithoutApproval) return null;
+    for (const other of others) assertReadable(other);
+    const before = others.reduce((sum, other) => sum + (parseFacts(other).keys?.written ?? 0), 0);
+    const keyCount = Math.min(keys.all, (await keysIn(clusterId, datacenter)) ?? keys.all);
+    if (keys.written + before <= keyCount * shareWithoutApproval) return null;
     const together = before === 0 ? "" : ", together with what you restored there in the last 24 hours";
     const percent = shareWithoutApproval * 100;
     return `This plan changes more than ${percent}% of the keys in ${datacenter}${together}, so someone else must approve it.`;
   }
 
   return {
-    neededFor,
+    whyNeeded,
     /** @throws AppError `conflict` if someone else must approve it. */
-    async assertNone(found: PartialRestoreRecord, userId: string | null): Promise<void> {
-      const text = await neededFor(found, userId);
+    async assertNotNeeded(plan: PartialRestoreRecord, userId: string | null): Promise<void> {
+      const text = await whyNeeded(plan, userId);
       if (text !== null) throw conflict(text);
     },
   };

@@ -35,7 +35,7 @@ export const selection = z.union([
   z
     .strictObject({ kind: z.enum(restorableKinds), onlyMissing, lossId, except })
     .refine(
-      (one) => one.onlyMissing === true || one.lossId !== undefined,
+      (kindSelection) => kindSelection.onlyMissing === true || kindSelection.lossId !== undefined,
       "Add an identity, or set onlyMissing",
     ),
 ]);

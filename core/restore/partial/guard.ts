@@ -29,27 +29,27 @@ export function createGuard({ clusters, restores }: { clusters: ClusterService; 
   }
 
   return {
-    async mayApply(found: PlannedTarget, tx: Tx): Promise<void> {
-      const { datacenter, sendsBefore } = found;
-      await assertNoRestore(found, tx);
-      const cluster = await clusters.get(found.clusterId ?? "");
+    async assertMayApply(plan: PlannedTarget, tx: Tx): Promise<void> {
+      const { datacenter, sendsBefore } = plan;
+      await assertNoRestore(plan, tx);
+      const cluster = await clusters.get(plan.clusterId ?? "");
       // The cluster may now be another Consul.
-      if (Date.parse(cluster.updatedAt) !== found.clusterUpdatedAt?.getTime())
+      if (Date.parse(cluster.updatedAt) !== plan.clusterUpdatedAt?.getTime())
         throw conflict("The cluster settings have changed since this plan was created. Create a new plan.");
-      if ((await restores.sentSince(found, sendsBefore, { tx })) > 0)
+      if ((await restores.sentSince(plan, sendsBefore, { tx })) > 0)
         throw conflict(`${datacenter} has been restored since this plan was created. Create a new plan.`);
     },
 
-    async mayUndo(found: PlannedTarget, tx: Tx): Promise<void> {
-      const { datacenter, sendsBefore } = found;
-      const { addresses } = await clusters.get(found.clusterId ?? "");
-      if (hasOtherAddresses(found.addressesJson, addresses))
+    async assertMayUndo(plan: PlannedTarget, tx: Tx): Promise<void> {
+      const { datacenter, sendsBefore } = plan;
+      const { addresses } = await clusters.get(plan.clusterId ?? "");
+      if (hasOtherAddresses(plan.addressesJson, addresses))
         throw conflict(
           "All of the cluster's addresses have changed since then, so this partial restore can't be undone.",
         );
-      await assertNoRestore(found, tx);
+      await assertNoRestore(plan, tx);
       // A restore resets Raft's index, so an old index can belong to a newer write.
-      if ((await restores.sentSince(found, sendsBefore, { tx })) > 0)
+      if ((await restores.sentSince(plan, sendsBefore, { tx })) > 0)
         throw conflict(`${datacenter} has been fully restored since then, so there is nothing to undo.`);
     },
   };

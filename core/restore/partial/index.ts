@@ -8,7 +8,7 @@ export { tooMuch, toWantedRecord, type WantedRecord } from "./planning/plan-arch
 export { compareStored, type LinkNames } from "./records/compare-stored.ts";
 export { hasSameName } from "./records/find-same.ts";
 export { parseFacts, parseSelections } from "./rows.ts";
-export { recordKey, toBulkChoice } from "./selection/selection.ts";
+export { toBulkChoice, toKindAndIdentity } from "./selection/selection.ts";
 export { labelOf, selectionNames } from "./selection/selection-names.ts";
 export { createPartialRestoreService, type PartialRestoreService } from "./service.ts";
 export { createPartialRestoreStore, type PartialRestoreStore } from "./store.ts";

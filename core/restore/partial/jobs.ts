@@ -20,12 +20,12 @@ import {
   subjectOfInterrupted,
 } from "./outcome/interrupted.ts";
 import { withLeftToDo } from "./outcome/left-to-do.ts";
-import { type How, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
+import { type RunEnd, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
 import type { PartialRestoreFiles } from "./plan-files/files.ts";
 import type { PlanCleanup } from "./plan-files/plan-cleanup.ts";
 import { firstRefusalIn, type Journal } from "./plan-files/results.ts";
 import { updateOlderPlan } from "./planning/older-plan.ts";
-import { makePlan } from "./planning/plan.ts";
+import { createPlan } from "./planning/plan.ts";
 import { type PartialRestoreProgress, parseFacts, parseSelections, toFactsJson } from "./rows.ts";
 import type { Choice } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
@@ -50,7 +50,7 @@ type PartialRestoreJob = Job<PartialRestoreProgress>;
 /** A running operation with its typed token, which stays in memory. */
 type Act = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
 
-/** Plans, writes and ways back that this process works on. */
+/** The jobs of this process that plan, apply or undo a partial restore. */
 export function createPartialRestoreJobs(deps: Deps) {
   const { store, snapshots, clusters, log, files, planCleanup } = deps;
   const jobs = createJobs<PartialRestoreProgress>({ ...deps, noun: "recovery" });
@@ -101,14 +101,14 @@ export function createPartialRestoreJobs(deps: Deps) {
         readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
       };
       const labelOf = labelsAmongClusters(await clusters.list());
-      const about = { files, id: row.id, archive, reading, origin: { ...origin, target: row, labelOf } };
-      const made = await makePlan({ ...about, ...sources }, await choose());
-      const { create, update, unchanged } = made.counts;
-      const counts = { ...noCounts, ...made.counts };
+      const planDeps = { files, id: row.id, archive, reading, origin: { ...origin, target: row, labelOf } };
+      const newPlan = await createPlan({ ...planDeps, ...sources }, await choose());
+      const { create, update, unchanged } = newPlan.counts;
+      const counts = { ...noCounts, ...newPlan.counts };
       const deleted = counts.delete > 0 ? `${counts.delete} to delete, ` : "";
       const text = `${create} to create, ${update} to update, ${deleted}${unchanged} unchanged`;
       const outcome = { state: "planned", text, audit: "ok" } as const;
-      return endOf(deps, { row, outcome, facts: { ...facts, ...made, counts }, subject });
+      return endOf(deps, { row, outcome, facts: { ...facts, ...newPlan, counts }, subject });
     };
     const end = await planned().catch(async (error: unknown) => {
       const { code, message, userMessage } = toAppError(error);
@@ -132,13 +132,15 @@ export function createPartialRestoreJobs(deps: Deps) {
       progress.counts = countResults(facts.counts, results.of.values());
       latest = results;
     };
-    const sent = async (): Promise<How> => {
+    const sent = async (): Promise<RunEnd> => {
       // Sent requests aren't aborted, so that their responses arrive.
       const { signal } = new AbortController();
       const reading = await readingFor(row, { token, signal, stopping, progress });
       if (!isUndo && facts.created === null) {
         const older = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
-        const selections = parseSelections(row).flatMap((one) => ("differences" in one ? [] : [one]));
+        const selections = parseSelections(row).flatMap((selection) =>
+          "differences" in selection ? [] : [selection],
+        );
         facts = await updateOlderPlan(older, selections, facts);
         await store.update(row.id, { countsJson: toFactsJson(facts) });
       }
@@ -150,14 +152,16 @@ export function createPartialRestoreJobs(deps: Deps) {
       const ended = isUndo ? await undoPlan(run, count) : await applyPlan(run, count);
       return { ...ended, stopped: isStopping(), firstRefusal: latest && firstRefusalIn(latest) };
     };
-    const how = await sent().catch(async (error: unknown): Promise<How> => {
+    const runEnd = await sent().catch(async (error: unknown): Promise<RunEnd> => {
       const { code, message, userMessage } = toAppError(error);
       log.error({ err: error, recoveryId: row.id }, "partial restore ended early");
       await readTransactionResult(interruptedDeps, { row, token }, stopping);
       return { stoppedBy: code === "internal" ? message : userMessage, stopped: false };
     });
     const counts = await planCleanup.count(row.id, facts.counts);
-    const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how, facts.missing.count);
+    const outcome = isUndo
+      ? toUndoOutcome(counts, runEnd)
+      : toApplyOutcome(counts, runEnd, facts.missing.count);
     log.info({ recoveryId: row.id, state: outcome.state, counts }, "partial restore finished");
     if (!isUndo) facts = await withLeftToDo(files, row.id, facts);
     await job.end(await endOf(deps, { row, outcome, facts: { ...facts, counts }, subject }));
@@ -176,13 +180,13 @@ export function createPartialRestoreJobs(deps: Deps) {
      * @returns how many there were.
      */
     async resumeInterrupted(): Promise<number> {
-      const left = await store.inStates(activeStates);
-      const how = { isStop: true, stopping: new AbortController().signal };
-      for (const row of left) {
+      const interrupted = await store.inStates(activeStates);
+      const options = { isStop: true, stopping: new AbortController().signal };
+      for (const row of interrupted) {
         const act = { row, token: undefined, subject: subjectOfInterrupted(row) };
-        await jobs.saveEnd(await outcomeOfInterrupted(interruptedDeps, act, how));
+        await jobs.saveEnd(await outcomeOfInterrupted(interruptedDeps, act, options));
       }
-      return left.length;
+      return interrupted.length;
     },
     stop: () => jobs.stop(),
   };

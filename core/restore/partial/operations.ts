@@ -25,7 +25,7 @@ import { selectsAcls, toChoice } from "./selection/selection.ts";
 import { labelOf } from "./selection/selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
 
-const all = { kind: "recovery", id: null, label: "recoveries" };
+const allPartialRestores = { kind: "recovery", id: null, label: "recoveries" };
 
 export function createPartialRestoreOperations(deps: {
   partialRestores: PartialRestoreService;
@@ -53,7 +53,7 @@ export function createPartialRestoreOperations(deps: {
     const datacenters = [input, await snapshots.scopeOf(input.snapshotId)];
     return toChoice(input.selections, await readLosses(input, datacenters, deps.findLoss));
   };
-  const seen = {
+  const readAccess = {
     permission: "restore.read" as const,
     seenWith: "restore.read" as const,
     audit: "none" as const,
@@ -68,12 +68,12 @@ export function createPartialRestoreOperations(deps: {
       permission: "restore.read",
       audit: "none",
       auditAction: "recovery.list",
-      target: () => all,
+      target: () => allPartialRestores,
       run: (context, input) => partialRestores.page(input, context.reach),
     }),
     "recoveries.get": operation({
       api: ["GET /recoveries/{id}", "Get a partial restore"],
-      ...seen,
+      ...readAccess,
       input: partialRestoreRef,
       output: onePartialRestore,
       auditAction: "recovery.get",
@@ -81,7 +81,7 @@ export function createPartialRestoreOperations(deps: {
     }),
     "recoveries.items": operation({
       api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],
-      ...seen,
+      ...readAccess,
       input: partialRestoreItemsInput,
       output: partialRestoreItemsPage,
       auditAction: "recovery.items",
@@ -140,24 +140,24 @@ export function createPartialRestoreOperations(deps: {
       target: (_, input) => bothTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) => {
-        const found = await partialRestores.get(input.id);
-        const { clusterId, datacenter, counts, snapshotId } = found;
-        if (clusterId === null || !found.canApply)
+        const plan = await partialRestores.get(input.id);
+        const { clusterId, datacenter, counts, snapshotId } = plan;
+        if (clusterId === null || !plan.canApply)
           throw conflict("This plan can no longer be applied. Create a new one.");
-        checkAccepted(found.warnings, input);
+        checkAccepted(plan.warnings, input);
         const written = countWrites(counts);
         const changes = written === 1 ? "1 key or record" : `${written} keys and records`;
         // The approver may only see this sentence.
-        const acls = selectsAcls(found.selections) ? ", including ACL records" : "";
+        const acls = selectsAcls(plan.selections) ? ", including ACL records" : "";
         const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
-        const titles = found.warnings.map(({ title }) => `"${title}"`).join(" and ");
+        const titles = plan.warnings.map(({ title }) => `"${title}"`).join(" and ");
         const text = `restore ${changes} from ${snapshotId}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
         const waiting = await approvals.hold(context, {
           operation: "recoveries.apply",
           input,
           clusterId,
           datacenter,
-          text: found.approvalText === null ? null : text,
+          text: plan.approvalText === null ? null : text,
           state: input.id,
         });
         if (waiting === null) throw conflict("This partial restore needs no approval.");

@@ -77,13 +77,13 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup });
 
   async function row(id: string, tx?: Tx): Promise<PartialRestoreRecord> {
-    const found = await store.find(id, tx);
-    if (found === null) throw noSuch("recovery");
-    return found;
+    const stored = await store.find(id, tx);
+    if (stored === null) throw noSuch("recovery");
+    return stored;
   }
 
-  const view = (found: PartialRestoreRecord): PartialRestore =>
-    toPartialRestore(found, jobs.get(found.id)?.progress ?? null, clock.nowMs());
+  const view = (stored: PartialRestoreRecord): PartialRestore =>
+    toPartialRestore(stored, jobs.get(stored.id)?.progress ?? null, clock.nowMs());
 
   /** Changes the row's state if it currently has one of the given states and nothing else writes to the datacenter. */
   async function claim(
@@ -93,18 +93,18 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     tx: Tx,
   ): Promise<PartialRestoreRecord> {
     jobs.assertNotStopping();
-    const found = await row(id, tx);
-    if ((await store.writingIn(found.clusterId, found.datacenter, tx)) > 0) {
-      const userMessage = `Another partial restore of ${found.datacenter} is running. Wait until it finishes.`;
+    const stored = await row(id, tx);
+    if ((await store.writingIn(stored.clusterId, stored.datacenter, tx)) > 0) {
+      const userMessage = `Another partial restore of ${stored.datacenter} is running. Wait until it finishes.`;
       throw new AppError({ code: "conflict", userMessage });
     }
-    const { canApply, canUndo } = view(found);
+    const { canApply, canUndo } = view(stored);
     const isUndo = to.state === "undoing";
     const may = isUndo ? canUndo : canApply;
-    if (may) await (isUndo ? guard.mayUndo(found, tx) : guard.mayApply(found, tx));
+    if (may) await (isUndo ? guard.assertMayUndo(stored, tx) : guard.assertMayApply(stored, tx));
     const data = { ...to, runner: deps.runner, heartbeatAt: new Date(clock.nowMs()) };
-    if (!may || !(await store.updateIf(id, from, data, tx))) throw notNow(to.state, view(found));
-    return found;
+    if (!may || !(await store.updateIf(id, from, data, tx))) throw toStateConflict(to.state, view(stored));
+    return stored;
   }
 
   return {
@@ -113,15 +113,15 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       reach: Reach = null,
     ): Promise<PartialRestorePage> {
       const { snapshotId, limit } = input;
-      const found = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
-      const { rows, nextCursor } = toTimePage(found, limit, ({ plannedAt }) => plannedAt);
+      const storedRows = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
+      const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
       return { rows: rows.map(view), nextCursor };
     },
 
     async get(id: string): Promise<OnePartialRestore> {
-      const found = await row(id);
-      const isPlanned = found.state === "planned";
-      return { ...view(found), approvalText: isPlanned ? await approval.neededFor(found) : null };
+      const stored = await row(id);
+      const isPlanned = stored.state === "planned";
+      return { ...view(stored), approvalText: isPlanned ? await approval.whyNeeded(stored) : null };
     },
     items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readItems(files, input),
@@ -179,7 +179,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       tx: Tx,
     ): Promise<Prepared> {
       const { id, reason, token } = input;
-      if (!by.isApproved) await approval.assertNone(await row(id, tx), by.userId);
+      if (!by.isApproved) await approval.assertNotNeeded(await row(id, tx), by.userId);
       const { correlationId, userId: byUserId, name: byName } = by;
       const appliedAt = new Date(clock.nowMs());
       const sendsBefore = await deps.restores.sendsSoFar(tx);
@@ -212,7 +212,10 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   };
 }
 
-function notNow(state: PartialRestoreState, { withoutUndoText, state: now }: PartialRestore): AppError {
+function toStateConflict(
+  state: PartialRestoreState,
+  { withoutUndoText, state: now }: PartialRestore,
+): AppError {
   const words =
     state === "undoing"
       ? (withoutUndoText ?? "There is nothing to undo.")

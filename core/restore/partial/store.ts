@@ -68,11 +68,11 @@ export function createPartialRestoreStore(db: Database) {
       tx.recovery.count({ where: { clusterId, datacenter, state: { in: ["applying", "undoing"] } } }),
     /** Every datacenter that a partial restore is writing to, by `keyOf`. */
     async writingDatacenters(): Promise<string[]> {
-      const found = await prisma.recovery.findMany({
+      const rows = await prisma.recovery.findMany({
         where: { state: { in: ["applying", "undoing"] } },
         select: { clusterId: true, datacenter: true },
       });
-      return found.map(keyOf);
+      return rows.map(keyOf);
     },
     /** Newest first; `before` is the last row of the previous page. */
     page: (

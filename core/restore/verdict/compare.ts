@@ -51,14 +51,14 @@ export type CompareOptions = {
  * @throws AppError with the reason if an archive can't be read.
  */
 export async function compareSides(
-  found: Open,
+  openTarget: Open,
   { sent, before, liveIndex, sentIndex, isAnswered }: Sides,
   { endsBeforeMs, primary, signal, inProcess = false }: CompareOptions,
 ): Promise<Examination> {
   const against = async ({ open, endsByItself }: Side, sinceIndex: number | null) =>
     compareIdentity({
       wanted: open,
-      found,
+      found: openTarget,
       sinceIndex,
       endsByItself: await endsByItself(endsBeforeMs),
       primary,

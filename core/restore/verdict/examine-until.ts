@@ -5,13 +5,13 @@ import { systemTimer, type Timer } from "#core/kernel/timer.ts";
 /** Right after a restore, Consul elects a leader first. The election can take longer. */
 const pausesMs = [250, 500, 1_000, 2_000, 5_000];
 const limitEveryMs = 250;
-/** Our own missing or damaged archive stays that way. A snapshot that was interrupted is fetched again. */
+/** Errors that a retry can't fix, such as a missing or damaged stored archive. An interrupted download is retried. */
 const lasting: ReadonlySet<ErrorCode> = new Set(["not_found", "archive_invalid", "conflict"]);
 
 /** Why the datacenter could not be compared. */
 export type Unexamined = { problem: string; code: ErrorCode };
 
-export type LookLimits = {
+export type RetryLimits = {
   nowMs: () => number;
   untilMs: number;
   /** Right after a restore, ACLs may not be loaded yet. A token that is denied for longer will stay denied. */
@@ -26,10 +26,10 @@ export type LookLimits = {
  * is aborted: a Consul that accepts the request and never responds must not block other restores.
  * @returns the last problem if the time was not enough.
  */
-export async function examineUntil<Found>(
-  look: (signal: AbortSignal) => Promise<Found>,
-  limits: LookLimits,
-): Promise<Found | Unexamined> {
+export async function examineUntil<Result>(
+  look: (signal: AbortSignal) => Promise<Result>,
+  limits: RetryLimits,
+): Promise<Result | Unexamined> {
   let last = "";
   let deniedSinceMs: number | null = null;
   for (let round = 0; ; round += 1) {
@@ -65,7 +65,7 @@ function tooLate(last: string): Unexamined {
 }
 
 /** A signal for a single comparison. It aborts with the run's signal, or at the time limit on the monotonic clock. */
-function limitTo({ nowMs, untilMs, signal }: LookLimits) {
+function limitTo({ nowMs, untilMs, signal }: RetryLimits) {
   const controller = new AbortController();
   let isOver = false;
   const onAbort = () => controller.abort(signal.reason);

@@ -10,7 +10,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import type { Timer } from "#core/kernel/timer.ts";
 import { compareSides, type Examination, type Sides } from "./compare.ts";
 import { examineUntil, pause, type Unexamined } from "./examine-until.ts";
-import { holds } from "./words.ts";
+import { dataWords } from "./words.ts";
 
 /** Gives up if the datacenter can't be read for this long. A large one gets more time. */
 const examineForMs = 10 * 60_000;
@@ -32,7 +32,10 @@ export type Examined = Sides & {
   readPrimary: () => Promise<Primary | null>;
   /** Tried in this order while Consul denies access. undefined is the configured token. */
   tokens: readonly (string | undefined)[];
-  /** Only called if Consul has denied all of them. Its position is after theirs. null: there is no further token. */
+  /**
+   * Only called if Consul has denied all `tokens`. If it works, `tokenAt` is `tokens.length`. null: there is no further
+   * token.
+   */
   lastToken?: () => Promise<string | null>;
   /**
    * The unpacked size of the restored state. Consul must apply it, and a datacenter of that size takes longer to read.
@@ -59,49 +62,59 @@ export type ExaminationResult = Examination & {
  * Finds out which data the target has after a restore. If Consul didn't respond with 200, only a second comparison
  * proves that nothing was replaced.
  */
-export async function examine(about: Examined, deps: ExamineDeps): Promise<ExaminationResult | Unexamined> {
+export async function examine(
+  question: Examined,
+  deps: ExamineDeps,
+): Promise<ExaminationResult | Unexamined> {
   const { clock, signal, say, sleep } = deps;
   // A large datacenter takes longer to fetch and compare.
-  const forMs = applyMayTakeMs(examineForMs, about.stateBytes);
+  const forMs = applyMayTakeMs(examineForMs, question.stateBytes);
   const untilMs = clock.monotonicMs() + forMs;
   const look = (pausedMs = 0) =>
-    examineUntil((limited) => lookOnce(about, clock, limited), {
+    examineUntil((limited) => compareOnce(question, clock, limited), {
       nowMs: clock.monotonicMs,
       untilMs: untilMs + pausedMs,
       deniedForMs: async () =>
-        (await primaryOf(about))?.acls === "tokens" ? replicatedAfterRestoreMs : deniedAfterRestoreMs,
+        (await primaryOf(question))?.acls === "tokens" ? replicatedAfterRestoreMs : deniedAfterRestoreMs,
       signal,
       sleep,
       onRetry: (problem) =>
         say(`${sentence(problem)} Retrying… Snapkeep tries for up to ${Math.round(forMs / 60_000)} min.`),
     });
   const first = await look();
-  if ("problem" in first || about.isAnswered || first.verdict === "snapshot") return first;
+  if ("problem" in first || question.isAnswered || first.verdict === "snapshot") return first;
   // Consul may have received the whole archive and still be reading it. It would then replace the data a moment later.
-  const settleMs = applyMayTakeMs(about.settleMs, about.stateBytes);
+  const settleMs = applyMayTakeMs(question.settleMs, question.stateBytes);
   const seconds = Math.round(settleMs / 1_000);
-  await say(`The datacenter currently has ${holds[first.verdict]}. Checking again in ${seconds} s…`);
+  await say(`The datacenter currently has ${dataWords[first.verdict]}. Checking again in ${seconds} s…`);
   await pause(settleMs, signal, sleep);
   return look(settleMs);
 }
 
 /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
-const primaryOf = (about: Examined): Promise<Primary | null> => about.readPrimary().catch(() => null);
+const primaryOf = (question: Examined): Promise<Primary | null> => question.readPrimary().catch(() => null);
 
-async function lookOnce(about: Examined, clock: Clock, signal: AbortSignal): Promise<ExaminationResult> {
-  const { fresh, inProcess } = about;
+async function compareOnce(
+  question: Examined,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<ExaminationResult> {
+  const { fresh, inProcess } = question;
   try {
-    const tokenAt = await takeWith(about, signal);
+    const tokenAt = await takeWithFirstWorkingToken(question, signal);
     const endsBeforeMs = clock.nowMs() + endsSoonMs;
-    const options = { endsBeforeMs, primary: await primaryOf(about), signal, inProcess };
-    return { ...(await compareSides(fresh.open, about, options)), tokenAt };
+    const options = { endsBeforeMs, primary: await primaryOf(question), signal, inProcess };
+    return { ...(await compareSides(fresh.open, question, options)), tokenAt };
   } finally {
     await fresh.remove?.();
   }
 }
 
 /** @returns the index of the token that worked. */
-async function takeWith({ fresh, tokens, lastToken }: Examined, signal: AbortSignal): Promise<number> {
+async function takeWithFirstWorkingToken(
+  { fresh, tokens, lastToken }: Examined,
+  signal: AbortSignal,
+): Promise<number> {
   let denied: unknown = null;
   for (const [at, token] of tokens.entries()) {
     try {

@@ -7,9 +7,12 @@ import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 export type RestoreVerdict = "snapshot" | "safety" | "both" | "neither";
 
 /**
- * Decides which of the two archives a datacenter matches. It must match with a reason for every difference, and be
- * closer than the other one. The second condition matters after a restore into an empty datacenter: everything has a
- * higher index than before, so the empty state matches, too, but is far away.
+ * Decides which of the two archives a datacenter matches. An archive wins if every difference from it is explained, and
+ * if it has fewer differences than the other archive.
+ *
+ * The second condition matters after a restore into an empty datacenter. All restored records have a higher index than
+ * the empty safety snapshot, so they count as written later, and the safety snapshot matches too. But it has thousands
+ * of differences, and the restored snapshot has almost none.
  * @param safety null if there is no safety snapshot.
  * @param areAlike whether the two archives have the same data; only called if both match and are equally close.
  */
@@ -19,11 +22,11 @@ export async function verdictOf(
   areAlike: () => Promise<boolean> = async () => false,
 ): Promise<RestoreVerdict> {
   if (safety === null) return snapshot.matches ? "snapshot" : "neither";
-  const [left, right] = [distance(snapshot), distance(safety)];
-  if (left < right) return snapshot.matches ? "snapshot" : "neither";
-  if (right < left) return safety.matches ? "safety" : "neither";
+  const [snapshotDistance, safetyDistance] = [distance(snapshot), distance(safety)];
+  if (snapshotDistance < safetyDistance) return snapshot.matches ? "snapshot" : "neither";
+  if (safetyDistance < snapshotDistance) return safety.matches ? "safety" : "neither";
   if (!snapshot.matches || !safety.matches) return "neither";
-  return left === 0 || (await areAlike()) ? "both" : "neither";
+  return snapshotDistance === 0 || (await areAlike()) ? "both" : "neither";
 }
 
 function distance({ moved, writtenSince, unexplained }: IdentityReport): number {

@@ -5,7 +5,7 @@ import type { Examination } from "./compare.ts";
 import type { Unexamined } from "./examine-until.ts";
 import type { RestoreVerdict } from "./verdict.ts";
 
-export const holds: Record<RestoreVerdict, string> = {
+export const dataWords: Record<RestoreVerdict, string> = {
   snapshot: "the restored data",
   safety: "its previous data",
   both: "data that both snapshots have",
@@ -69,7 +69,7 @@ export function proofOf({ verdict, snapshot: report }: Examination, restored: Re
   }
 }
 
-/** Expected differences prove nothing, so they are named separately. */
+/** Lists expected differences apart from the matching records, because only those prove the restore. */
 function matchText(report: IdentityReport): string {
   const { equal, wanted, migrated, moved, replicated, writtenSince } = report;
   const parts = [
@@ -87,10 +87,10 @@ export function unexaminedText(
   { problem, code }: Unexamined,
   { datacenter, isAnswered, before }: { datacenter: string; isAnswered: boolean; before: string },
 ): string {
-  const said = isAnswered ? "Consul responded with 200, but" : before;
+  const opening = isAnswered ? "Consul responded with 200, but" : before;
   const denied =
     code === "consul_denied"
       ? " To verify the result, use a token from the snapshot: the current token isn't in it or can't take snapshots."
       : "";
-  return `${said} ${datacenter} could not be compared with the snapshot: ${sentence(problem)}${denied}`;
+  return `${opening} ${datacenter} could not be compared with the snapshot: ${sentence(problem)}${denied}`;
 }

@@ -44,9 +44,9 @@ export function createKeptMethods(deps: {
   }
 
   /** The methods that were saved with the restored snapshot, or otherwise those from before this restore. */
-  async function setOf(row: RestoreRecord): Promise<RestoreRecord | null> {
-    const beside = await store.bySafety(row.snapshotId);
-    return [beside, row].find((each) => each?.authMethodsJson != null) ?? null;
+  async function findRestoreWithMethods(row: RestoreRecord): Promise<RestoreRecord | null> {
+    const ownerOfSnapshot = await store.bySafety(row.snapshotId);
+    return [ownerOfSnapshot, row].find((restore) => restore?.authMethodsJson != null) ?? null;
   }
 
   async function whyNot(row: RestoreRecord): Promise<string | null> {
@@ -64,7 +64,7 @@ export function createKeptMethods(deps: {
      * one.
      * @returns their names. @throws AppError if they can't be read, because a rollback would be incomplete.
      */
-    async keep(row: RestoreRecord, token: string | undefined): Promise<string[]> {
+    async save(row: RestoreRecord, token: string | undefined): Promise<string[]> {
       if (!(await mayLoseSome(row))) return [];
       const client = await clusters.client(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
@@ -80,7 +80,7 @@ export function createKeptMethods(deps: {
 
     /** For the page of a restore. null: none were saved. */
     async of(row: RestoreRecord): Promise<KeptAuthMethods | null> {
-      const set = await setOf(row);
+      const set = await findRestoreWithMethods(row);
       if (set === null) return null;
       return {
         methods: storedNames.readOr(set.authMethodsJson, []),
@@ -94,7 +94,7 @@ export function createKeptMethods(deps: {
      * @throws AppError `conflict` with the created ones if Consul refused one.
      */
     async writeBack(row: RestoreRecord, token: string | undefined): Promise<WrittenAuthMethods> {
-      const set = await setOf(row);
+      const set = await findRestoreWithMethods(row);
       const encrypted = set && (await store.sealedAuthMethods(set.id));
       if (set === null || encrypted === null) throw conflict("No auth methods were saved with this restore.");
       const problem = await whyNot(row);
@@ -102,8 +102,8 @@ export function createKeptMethods(deps: {
       const methods = storedMethods.read(box.decrypt(encrypted, contextOf(set.id)));
       const client = await clusters.client(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
-      const there = new Set((await listAuthMethods(client, where)).map(({ name }) => name));
-      const missing = methods.filter(({ Name }) => !there.has(Name));
+      const existing = new Set((await listAuthMethods(client, where)).map(({ name }) => name));
+      const missing = methods.filter(({ Name }) => !existing.has(Name));
       const written: string[] = [];
       const refused: string[] = [];
       const write = (method: AuthMethod) =>
@@ -117,7 +117,7 @@ export function createKeptMethods(deps: {
           `Could not recreate: ${refused.join("; ")}. ${written.length === 0 ? "" : `Recreated: ${written.join(", ")}.`}`.trim(),
         );
       await store.update(row.id, { authMethodsBackAt: new Date(clock.nowMs()) });
-      return { written, there: methods.map(({ Name }) => Name).filter((name) => there.has(name)) };
+      return { written, there: methods.map(({ Name }) => Name).filter((name) => existing.has(name)) };
     },
   };
 }

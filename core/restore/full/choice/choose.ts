@@ -11,7 +11,7 @@ import { findLacks, type Lack } from "./lacks.ts";
 /** A snapshot with its counts. One that can't be restored still shows what the datacenter had. */
 export type Candidate = Counted & { id: string; isRestorable: boolean };
 
-/** `pick` names the one to restore. With `none`, either would lose much, so the user decides. */
+/** `pick` names the snapshot to restore. With `none`, each of the two lacks much data, so the user decides. */
 export type Choice =
   | { pick: "latest"; latest: Candidate }
   | { pick: "complete" | "none"; latest: Candidate; complete: Candidate; lacks: Lack[] };
@@ -23,7 +23,7 @@ export type ChoiceOptions = {
   sinceMs?: number;
 };
 
-/** How long records are missed, unless the caller knows a reason to look further back. */
+/** How long deleted records still count as missing. An open loss makes the caller look further back. */
 export const missedForMs = 31 * dayMs;
 /** After this time, the writes since an accident may be worth more than what it has removed. */
 const recentMs = 3 * dayMs;
@@ -39,27 +39,38 @@ export function chooseSnapshot(
 ): Choice {
   const { explanations = [], refills = [], sinceMs = latest.atMs - missedForMs } = options;
   const history = [latest, ...earlier.map((candidate) => withoutExplained(candidate, explanations))];
-  const all = findLacks(history, refills, sinceMs);
-  const curable = all.filter((lack) => findComplete(earlier, [lack]) !== undefined);
+  const allLacks = findLacks(history, refills, sinceMs);
+  const curable = allLacks.filter((lack) => findComplete(earlier, [lack]) !== undefined);
   const urgent = curable.filter(isUrgent);
   const lacks = urgent.length > 0 ? urgent : curable;
-  const found = findComplete(earlier, lacks) ?? findComplete(earlier, lacks.slice(0, 1));
-  if (lacks.length === 0 || found === undefined) return { pick: "latest", latest };
-  // That one can itself be from between two accidents.
-  const before = chooseSnapshot(found, earlier.slice(earlier.indexOf(found) + 1), { ...options, sinceMs });
-  const isStillUrgent = (lack: Lack) => isUrgent({ ...lack, forMs: lack.forMs + latest.atMs - found.atMs });
-  const goesBack = before.pick === "complete" && (urgent.length === 0 || before.lacks.some(isStillUrgent));
-  const complete = goesBack ? before.complete : found;
+  const lastComplete = findComplete(earlier, lacks) ?? findComplete(earlier, lacks.slice(0, 1));
+  if (lacks.length === 0 || lastComplete === undefined) return { pick: "latest", latest };
+  // That snapshot may itself be from after an earlier accident, so it is checked in the same way.
+  const earlierChoice = chooseSnapshot(lastComplete, earlier.slice(earlier.indexOf(lastComplete) + 1), {
+    ...options,
+    sinceMs,
+  });
+  const isStillUrgent = (lack: Lack) =>
+    isUrgent({ ...lack, forMs: lack.forMs + latest.atMs - lastComplete.atMs });
+  const goesBack =
+    earlierChoice.pick === "complete" && (urgent.length === 0 || earlierChoice.lacks.some(isStillUrgent));
+  const complete = goesBack ? earlierChoice.complete : lastComplete;
   return { pick: urgent.length > 0 ? "complete" : "none", latest, complete, lacks };
 }
 
 const isUrgent = ({ name, usual, left, forMs }: Lack): boolean =>
   forMs < recentMs || (name === "keys" && left * 10 <= usual);
 
-/** The newest one with nearly all that is lacking. If those are gone, the newest one with much more than is left. */
+/**
+ * The latest snapshot that has nearly all missing records. If retention has deleted all such snapshots, the latest one
+ * that has far more records than are left now.
+ */
 function findComplete(earlier: readonly Candidate[], lacks: readonly Lack[]): Candidate | undefined {
   const newest = (has: (count: number, lack: Lack) => boolean) =>
-    earlier.find((one) => one.isRestorable && lacks.every((lack) => has(one.counts[lack.name] ?? 0, lack)));
+    earlier.find(
+      (candidate) =>
+        candidate.isRestorable && lacks.every((lack) => has(candidate.counts[lack.name] ?? 0, lack)),
+    );
   return (
     newest((count, { usual }) => isFull(count, usual)) ??
     newest((count, { left }) => isLargeFall(count, left))

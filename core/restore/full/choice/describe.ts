@@ -26,7 +26,7 @@ export function onlyLatest(latest: { id: string; takenAt: string; countsText?: s
   return { pick: "latest", latest: { id, takenAt, countsText }, complete: null, reason: "" };
 }
 
-/** The one to restore. Where a user would have to choose, programs get the latest. */
+/** The snapshot to restore. If the console would let the user choose, programs get the latest snapshot. */
 export const suggestedOf = ({ pick, latest, complete }: SnapshotChoice): OfferedSnapshot =>
   pick === "complete" ? (complete ?? latest) : latest;
 

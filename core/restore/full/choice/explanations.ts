@@ -20,12 +20,15 @@ export async function explainCounts(
   const explanations = losses.filter(({ markedBy }) => markedBy !== null).flatMap(ofLoss);
   const refills: Counted[] = [];
   const sentMs = (id: string | null) =>
-    restores.find((one) => one.id === id)?.firstByteSentAt?.getTime() ?? 0;
+    restores.find((restore) => restore.id === id)?.firstByteSentAt?.getTime() ?? 0;
   for (const { id, snapshotId, returnOf } of restores) {
     if (restores.some((later) => later.returnOf === id)) continue;
-    // A restore only rejects what came after its snapshot, and a rollback what its restore had written. An accident
-    // before that is still one.
-    const fromMs = Math.max(history.find((one) => one.id === snapshotId)?.atMs ?? 0, sentMs(returnOf));
+    // A restore discards the records written after its snapshot on purpose, and a rollback those of its restore. That
+    // doesn't explain records that were deleted earlier.
+    const fromMs = Math.max(
+      history.find((candidate) => candidate.id === snapshotId)?.atMs ?? 0,
+      sentMs(returnOf),
+    );
     const counts = (await countsOf(snapshotId)) ?? {};
     explanations.push({ fromMs, untilMs: sentMs(id), left: counts });
     refills.push({ atMs: sentMs(id), counts });
@@ -52,7 +55,7 @@ export async function explainCounts(
   return { explanations, refills };
 }
 
-/** A mark only excuses its own records, not another accident that is open beside it. */
+/** Marking a loss as intended only explains the records of that loss, not those of another open loss. */
 function ofLoss({ parts, lostCounts, snapshotAt, grewAt }: StoredLoss): Explanation[] {
   const left = Object.fromEntries(lostCounts.map((lost) => [lost.name, lost.left]));
   const removed: Record<string, number> = {};

@@ -64,7 +64,10 @@ function peaksAbove(left: number, points: readonly Point[]): Peak[] {
   return peaks;
 }
 
-/** Every datacenter has once been empty, so that excuses nothing. */
+/**
+ * Whether the count was as low before the peak as it is now. A nearly empty start doesn't count: every datacenter has
+ * one.
+ */
 const hasRisenFrom = (left: number, { before }: Peak): boolean =>
   before !== undefined && Math.min(left, before.count) >= fewerLeast && !isLargeFall(left, before.count);
 
@@ -79,7 +82,10 @@ function wasRestored({ points, before }: Peak, refills: readonly Point[]): boole
   return 2 * between.reduce((sum, { count }) => sum + count, 0) >= first.count - before.count;
 }
 
-/** On the first day, a burst can't be told from the datacenter's first data. */
+/**
+ * Whether the peak lasted at most a day. On a datacenter's first day, it could also be its real data, so it isn't a
+ * burst.
+ */
 const isBurst = ({ points, after }: Peak, oldest: Point): boolean =>
   points.every(({ atMs }) => after.atMs - atMs <= burstMs) && after.atMs - oldest.atMs > burstMs;
 

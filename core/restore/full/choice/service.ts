@@ -25,8 +25,8 @@ type Deps = {
 const uncountedMax = 200;
 
 export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: Deps): FindToRestore {
-  /** An open page asks every few seconds, and a month can have thousands of snapshots. */
-  const known = new Map<string, { basis: string; choice: SnapshotChoice }>();
+  /** Cached per datacenter, because an open page polls every few seconds, and a month can have thousands of snapshots. */
+  const cache = new Map<string, { basis: string; choice: SnapshotChoice }>();
 
   /** A copy that is only in its destination has no index, but its verification has counted its keys. */
   async function count(id: string): Promise<RecordCounts> {
@@ -38,16 +38,16 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
 
   async function readEarlier(dc: Datacenter, latest: Candidate, since: Date): Promise<Candidate[]> {
     const uncounted = new Map((await store.restorable(dc, since)).map(({ id, takenAt }) => [id, takenAt]));
-    const all: Candidate[] = [];
+    const candidates: Candidate[] = [];
     for (const { id, takenAt, countsJson, isTaken } of await store.summaries(dc, since)) {
       const counts = storedCounts.readOr(countsJson, null);
       if (counts === null) continue;
       const isRestorable = uncounted.delete(id);
-      if (isTaken || isRestorable) all.push({ id, atMs: takenAt.getTime(), counts, isRestorable });
+      if (isTaken || isRestorable) candidates.push({ id, atMs: takenAt.getTime(), counts, isRestorable });
     }
     for (const [id, takenAt] of [...uncounted].slice(0, uncountedMax))
-      all.push({ id, atMs: takenAt.getTime(), counts: await count(id), isRestorable: true });
-    return all
+      candidates.push({ id, atMs: takenAt.getTime(), counts: await count(id), isRestorable: true });
+    return candidates
       .filter(({ id, atMs }) => id !== latest.id && atMs <= latest.atMs)
       .sort((a, b) => b.atMs - a.atMs);
   }
@@ -67,14 +67,14 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
     const restores = await store.restores(dc, since);
     const decisions = { losses, restores, partialRestores: await store.partialRestores(dc, since) };
     const basis = JSON.stringify([row.id, await store.sizes(dc, since), decisions]);
-    const last = known.get(keyOf(dc));
-    if (last?.basis === basis) return last.choice;
+    const cached = cache.get(keyOf(dc));
+    if (cached?.basis === basis) return cached.choice;
 
     const latest = { id: row.id, atMs, counts: await count(row.id), isRestorable: true };
     const earlier = await readEarlier(dc, latest, since);
     const explained = await explainCounts(decisions, [latest, ...earlier], countsOf);
     const choice = describeChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
-    known.set(keyOf(dc), { basis, choice });
+    cache.set(keyOf(dc), { basis, choice });
     return choice;
   };
 }

@@ -20,7 +20,7 @@ import type { SnapshotFacts } from "./snapshot-facts.ts";
 export function createArchiveChecks(deps: PreflightDeps) {
   const { snapshots, contents, comparisons, clusters } = deps;
 
-  /** @returns `found` null: the comparison has failed. */
+  /** @returns `result` null: the comparison has failed. */
   async function compareWithLive(target: PreflightTarget, isSecondary: boolean, context: PreflightContext) {
     const { clusterId, datacenter, snapshotId } = target;
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
@@ -31,7 +31,8 @@ export function createArchiveChecks(deps: PreflightDeps) {
       onOutline: (outline) => {
         live = outline;
       },
-      // Only the comparison counts the records that a primary replicates, and each unknown type separately.
+      // For an empty target, the indexes give the impact without a full comparison. That doesn't work in a secondary
+      // datacenter or with unknown record types, which only the comparison counts correctly.
       canWait: () => live !== undefined && isEmpty(live) && !isSecondary && index.count("unknown") === 0,
     });
     context.onComparison(id);
@@ -40,24 +41,24 @@ export function createArchiveChecks(deps: PreflightDeps) {
       outlineOf(index),
     ]);
     return {
-      ready: comparisons.get(id),
-      found: impact === null || live === undefined ? null : { impact, live, snapshot },
+      comparison: comparisons.get(id),
+      result: impact === null || live === undefined ? null : { impact, live, snapshot },
     };
   }
 
   async function impactOf(id: string, index: ContentsIndex, signal: AbortSignal): Promise<Impact | null> {
-    const ready = comparisons.get(id);
-    if (ready.state !== "ready") return null;
-    if (ready.summary !== null) return readImpact(comparisons, ready);
+    const comparison = comparisons.get(id);
+    if (comparison.state !== "ready") return null;
+    if (comparison.summary !== null) return readImpact(comparisons, comparison);
     const [live, chosen] = comparisons.archives(id);
     const count = async () => {
       const archive = await snapshots.openArchive(chosen.id);
       if (archive.state !== "verified") return null;
       // Its records were verified when it was stored, so the same bytes are enough.
       await assertUnchanged(archive, signal);
-      return countImpact(await contents.indexOf(live), index, ready);
+      return countImpact(await contents.indexOf(live), index, comparison);
     };
-    // The comparison needs no index, and names what is wrong with an archive.
+    // If counting fails, the full comparison runs instead. It needs no index, and reports the damage of an archive.
     const impact = await count().catch((error: unknown) => {
       signal.throwIfAborted();
       deps.log.warn({ err: error, snapshotId: chosen.id }, "impact could not be counted from the indexes");
@@ -103,18 +104,18 @@ export function createArchiveChecks(deps: PreflightDeps) {
     let liveBytes: number | null = null;
     if (current.state === "ok") {
       context.onPhase("comparing");
-      const { ready, found } = await compareWithLive(target, isSecondary, context);
-      liveBytes = ready.a.archiveBytes;
-      if (found !== null) {
-        const { impact, ...sides } = found;
+      const { comparison, result } = await compareWithLive(target, isSecondary, context);
+      liveBytes = comparison.a.archiveBytes;
+      if (result !== null) {
+        const { impact, ...sides } = result;
         impact.isTargetEmpty = isEmpty(sides.live);
         const compared = pass("impact", "Compared with the live data");
         const { administrators } = facts;
         const live = await checkLive(target, { ...sides, administrators }, current.consulVersion);
         const lines = [verified, compared, ...live];
-        return { lines, impact, liveIndex: ready.a.raftIndex, comparisonId: ready.id, liveBytes };
+        return { lines, impact, liveIndex: comparison.a.raftIndex, comparisonId: comparison.id, liveBytes };
       }
-      problem = ready.failureText;
+      problem = comparison.failureText;
     }
     const report = await verifyStored(await snapshots.stored(target.snapshotId), context.signal);
     if (!report.ok) await snapshots.recheckArchive(target.snapshotId);

@@ -43,7 +43,7 @@ export function deletedTokenLines(
   ];
   const share =
     management.length > namedMax ? ` ${countOf(management.length, "token")} can manage ACLs.` : "";
-  // Another cluster only shares the anonymous token, and has deleted nothing.
+  // If only the anonymous token is shared, the snapshot is from another cluster, so nobody has deleted these tokens.
   const hasSameTokens = tokensIn(snapshot).filter(({ identity }) => existing.has(identity)).length > 1;
   const title = hasSameTokens
     ? `${countOf(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`

@@ -33,9 +33,9 @@ export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQu
       todo: "Check manually that the safety snapshot and the verification snapshot fit on the disk.",
       accept: "There is enough disk space for both snapshots",
     });
-  const each = Math.max(liveBytes, chosenBytes);
-  const needed = (archives: number) => archives * each * reserve + reserveBytes;
-  const detail = `Archive sizes: target ${bytesText(liveBytes)}, selected snapshot ${bytesText(chosenBytes)}. The safety snapshot and the verification snapshot need up to ${bytesText(each)} each, ${bytesText(needed(archivesWritten))} including a reserve. ${bytesText(freeBytes)} left.`;
+  const archiveBytes = Math.max(liveBytes, chosenBytes);
+  const needed = (archives: number) => archives * archiveBytes * reserve + reserveBytes;
+  const detail = `Archive sizes: target ${bytesText(liveBytes)}, selected snapshot ${bytesText(chosenBytes)}. The safety snapshot and the verification snapshot need up to ${bytesText(archiveBytes)} each, ${bytesText(needed(archivesWritten))} including a reserve. ${bytesText(freeBytes)} left.`;
   const todo = "Free up disk space, then run the checks again.";
   if (freeBytes < needed(1))
     return warning("room", "The safety snapshot may not fit on the disk", {
@@ -56,6 +56,6 @@ export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQu
   return pass(
     "room",
     "Enough disk space for the safety and verification snapshots",
-    `${bytesText(each)} each, ${bytesText(freeBytes)} left`,
+    `${bytesText(archiveBytes)} each, ${bytesText(freeBytes)} left`,
   );
 }

@@ -47,14 +47,17 @@ export type TargetAndSnapshot = {
   isOwnSnapshot: boolean;
   /** Snapkeep knows which token took the snapshot, so it has one afterwards. */
   hasOwnToken: boolean;
-  /** Then writes are lost although the target has none. */
+  /** With a newer snapshot, restoring this one loses writes even if the target is empty. */
   hasNewerSnapshot: boolean;
 };
 
-/** Marks the warnings that leave nothing to decide. They stay warnings, because scripts and the next steps rely on them. */
-export function markExpected(lines: readonly CheckResult[], about: TargetAndSnapshot): CheckResult[] {
+/**
+ * Marks the warnings that every restore onto empty servers has, so that the console doesn't ask about them. They stay
+ * warnings, because scripts and the next steps rely on them.
+ */
+export function markExpected(lines: readonly CheckResult[], facts: TargetAndSnapshot): CheckResult[] {
   return lines.map((line) =>
-    about.isTargetEmpty && line.result === "warning" && isExpected(line, about)
+    facts.isTargetEmpty && line.result === "warning" && isExpected(line, facts)
       ? { ...line, isExpected: true }
       : line,
   );

@@ -134,14 +134,14 @@ export async function droppedBy(target: ConsulVersion, index: ContentsIndex): Pr
   for (const [kind, rows] of entriesOf(fieldsSince)) {
     const paths = rows.filter(([since]) => isOlder(target, since)).map(([, path]) => path);
     if (paths.length === 0 && !(kind === "service" && losesPorts)) continue;
-    let seen = 0;
+    let recordCount = 0;
     for await (const { fields: of } of recordsOf(index, kind)) {
       for (const path of paths)
         if (!fields.has(`${kind} ${path}`) && isSetAt(startOf(kind, of), path.split(".")))
           fields.add(`${kind} ${path}`);
       if (kind === "service" && losesPorts && isSetAt(of, ["Service", "Ports"])) portless.push(nameOf(of));
-      seen += 1;
-      if (seen >= recordsMax) break;
+      recordCount += 1;
+      if (recordCount >= recordsMax) break;
     }
   }
   return { fields: [...fields].sort(), portless, reversesMatch: fields.has(`config-entry ${invertedMatch}`) };
@@ -149,9 +149,9 @@ export async function droppedBy(target: ConsulVersion, index: ContentsIndex): Pr
 
 /** Counts tokens that lose all permissions if only policies, roles and identities are supported. */
 export async function tokensByRules(index: ContentsIndex): Promise<number> {
-  let found = 0;
-  for await (const { fields } of recordsOf(index, "acl-token")) if (isByRules(fields)) found += 1;
-  return found;
+  let tokenCount = 0;
+  for await (const { fields } of recordsOf(index, "acl-token")) if (isByRules(fields)) tokenCount += 1;
+  return tokenCount;
 }
 
 const grants = ["Policies", "Roles", "ServiceIdentities", "NodeIdentities", "TemplatedPolicies"];

@@ -55,14 +55,14 @@ export async function contentLines(
  */
 export async function aclLines(
   fit: Fit,
-  about: { hasToken: boolean; primary: Primary | null; fingerprintOf: Fingerprinter },
+  access: { hasToken: boolean; primary: Primary | null; fingerprintOf: Fingerprinter },
 ): Promise<CheckResult[]> {
   const inUse = await readTokenInUse(fit.client, fit.datacenter, fit.token);
-  const lines = tokenLines(inUse, await accessorIn(fit.index, inUse, about.fingerprintOf), {
+  const lines = tokenLines(inUse, await accessorIn(fit.index, inUse, access.fingerprintOf), {
     ...fit.facts,
-    hasToken: about.hasToken,
+    hasToken: access.hasToken,
     targetVersion: fit.targetVersion,
-    primary: about.primary?.isReplicating === true ? about.primary : null,
+    primary: access.primary?.isReplicating === true ? access.primary : null,
   });
   if (!inUse.acl || inUse.mayRestore === false) return lines;
   return [...lines, ...(await authMethodLines(fit))];

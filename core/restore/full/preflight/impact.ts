@@ -40,7 +40,7 @@ export async function readImpact(comparisons: ComparisonService, ready: Comparis
   return toImpact(ready, ready.summary?.kinds ?? [], page.rows.map(toKey));
 }
 
-/** The same for a target without keys. No values need comparing then, so the two indexes have the answer. */
+/** Like `readImpact`, for a target without keys. No values need comparing then, so the two indexes are enough. */
 export async function countImpact(
   live: ContentsIndex,
   snapshot: ContentsIndex,
@@ -48,7 +48,7 @@ export async function countImpact(
 ): Promise<Impact> {
   const kinds: KindChanges[] = [];
   for (const kind of differenceOrder) {
-    const index = [snapshot, live].find((one) => one.count(kind) > 0);
+    const index = [snapshot, live].find((side) => side.count(kind) > 0);
     if (index === undefined) continue;
     if (kind === "kv") {
       const { keys: added } = await snapshot.kv.stats("");
@@ -82,11 +82,11 @@ function toImpact(ready: Comparison, changes: readonly KindChanges[], shown: Imp
     reverts: total(rows, "reverts"),
     disappears: total(rows, "disappears"),
   });
-  const all = sum(kinds);
+  const allKinds = sum(kinds);
   const keys = sum(kinds.filter(({ kind }) => kind === "kv"));
   return {
     readAt: ready.a.takenAt ?? ready.startedAt,
-    total: all,
+    total: allKinds,
     replicated: ready.summary?.total.replicated ?? 0,
     groups: impactGroups.map((group) => ({
       group,

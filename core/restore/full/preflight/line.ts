@@ -4,7 +4,7 @@ import { replacedNode } from "#core/restore/new-servers/index.ts";
 import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
 import { workloadImpact } from "./workloads.ts";
 
-/** A check with stored data that is never shown. */
+/** A preflight check, plus the fields that are stored with it but never shown. */
 export const checkResult = preflightLine.extend({
   /**
    * A constant name for the reason of a warning, because the numbers and names in its title can change. null: from a
@@ -69,7 +69,7 @@ export const warningText = ({ name, title }: Pick<PreflightLine, "name" | "title
   `"${name}" (${title})`;
 
 /** The warnings of a preflight that aren't among these names. */
-export const warningsBut = (
+export const unacceptedWarnings = (
   lines: readonly CheckResult[],
   accepted: readonly PreflightName[],
 ): CheckResult[] => lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));

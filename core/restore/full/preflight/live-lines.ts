@@ -2,7 +2,7 @@ import type { Outline } from "#core/engine/archive/changes/index.ts";
 import { deletedTokenLines } from "./deleted-tokens-line.ts";
 import { fewerLine } from "./fewer-line.ts";
 import type { CheckResult } from "./line.ts";
-import { wayBackLine } from "./load-line.ts";
+import { rollbackLine } from "./load-line.ts";
 import { lostPeeringLines } from "./outside-lines.ts";
 import type { AdministratorToken } from "./snapshot-facts.ts";
 import { findWorkloadImpact } from "./workloads.ts";
@@ -25,7 +25,7 @@ export function liveLines(question: {
   // Even if alerts are disabled, the restore can be a mistake.
   const fewer = fewerLine(datacenter, counts, removalPercent || 50);
   return [
-    wayBackLine(live.loadFaults, targetVersion),
+    rollbackLine(live.loadFaults, targetVersion),
     ...(fewer === null ? [] : [fewer]),
     ...deletedTokenLines(question),
     ...workloadLines(findWorkloadImpact(question, nowMs)),

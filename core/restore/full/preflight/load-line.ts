@@ -8,7 +8,7 @@ export function loadFaultsIn(index: ContentsIndex): readonly LoadFault[] {
   return (index.facts.inspection as unknown as Inspection).loadFaults;
 }
 
-const again =
+const crashText =
   "The leader crashes when it reads them, and every server crashes again each time it starts with this data.";
 
 /** Whether the target can load each record of the archive. Unknown types and kinds have their own check. */
@@ -18,7 +18,7 @@ export function loadLine(faults: readonly LoadFault[], targetVersion: string | n
     const { detail, fix } = describeLoadFaults(stops);
     const consul = targetVersion === null ? "Consul" : `Consul ${targetVersion}`;
     return block("records", `${consul} can't load some records in this snapshot`, {
-      detail: `${detail} ${again}`,
+      detail: `${detail} ${crashText}`,
       todo: fixFirst(fix),
     });
   }
@@ -38,14 +38,14 @@ export function loadLine(faults: readonly LoadFault[], targetVersion: string | n
  * Whether the target could load its own state again, which the safety snapshot will contain. Never blocks, because the
  * restore may be the way to fix the target.
  */
-export function wayBackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): CheckResult {
+export function rollbackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): CheckResult {
   const { stops, mayStop } = judgeLoad(liveFaults, targetVersion);
-  const found = [...stops, ...mayStop];
-  if (found.length === 0) return pass("way_back", "The target can reload its current data");
-  const { detail, fix } = describeLoadFaults(found);
+  const faults = [...stops, ...mayStop];
+  if (faults.length === 0) return pass("way_back", "The target can reload its current data");
+  const { detail, fix } = describeLoadFaults(faults);
   const can = stops.length > 0 ? "can't" : "may not be able to";
   return warning("way_back", `The target ${can} reload its current data`, {
-    reason: reasonOf(found),
+    reason: reasonOf(faults),
     detail: `${detail} The safety snapshot will contain these records, so a rollback ${stops.length > 0 ? "isn't" : "may not be"} possible.`,
     todo:
       fix === null

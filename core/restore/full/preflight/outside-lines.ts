@@ -1,4 +1,5 @@
-// A snapshot has the secrets with which its cluster contacts other systems, and a restore doesn't take those back in time.
+// A snapshot has the credentials for its cluster's peers and its external CA. A restore reverts these credentials, but not
+// the state of those systems.
 
 import { type Outline, recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";

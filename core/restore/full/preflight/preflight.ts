@@ -20,7 +20,7 @@ import { createTokenChecks } from "./token-checks.ts";
 /** Runs all checks before a restore, without changing anything. */
 export function createPreflightChecks(deps: PreflightDeps) {
   const { snapshots, contents, clusters, health, clock } = deps;
-  const { tokenFacts, checkToken } = createTokenChecks(deps);
+  const { checkTokenInUse, checkToken } = createTokenChecks(deps);
   const { snapshotLines } = createSnapshotChecks(deps);
   const { archiveAndImpact } = createArchiveChecks(deps);
 
@@ -40,7 +40,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const primary = current.state === "ok" ? await primaryOf(target) : null;
     if (current.state === "ok") {
       const facts = known ?? (await factsOf(snapshotId));
-      lines.push(...(await tokenFacts(target, token, { ...facts, ...current, primary })));
+      lines.push(...(await checkTokenInUse(target, token, { ...facts, ...current, primary })));
     }
     const { restores, partialRestores } = await deps.running(clusterId, datacenter);
     lines.push(
@@ -90,7 +90,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     context.onPhase("target");
     const facts = await factsOf(target.snapshotId).catch(async (error: unknown) => {
       const failure = toAppError(error);
-      // Only errors about the archive are findings. Other errors are ours.
+      // A damaged or missing archive becomes a blocker. Any other error fails the preflight.
       if (failure.code !== "archive_invalid" && failure.code !== "not_found") throw error;
       await snapshots.recheckArchive(target.snapshotId);
       return failure.userMessage;
@@ -100,16 +100,16 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const { current, lines, primary } = await targetLines(target, context.token, { known: facts });
     context.signal.throwIfAborted();
     // The contents are checked while Consul writes its snapshot.
-    const [{ liveBytes, ...found }] = await allEnded([
+    const [{ liveBytes, ...findings }] = await allEnded([
       archiveAndImpact(target, snapshot, { current, isSecondary: primary !== null, facts }, context),
-      snapshotLines(target, { snapshot, facts, current }, context).then((more) => {
-        lines.push(...more);
+      snapshotLines(target, { snapshot, facts, current }, context).then((contentLines) => {
+        lines.push(...contentLines);
         context.onLines(inOrder(lines));
       }),
     ]);
     // Checked last, because the copy of the live state is on the disk now.
     lines.push(await checkDiskSpace(target, liveBytes, current.state === "ok"));
-    const { impact, liveIndex } = found;
+    const { impact, liveIndex } = findings;
     if (primary !== null)
       lines.push(primaryLine(target.datacenter, primary, impact === null ? null : impact.replicated));
     const changes = impact?.total ?? null;
@@ -125,13 +125,13 @@ export function createPreflightChecks(deps: PreflightDeps) {
       changes,
       isSameHistory,
     });
-    const all = markExpected([...found.lines, ...lines, age], {
+    const allLines = markExpected([...findings.lines, ...lines, age], {
       isTargetEmpty: impact?.isTargetEmpty === true,
       hasNewerSnapshot: newerAt !== undefined,
       isOwnSnapshot: snapshot.clusterId === target.clusterId && snapshot.datacenter === target.datacenter,
       hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(() => null))?.tokenAccessorId != null,
     });
-    return { ...found, liveIndex: index, lines: inOrder(all) };
+    return { ...findings, liveIndex: index, lines: inOrder(allLines) };
   }
 
   return {

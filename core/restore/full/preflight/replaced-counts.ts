@@ -10,7 +10,9 @@ export const countedKinds = lossKinds.filter((kind) => kind !== "node" && kind !
 /** @param kinds from a comparison of the safety snapshot with the restored one */
 export const replacedIn = (kinds: readonly Replaced<string>[]): Replaced[] =>
   countedKinds.flatMap((kind) =>
-    kinds.filter((one) => one.kind === kind).map(({ removed, changed }) => ({ kind, removed, changed })),
+    kinds
+      .filter((counts) => counts.kind === kind)
+      .map(({ removed, changed }) => ({ kind, removed, changed })),
   );
 
 /** The text has no names, so notification channels can get it. */
@@ -19,8 +21,8 @@ export function describeReplaced(
   action: "restore" | "rollback" = "restore",
 ): RemovedCounts {
   const total = (how: "removed" | "changed") => ({
-    count: replaced.reduce((sum, one) => sum + one[how], 0),
-    words: lossWords(replaced.map((one) => ({ kind: one.kind, count: one[how] }))),
+    count: replaced.reduce((sum, counts) => sum + counts[how], 0),
+    words: lossWords(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] }))),
   });
   const [removed, changed] = [total("removed"), total("changed")];
   const reverted = changed.count === 0 ? "" : `, and reverted ${changed.words}`;

@@ -8,7 +8,7 @@ import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { versionOf } from "./snapshot-version.ts";
 import { findVault } from "./vault.ts";
 
-/** At a million keys a second this is long enough for the largest state, and short beside its comparison. */
+/** At a million keys a second, this is enough for the largest state, and much less than its comparison takes. */
 const vaultSearchMs = 30_000;
 
 /** Checks the contents of a stored snapshot, with what the history knows about it. */

@@ -64,18 +64,20 @@ export async function hasToken(index: ContentsIndex, accessorId: string): Promis
 
 export async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<AdministratorToken[]> {
   const hasManagementLink = await readManagementLinks(index);
-  const found: AdministratorToken[] = [];
+  const administrators: AdministratorToken[] = [];
   for await (const { fields } of recordsOf(index, "acl-token")) {
     const isByPolicy = hasManagementLink(fields);
     if ((isByPolicy || text(fields.Type) === "management") && !hasExpired(fields, nowMs)) {
       const accessorId = text(fields.AccessorID);
-      found.push({ accessorId, fingerprint: fingerprintOf(fields.SecretID), isByType: !isByPolicy });
+      administrators.push({ accessorId, fingerprint: fingerprintOf(fields.SecretID), isByType: !isByPolicy });
     }
   }
-  return found;
+  return administrators;
 }
 
-/** The checks right before a restore need the facts again, and these come from all health checks. */
+/**
+ * Cached, because finding the agents reads all health checks, and the quick checks before the restore need them again.
+ */
 const agentNodesOf = new WeakMap<ContentsIndex, string[]>();
 
 async function findAgentNodes(index: ContentsIndex): Promise<string[]> {

@@ -3,7 +3,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { Preflight, PreflightLine } from "../contract.ts";
 import type { RestoreStore } from "../store.ts";
-import { mayGoWithout } from "../without-safety.ts";
+import { maySkipSafety } from "../without-safety.ts";
 
 export type TargetFactsDeps = {
   store: RestoreStore;
@@ -35,15 +35,19 @@ export function createTargetFacts(deps: TargetFactsDeps) {
   ): Promise<Preflight["target"]> {
     const { restoreApproval, name } = await clusters.get(clusterId);
     const { datacenters } = await health.datacenters();
-    const seen = datacenters.find((each) => each.clusterId === clusterId && each.datacenter === datacenter);
+    const lastCheck = datacenters.find(
+      (check) => check.clusterId === clusterId && check.datacenter === datacenter,
+    );
     const ageMs =
-      seen?.checkedAt == null ? Number.POSITIVE_INFINITY : clock.nowMs() - Date.parse(seen.checkedAt);
-    const now =
-      seen !== undefined && Math.abs(ageMs) < targetFreshMs
-        ? seen
+      lastCheck?.checkedAt == null
+        ? Number.POSITIVE_INFINITY
+        : clock.nowMs() - Date.parse(lastCheck.checkedAt);
+    const current =
+      lastCheck !== undefined && Math.abs(ageMs) < targetFreshMs
+        ? lastCheck
         : await health.check(clusterId, datacenter);
     const last = await snapshots.lastOf(clusterId, datacenter);
-    const { state, leader, problem, consulVersion, serversTotal, serversHealthy, raftIndex } = now;
+    const { state, leader, problem, consulVersion, serversTotal, serversHealthy, raftIndex } = current;
     return {
       clusterId,
       clusterName: name,
@@ -59,7 +63,7 @@ export function createTargetFacts(deps: TargetFactsDeps) {
       lastSnapshotBytes: last.bytes,
       lastSnapshotMs: last.ms,
       expectedMs: await expectedMs(clusterId, datacenter, archiveBytes),
-      withoutSafety: await mayGoWithout(deps, { clusterId, datacenter }, lines),
+      withoutSafety: await maySkipSafety(deps, { clusterId, datacenter }, lines),
     };
   };
 }

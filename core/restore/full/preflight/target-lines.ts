@@ -13,10 +13,10 @@ import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** Whether the target responds, has a leader, and has healthy servers. */
-export function healthLines(now: DatacenterHealth, label: string): CheckResult[] {
-  const { state, leader, problem, serversHealthy, serversTotal } = now;
-  const found = troubleOf(now) ?? state;
-  switch (found) {
+export function healthLines(health: DatacenterHealth, label: string): CheckResult[] {
+  const { state, leader, problem, serversHealthy, serversTotal } = health;
+  const trouble = troubleOf(health) ?? state;
+  switch (trouble) {
     case "no_leader":
       return [
         block("target", "The target has no leader", {
@@ -46,7 +46,7 @@ export function healthLines(now: DatacenterHealth, label: string): CheckResult[]
         serversLine(serversHealthy, serversTotal),
       ];
     default:
-      return found satisfies never;
+      return trouble satisfies never;
   }
 }
 
@@ -87,15 +87,15 @@ export type Origin = {
 
 /** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
 export async function sameClusterLine(
-  about: Origin & {
+  question: Origin & {
     client: ConsulClient;
     datacenter: string;
     token: string | undefined;
     facts: SnapshotFacts;
   },
 ): Promise<CheckResult> {
-  const { client, datacenter, facts, snapshot, from, isSameCluster, labels } = about;
-  const liveId = await readClusterId(client, datacenter, about.token).catch(() => null);
+  const { client, datacenter, facts, snapshot, from, isSameCluster, labels } = question;
+  const liveId = await readClusterId(client, datacenter, question.token).catch(() => null);
   const { clusterId } = facts.inspection;
   const otherId = liveId !== null && clusterId !== null && liveId !== clusterId;
   if (from === datacenter && isSameCluster && !otherId)
@@ -109,7 +109,7 @@ export async function sameClusterLine(
       ? `The snapshot is from ${labels.snapshot ?? "an unknown datacenter"}, the target is ${labels.target}`
       : otherId
         ? "The snapshot is from a cluster with a different ID"
-        : `The snapshot is from ${snapshot.clusterName}, the target is ${about.clusterName}`;
+        : `The snapshot is from ${snapshot.clusterName}, the target is ${question.clusterName}`;
   const source =
     labels.snapshot === null || labels.snapshot === labels.target ? "this snapshot" : labels.snapshot;
   return warning("same_cluster", "The snapshot is from another datacenter or cluster", {
@@ -117,7 +117,7 @@ export async function sameClusterLine(
     detail: `${what}. The restore replaces the target's nodes, services, ACLs and certificates.`,
     todo: "Continue only if you want to move the data to this datacenter.",
     accept:
-      from === datacenter && snapshot.clusterName === about.clusterName
+      from === datacenter && snapshot.clusterName === question.clusterName
         ? `The current servers of ${labels.target} get the data of its earlier servers`
         : `I want to replace ${labels.target} with data from ${source}`,
   });

@@ -12,7 +12,7 @@ export function createTokenChecks(deps: PreflightDeps) {
   const { snapshots, contents, clusters, clock } = deps;
   const fingerprintOf = createFingerprinter(deps.fingerprintKey);
 
-  async function tokenFacts(
+  async function checkTokenInUse(
     target: PreflightTarget,
     token: string | undefined,
     facts: SnapshotFacts & Pick<DatacenterHealth, "consulVersion"> & { primary: Primary | null },
@@ -29,7 +29,7 @@ export function createTokenChecks(deps: PreflightDeps) {
   }
 
   return {
-    tokenFacts,
+    checkTokenInUse,
 
     /**
      * Whether a token is in the snapshot and is a management token. The token is compared by its fingerprint and not
@@ -43,7 +43,7 @@ export function createTokenChecks(deps: PreflightDeps) {
         return { inSnapshot: false, accessorId: null, isManagement: false, text };
       }
       const { administrators } = await readSnapshotFacts(index, clock.nowMs());
-      const isManagement = administrators.some((each) => each.accessorId === accessorId);
+      const isManagement = administrators.some((administrator) => administrator.accessorId === accessorId);
       const text = isManagement
         ? "The snapshot contains this token, and it is a management token."
         : "The snapshot contains this token, but it isn't a management token.";

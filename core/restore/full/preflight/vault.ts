@@ -20,7 +20,7 @@ export type VaultSearch = {
   readonly isWhole: boolean;
 };
 
-/** Looks where Vault usually is, which is quick in any state, then at the name of every key. */
+/** Searches Vault's usual folders first, which is quick at any size, and then the names of all keys. */
 export async function findVault(
   { kv }: Pick<ContentsIndex, "kv">,
   { budgetMs, signal }: { budgetMs: number; signal: AbortSignal },
@@ -33,7 +33,9 @@ export async function findVault(
     signal.throwIfAborted();
     const leftMs = Math.max(0, Math.min(pageMs, untilMs - performance.now()));
     const page = await kv.search({ pattern: markPattern, limit: pageKeys, after, budgetMs: leftMs });
-    const path = page.items.map(({ text }) => vaultStorageOf(text)).find((each) => each !== null);
+    const path = page.items
+      .map(({ text }) => vaultStorageOf(text))
+      .find((storagePath) => storagePath !== null);
     if (path !== undefined) return { path, isWhole: true };
     if (page.next === null) return { path: null, isWhole: true };
     if (performance.now() >= untilMs) return { path: null, isWhole: false };
@@ -56,12 +58,12 @@ export function vaultLines(
   keys: number,
   isLocked: boolean | null,
 ): CheckResult[] {
-  if (path === null) return isWhole ? [] : [notLookedThrough(keys)];
+  if (path === null) return isWhole ? [] : [searchTimedOutLine(keys)];
   const { title, ...words } = vaultWarning(path, isLocked);
   return [warning("vault", title, { reason: "found", ...words })];
 }
 
-function notLookedThrough(keys: number): CheckResult {
+function searchTimedOutLine(keys: number): CheckResult {
   return warning("vault", "The snapshot may contain Vault's storage", {
     reason: "not_looked_through",
     detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,

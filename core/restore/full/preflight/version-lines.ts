@@ -38,8 +38,8 @@ export function editionLine({ facts, targetVersion }: Omit<VersionQuestion, "ind
     return pass("edition", "Snapshot from Consul Community Edition", "");
   if (targetVersion !== null && isEnterprise(targetVersion))
     return pass("edition", "Enterprise snapshot and Enterprise target", targetVersion);
-  const seen = [...types.map(({ name }) => name), ...kinds];
-  const detail = `The snapshot contains Consul Enterprise records (${seen.length === 0 ? "namespaces or partitions" : someOf(seen)}).`;
+  const typeNames = [...types.map(({ name }) => name), ...kinds];
+  const detail = `The snapshot contains Consul Enterprise records (${typeNames.length === 0 ? "namespaces or partitions" : someOf(typeNames)}).`;
   const version = parseConsulVersion(targetVersion);
   if (version === null)
     return warning("edition", "The snapshot is from Consul Enterprise", {
@@ -98,19 +98,20 @@ async function compareVersions(
   target: ConsulVersion,
   source: ConsulVersion | null,
 ): Promise<CheckResult> {
-  const known = `${formatCount(facts.types.length)} of ${formatCount(facts.types.length)}`;
-  const every = `Consul ${targetVersion} supports all record types`;
-  if (source === null) return pass("version", every, `${known}; the snapshot's Consul version is unknown`);
+  const typeCountText = `${formatCount(facts.types.length)} of ${formatCount(facts.types.length)}`;
+  const supportText = `Consul ${targetVersion} supports all record types`;
+  if (source === null)
+    return pass("version", supportText, `${typeCountText}; the snapshot's Consul version is unknown`);
   const todo = "Run a drill with the target's Consul version first.";
   if (isOlder(target, source)) {
     return warning("version", `Downgrade from Consul ${snapshotVersion} to ${targetVersion}`, {
       reason: "downgrade",
-      detail: `${every} (${known}).${await lostWords(target, index)}`,
+      detail: `${supportText} (${typeCountText}).${await lostWords(target, index)}`,
       todo,
       accept: `I want to downgrade to Consul ${targetVersion}`,
     });
   }
-  if (source[0] === target[0] && source[1] === target[1]) return pass("version", every, known);
+  if (source[0] === target[0] && source[1] === target[1]) return pass("version", supportText, typeCountText);
   const powerless =
     isOlder(source, tokenRulesGone) && !isOlder(target, tokenRulesGone) ? await tokensByRules(index) : 0;
   const tokens =
@@ -122,7 +123,7 @@ async function compareVersions(
     `The snapshot is from Consul ${snapshotVersion}, the target runs ${targetVersion}`,
     {
       reason: "upgrade",
-      detail: `${every} (${known}). Consul only supports restoring into the version that took the snapshot.${tokens}`,
+      detail: `${supportText} (${typeCountText}). Consul only supports restoring into the version that took the snapshot.${tokens}`,
       todo,
       accept: `I want to restore a ${snapshotVersion} snapshot into Consul ${targetVersion}`,
     },

@@ -62,10 +62,10 @@ export function findWorkloadImpact(
   };
 }
 
-const byName = (all: readonly Named[]) => groupBy(all, ({ name }) => name);
-const namesOf = (all: readonly Named[]): string[] => [...byName(all).keys()].sort(compareNames);
-const onlyIn = <One>(these: ReadonlyMap<string, One>, others: ReadonlyMap<string, One>): One[] =>
-  [...these].filter(([id]) => !others.has(id)).map(([, one]) => one);
+const byName = (workloads: readonly Named[]) => groupBy(workloads, ({ name }) => name);
+const namesOf = (workloads: readonly Named[]): string[] => [...byName(workloads).keys()].sort(compareNames);
+const onlyIn = <Value>(entries: ReadonlyMap<string, Value>, others: ReadonlyMap<string, Value>): Value[] =>
+  [...entries].filter(([id]) => !others.has(id)).map(([, value]) => value);
 
 function workloadsOf({ records, instances, agentNodes }: Outline, nowMs: number): Workloads {
   const tokens = records.filter((record) => isIssuedToken(record) && !hasExpired(record.fields, nowMs));

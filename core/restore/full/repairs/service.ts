@@ -51,7 +51,7 @@ export const openRepairsOf = ({
 /** What is still wrong after a restore has succeeded: nodes with old addresses, and a rejected token of Snapkeep. */
 export function createRepairs(deps: RepairsDeps) {
   const { db, store, clusters, snapshots, contents, clock, log } = deps;
-  /** The last check of each restore, while it runs. */
+  /** The latest running check of each restore. The next check waits for it. */
   const checking = new Map<string, Promise<unknown>>();
   const rounds = createRounds(checkEachOpen, {
     name: "open repairs",
@@ -85,8 +85,8 @@ export function createRepairs(deps: RepairsDeps) {
   }
 
   /**
-   * Asks Consul what is open now. What it doesn't tell stays as it was last known. Only then is the stored value read,
-   * so that a full answer replaces an unreadable one.
+   * Asks Consul which repairs are still needed. If a request fails, that part keeps its stored value. The stored value is
+   * only read in that case, so that a complete result can replace a value that is unreadable.
    */
   async function findOpen(row: RestoreRecord, token: string | undefined): Promise<OpenRepairs> {
     const replaced = await replacedOf(row);
@@ -132,7 +132,10 @@ export function createRepairs(deps: RepairsDeps) {
     if (openRepairsJson !== row.openRepairsJson) await store.update(id, { openRepairsJson });
   }
 
-  /** Saves what is open after this restore. One at a time, so that an older result can't replace a newer one. */
+  /**
+   * Saves the repairs that this restore still needs. Checks run one at a time, so that an older result can't replace a
+   * newer one.
+   */
   function check(id: string, token?: string): Promise<void> {
     const done = (checking.get(id) ?? Promise.resolve()).then(() => checkNow(id, token));
     const ended: Promise<unknown> = done
@@ -151,7 +154,7 @@ export function createRepairs(deps: RepairsDeps) {
       throw conflict("A restore is running. Wait until it finishes.");
   }
 
-  async function knownOf(row: RestoreRecord) {
+  async function readRepairBasis(row: RestoreRecord) {
     // Without the snapshot, nodes can still be repaired. Only its sessions are unknown.
     const archive = await snapshots.stored(row.snapshotId).catch(() => null);
     const archived =
@@ -165,7 +168,7 @@ export function createRepairs(deps: RepairsDeps) {
     for (const { id } of await store.withOpenRepairs()) if (!isStopped) await check(id);
   }
 
-  /** Why the cluster can't get the token back that took the snapshot, or null. */
+  /** Why the cluster can't switch to the token that took the snapshot, or null. */
   async function whyNoPreviousToken(row: RestoreRecord): Promise<string | null> {
     const cluster = await clusters.get(row.clusterId ?? "").catch(() => null);
     if (cluster?.source === "environment")
@@ -204,12 +207,12 @@ export function createRepairs(deps: RepairsDeps) {
     token: string | undefined,
     options: { endSessions: boolean },
   ) {
-    return repairNodes(await whereOf(row, token), await knownOf(row), options);
+    return repairNodes(await whereOf(row, token), await readRepairBasis(row), options);
   }
 
   return {
     check,
-    /** For the restore itself, which has just proven its data and still keeps other restores out. */
+    /** For the running restore. These skip `assertRepairable`, which would refuse because of that very restore. */
     withinRun: { findOpen, savePreviousToken, writeNodes },
 
     /** Checks the restores that have open repairs in the background, also after their monitoring. */
@@ -229,7 +232,7 @@ export function createRepairs(deps: RepairsDeps) {
       await assertRepairable(row);
       const { stale, unsynced, members, sessions } = await planRepair(
         await whereOf(row, token),
-        await knownOf(row),
+        await readRepairBasis(row),
       );
       return {
         nodes: stale.map(({ listed, live }) => ({

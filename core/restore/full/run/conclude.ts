@@ -2,10 +2,10 @@ import { type Outcome, readPrimary } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import {
+  dataWords,
   type ExaminationResult,
   type Examined,
   examine,
-  holds,
   pause,
   type Unexamined,
 } from "#core/restore/verdict/index.ts";
@@ -21,9 +21,9 @@ import { readLateImpact } from "./late-impact.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
 import { type Counted, countRemoved, removedOf } from "./removed.ts";
-import { repairAndKeep } from "./repair.ts";
-import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
-import { tellToken } from "./token-step.ts";
+import { repairAndStoreSnapshot } from "./repair.ts";
+import { createFreshSnapshots, type FreshSnapshots, sideOf } from "./sides.ts";
+import { recordTokenStep } from "./token-step.ts";
 import { sample } from "./watch.ts";
 
 /** A leader is usually elected within moments. If not, the comparison shows the problem, too. */
@@ -33,13 +33,13 @@ const withoutChecks: CheckCounter = async () => null;
 /** The second half of a restore, which also runs after a restart: compare, save the outcome, monitor. */
 export function createConclusion(deps: RunDeps) {
   const { store, snapshots, clusters, clock, log } = deps;
-  const watch = createMonitoring(deps, keepSample);
+  const watch = createMonitoring(deps, recordSample);
 
   /** Compares the datacenter, saves the outcome, and monitors the datacenter if it has the restored data. */
   async function conclude(restoring: Restoring): Promise<void> {
     const { row, steps } = restoring;
     await waitForLeader(restoring);
-    const fresh = createFresh(deps, row);
+    const fresh = createFreshSnapshots(deps, row);
     const { outcome, tokenAfter } = await compare(restoring, fresh).finally(fresh.discard);
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
     if (outcome.state === "succeeded")
@@ -61,13 +61,13 @@ export function createConclusion(deps: RunDeps) {
   /** Only informative: if no leader is found, the comparison decides. */
   async function waitForLeader({ row, job: { signal }, secrets, steps }: Restoring): Promise<void> {
     const untilMs = clock.monotonicMs() + leaderForMs;
-    const work = steps.take("leader", `Waiting for a leader of ${row.datacenter}`, async (say) => {
+    const work = steps.run("leader", `Waiting for a leader of ${row.datacenter}`, async (setText) => {
       for (;;) {
-        const seen = await lookAt(row, secrets.tokenAfter, withoutChecks);
-        const { problem, leader, serversHealthy, serversTotal } = seen;
+        const health = await readSample(row, secrets.tokenAfter, withoutChecks);
+        const { problem, leader, serversHealthy, serversTotal } = health;
         const servers = serversTotal === null ? "" : `, ${serversHealthy} of ${serversTotal} servers healthy`;
-        if (problem === null) return say(`Leader: ${leader}${servers}`);
-        say(problem);
+        if (problem === null) return setText(`Leader: ${leader}${servers}`);
+        setText(problem);
         if (clock.monotonicMs() > untilMs) throw new Error(problem);
         await pause(500, signal);
       }
@@ -84,34 +84,35 @@ export function createConclusion(deps: RunDeps) {
     const tokens = tokensOf(secrets);
     let previous: Promise<string | null> | null = null;
     const lastToken = () => (previous ??= readPreviousToken(deps, row));
-    const about = { ...(await examinedOf(row)), fresh, tokens, lastToken };
+    const question = { ...(await toExamination(row)), fresh, tokens, lastToken };
     const words = "Comparing a new snapshot with the restored one";
-    const { found, outcome } = await steps.take("compared", words, async (say) => {
+    const { result, outcome } = await steps.run("compared", words, async (setText) => {
       const { signal } = job;
       // The stored snapshots are read while Consul writes the new one.
-      const [found, lateImpact, counted] = await allEnded([
-        examine(about, { clock, signal, say: steps.log }),
+      const [result, lateImpact, counted] = await allEnded([
+        examine(question, { clock, signal, say: steps.log }),
         readLateImpact(deps, row, job.progress.safetyOutline),
         countRemoved(deps, restoring),
       ]);
-      const outcome = await keepFinding(restoring, found, lateImpact, counted);
-      say(outcome.text);
-      if (!("problem" in found) && found.tokenAt > 0)
+      const outcome = await saveComparison(restoring, result, lateImpact, counted);
+      setText(outcome.text);
+      if (!("problem" in result) && result.tokenAt > 0)
         await steps.log("Consul rejected the first token, so Snapkeep used another one.");
-      return { found, outcome };
+      return { result, outcome };
     });
-    const told = { store, steps, client: () => clusters.client(row.clusterId ?? "") };
-    const isPrevious = !("problem" in found) && found.tokenAt === tokens.length;
+    const tokenDeps = { store, steps, client: () => clusters.client(row.clusterId ?? "") };
+    const isPrevious = !("problem" in result) && result.tokenAt === tokens.length;
     const previousToken = isPrevious ? await lastToken() : null;
-    await tellToken(told, { row, secrets, tokens, previousToken }, found).catch((error: unknown) =>
-      log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
+    await recordTokenStep(tokenDeps, { row, secrets, tokens, previousToken }, result).catch(
+      (error: unknown) => log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
     );
     const compared = fresh.last();
-    if (outcome.state === "succeeded" && compared !== null) await repairAndKeep(deps, restoring, compared);
+    if (outcome.state === "succeeded" && compared !== null)
+      await repairAndStoreSnapshot(deps, restoring, compared);
     return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
   }
 
-  async function examinedOf(row: RestoreRecord): Promise<Omit<Examined, "fresh" | "tokens">> {
+  async function toExamination(row: RestoreRecord): Promise<Omit<Examined, "fresh" | "tokens">> {
     // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
     const snapshot = await snapshots.openArchive(row.snapshotId).catch((error: unknown) => {
       if (isAppError(error)) return null;
@@ -135,53 +136,53 @@ export function createConclusion(deps: RunDeps) {
     return snapshot?.stateBytes ?? Number(row.bytesTotal);
   }
 
-  async function keepFinding(
+  async function saveComparison(
     { row, job }: Restoring,
-    found: ExaminationResult | Unexamined,
+    result: ExaminationResult | Unexamined,
     lateImpact: LateImpact | undefined,
     counted: Counted,
   ): Promise<Outcome> {
-    if ("problem" in found) {
-      const seen = `could not be compared: ${found.problem}`;
-      return isProvenBefore(row) ? stillProven(row, seen) : notCompared(row, found);
+    if ("problem" in result) {
+      const resultText = `could not be compared: ${result.problem}`;
+      return isProvenBefore(row) ? stillProven(row, resultText) : notCompared(row, result);
     }
-    const { verdict, snapshot, safety } = found;
-    if (isProvenBefore(row) && verdict === "neither") return stillProven(row, `has ${holds[verdict]}`);
+    const { verdict, snapshot, safety } = result;
+    if (isProvenBefore(row) && verdict === "neither") return stillProven(row, `has ${dataWords[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
-    const outcome = fromExamination(row, found);
+    const outcome = fromExamination(row, result);
     const removed = outcome.state === "succeeded" ? counted : {};
     const verdictJson = JSON.stringify({ snapshot, safety, ...lateImpact, ...removed });
     await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
     return outcome;
   }
 
-  async function lookAt(row: RestoreRecord, token: string | undefined, count?: CheckCounter) {
+  async function readSample(row: RestoreRecord, token: string | undefined, count?: CheckCounter) {
     const client = await clusters.client(row.clusterId ?? "");
     return sample(client, row.datacenter, token, clock.nowMs(), count);
   }
 
   /** Checks the datacenter and saves the result for the chart. Returns the result even if saving fails. */
-  async function keepSample(
+  async function recordSample(
     row: RestoreRecord,
     token: string | undefined,
     count?: CheckCounter,
   ): Promise<RestoreSample> {
-    const seen = await lookAt(row, token, count);
-    const { at, raftIndex, ...rest } = seen;
+    const health = await readSample(row, token, count);
+    const { at, raftIndex, ...rest } = health;
     const index = raftIndex === null ? null : BigInt(raftIndex);
     await store
       .addSample({ restoreId: row.id, at: new Date(at), raftIndex: index, ...rest })
       .catch((error: unknown) =>
         log.warn({ err: error, restoreId: row.id }, "comparison result could not be saved"),
       );
-    return seen;
+    return health;
   }
 
-  return { conclude, watch, keepSample };
+  return { conclude, watch, recordSample };
 }
 
 /** In the order of use. undefined is the cluster's own token. */
 function tokensOf({ tokenAfter, token }: Secrets): (string | undefined)[] {
-  const all = [tokenAfter, undefined, token];
-  return [...new Set(all.filter((each, at) => each !== undefined || at === 1))];
+  const tokens = [tokenAfter, undefined, token];
+  return [...new Set(tokens.filter((candidate, at) => candidate !== undefined || at === 1))];
 }

@@ -38,7 +38,7 @@ export type RunDeps = {
   /**
    * Saves the auth methods that a safety snapshot may lack, and returns their names. If that fails, nothing is sent.
    */
-  keepAuthMethods: (row: RestoreRecord, token: string | undefined) => Promise<string[]>;
+  saveAuthMethods: (row: RestoreRecord, token: string | undefined) => Promise<string[]>;
   repairs: Repairs;
   /** Called once for a restore that has succeeded. An unknown outcome has an alert instead. */
   announceRestore: (restore: RestoreNews) => Promise<void>;

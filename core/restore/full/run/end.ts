@@ -1,6 +1,6 @@
 import type { Outcome } from "#core/engine/consul/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
-import { warningsBut, warningText } from "../preflight/line.ts";
+import { unacceptedWarnings, warningText } from "../preflight/line.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 import { acceptedOf, auditOutcome, isProvenBefore } from "./outcome-words.ts";
 
@@ -22,7 +22,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   const ended = {
     state: outcome.state,
     phase,
-    // The log has the result of the later comparison. The row keeps what was proven.
+    // If an earlier comparison proved that nothing was replaced, the row keeps that text. The audit log gets the new one.
     ...(isProvenBefore(row) && outcome.state === "failed" ? {} : { outcomeText: outcome.text }),
     ...(outcome.consulStatus === null ? {} : { consulStatus: outcome.consulStatus }),
     ...(progress.bytesSent === 0 ? {} : { bytesSent: BigInt(progress.bytesSent) }),
@@ -57,7 +57,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
 
 /** The warnings that the caller didn't have to accept, for the audit log. Empty if there are none. */
 async function unacceptedText({ store }: Deps, row: Restoring["row"]): Promise<string> {
-  const warnings = warningsBut(await store.linesToShow(row), acceptedOf(row));
+  const warnings = unacceptedWarnings(await store.linesToShow(row), acceptedOf(row));
   return warnings.length === 0
     ? ""
     : ` Warnings that weren't accepted: ${warnings.map(warningText).join("; ")}.`;

@@ -3,7 +3,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 /** Writes an event now or later. Never throws. */
 export type WriteEvent = (work: () => Promise<void>) => Promise<void>;
 
-/** Enough for a long night. The latest events are the most useful. */
+/** How many unwritten events are kept while the database fails. The latest events are the most useful. */
 const keptMax = 200;
 
 /**
@@ -28,7 +28,7 @@ export function createEventWriter(log: Logger): WriteEvent {
 
   return (work) => {
     waiting.push(work);
-    // The first one may be in progress.
+    // Drops the second oldest event, because the oldest may be being written.
     if (waiting.length > keptMax) waiting.splice(1, 1);
     tail = tail.then(drain);
     return tail;

@@ -2,25 +2,25 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 
 /** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
-export async function assertUnchangedSincePreflight(
+export async function assertQuickChecksPass(
   { preflights }: Pick<RunDeps, "preflights">,
   { row, secrets, steps }: Restoring,
 ): Promise<void> {
-  await steps.take("preflight", "Checking the leader, servers, token and disk space", async (say) => {
+  await steps.run("preflight", "Checking the leader, servers, token and disk space", async (setText) => {
     const { snapshotId, clusterId, datacenter, returnOf } = row;
-    const found = await preflights.recheck(
+    const newProblems = await preflights.recheck(
       { snapshotId, clusterId: clusterId ?? "", datacenter },
       returnOf === null ? row.preflightId : null,
       secrets.token,
     );
-    if (found.length > 0) {
-      const titles = found.map(({ title, detail }) => `${title}. ${detail}`).join(" ");
+    if (newProblems.length > 0) {
+      const titles = newProblems.map(({ title, detail }) => `${title}. ${detail}`).join(" ");
       throw new AppError({
         code: "conflict",
         userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}`,
       });
     }
-    say("No new problems with the leader, servers, token or disk space. This step doesn't compare data");
+    setText("No new problems with the leader, servers, token or disk space. This step doesn't compare data");
   });
 }
 

@@ -22,15 +22,15 @@ export const failedInternally: Interruption = {
 /** Data was sent, so the datacenter must be compared before any statement about it. */
 export function markInterrupted(
   { store, clock }: Deps,
-  found: RestoreRecord,
+  row: RestoreRecord,
   why: Interruption,
   runner: string | null,
 ): Promise<RestoreRecord> {
-  return store.update(found.id, {
+  return store.update(row.id, {
     state: "interrupted",
     phase: "comparing",
-    interruptedAt: found.interruptedAt ?? new Date(clock.nowMs()),
-    outcomeText: found.outcomeText ?? why.sent,
+    interruptedAt: row.interruptedAt ?? new Date(clock.nowMs()),
+    outcomeText: row.outcomeText ?? why.sent,
     runner,
   });
 }

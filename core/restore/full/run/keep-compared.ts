@@ -14,8 +14,12 @@ const notStored = "The snapshot of the restored data could not be stored";
  * Keeps the snapshot that has proven a restore as an ordinary one, so that the latest snapshot has the restored data. A
  * failure only shows in the restore's log and in the history, because the datacenter is restored all the same.
  */
-export async function keepCompared(deps: RunDeps, restoring: Restoring, compared: Compared): Promise<void> {
-  await keep(deps, restoring, compared).catch((error: unknown) => {
+export async function storeComparedSnapshot(
+  deps: RunDeps,
+  restoring: Restoring,
+  compared: Compared,
+): Promise<void> {
+  await storeAndLog(deps, restoring, compared).catch((error: unknown) => {
     deps.log.warn(
       { err: error, restoreId: restoring.row.id },
       "snapshot after a restore could not be stored",
@@ -25,13 +29,17 @@ export async function keepCompared(deps: RunDeps, restoring: Restoring, compared
 }
 
 /** Takes a new snapshot with the saved token. @returns whether it is stored. */
-export async function keepRepaired(deps: RunDeps, restoring: Restoring): Promise<boolean> {
-  const { id, failureText } = await take(deps, restoring, {});
+export async function storeRepairedSnapshot(deps: RunDeps, restoring: Restoring): Promise<boolean> {
+  const { id, failureText } = await storeSnapshot(deps, restoring, {});
   if (failureText === null) await restoring.steps.log(`The repaired data is saved as snapshot ${id}`);
   return failureText === null;
 }
 
-async function keep(deps: RunDeps, restoring: Restoring, { snapshot, token }: Compared): Promise<void> {
+async function storeAndLog(
+  deps: RunDeps,
+  restoring: Restoring,
+  { snapshot, token }: Compared,
+): Promise<void> {
   const { row, secrets, steps } = restoring;
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
   const before = (await deps.snapshots.lastAttempts([dc])).get(keyOf(dc));
@@ -39,7 +47,7 @@ async function keep(deps: RunDeps, restoring: Restoring, { snapshot, token }: Co
   if (token !== undefined) await deps.health.check(dc.clusterId, dc.datacenter);
   const isPrevious = ![undefined, secrets.token, secrets.tokenAfter].includes(token);
   const previousAccessorId = isPrevious ? await previousAccessorOf(deps, row) : null;
-  const { id, failureText } = await take(
+  const { id, failureText } = await storeSnapshot(
     deps,
     restoring,
     { temporary: { ...snapshot, previousAccessorId } },
@@ -49,10 +57,11 @@ async function keep(deps: RunDeps, restoring: Restoring, { snapshot, token }: Co
     failureText === null ? `The restored data is saved as snapshot ${id}` : `${notStored}: ${failureText}`,
   );
   // Only an attempt with the saved token may end the alert about its failed snapshots.
-  if (token !== undefined && before?.failureCode === "consul_denied") await take(deps, restoring, {});
+  if (token !== undefined && before?.failureCode === "consul_denied")
+    await storeSnapshot(deps, restoring, {});
 }
 
-async function take(
+async function storeSnapshot(
   { db, snapshots, contents, audit }: RunDeps,
   { row, subject: ofRestore }: Restoring,
   from: { temporary?: TemporaryToKeep },

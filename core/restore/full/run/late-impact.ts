@@ -8,7 +8,10 @@ import { workloadImpact } from "../preflight/workloads.ts";
 import { workloadsIn } from "../preflight/workloads-line.ts";
 import type { RestoreRecord } from "../store.ts";
 
-/** Finds the affected workloads and tokens in the safety snapshot. undefined: the snapshots can't be read. */
+/**
+ * Compares the safety snapshot with the restored one, to find the affected workloads and tokens. undefined: the
+ * snapshots can't be read.
+ */
 export async function readLateImpact(
   { snapshots, contents, clock }: Pick<PreflightDeps, "snapshots" | "contents" | "clock">,
   { snapshotId, safetySnapshotId }: RestoreRecord,
@@ -30,7 +33,7 @@ const stored = storedJson(
   z.object({ workloads: workloadImpact.optional(), deletedTokens: checkResult.array().optional() }),
 );
 
-/** What was saved with the verdict, or else what the preflight has found. */
+/** The affected workloads and tokens as saved after the restore, or otherwise as the preflight predicted them. */
 export function lateImpactOf({ verdictJson }: RestoreRecord, lines: readonly CheckResult[]) {
   const { workloads, deletedTokens } = stored.readOr(verdictJson, {});
   return {

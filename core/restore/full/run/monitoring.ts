@@ -10,7 +10,7 @@ import { stateLine, watch } from "./watch.ts";
 type Look = (row: RestoreRecord, token: string | undefined, count: CheckCounter) => Promise<RestoreSample>;
 
 /** Monitors a datacenter until the time is over, a user ends it, or another restore starts there. */
-export function createMonitoring(deps: RunDeps, keepSample: Look) {
+export function createMonitoring(deps: RunDeps, recordSample: Look) {
   const { store, clusters, clock, log } = deps;
 
   return async function watchOn({ row, job, secrets, steps }: Restoring): Promise<void> {
@@ -18,14 +18,14 @@ export function createMonitoring(deps: RunDeps, keepSample: Look) {
     // Uses the monotonic clock, so that setting the clock back doesn't extend the monitoring by days.
     const leftMs = (row.watchUntil?.getTime() ?? 0) - clock.nowMs();
     const forMs = Math.max(0, Math.min(deps.watchMs, leftMs));
-    const ended = await steps.beginOrGoOn("watch");
+    const ended = await steps.beginOrResume("watch");
     const count = createCheckCounter(clock);
     const last = await watch({
       look: async () => {
         if (await isOtherConsul(clusters, row)) watching.abort(conflict(`${otherConsulText}.`));
-        const seen = await keepSample(row, secrets.tokenAfter, count);
-        if (seen.problem === null) await deps.repairs.check(row.id, secrets.tokenAfter);
-        return seen;
+        const sample = await recordSample(row, secrets.tokenAfter, count);
+        if (sample.problem === null) await deps.repairs.check(row.id, secrets.tokenAfter);
+        return sample;
       },
       onFailure: (error) => log.warn({ err: error, restoreId: row.id }, "monitoring check failed"),
       log: steps.log,
@@ -33,7 +33,7 @@ export function createMonitoring(deps: RunDeps, keepSample: Look) {
       forMs,
       signal: AbortSignal.any([watching.signal, job.signal]),
     });
-    // A stop of Snapkeep leaves the rest of the watch to the next start.
+    // If Snapkeep is stopping, its next start continues the monitoring.
     if (job.signal.aborted) return;
     const at = new Date(clock.nowMs());
     const watchedMs = at.getTime() - (row.finishedAt ?? at).getTime();
@@ -48,7 +48,7 @@ export function createMonitoring(deps: RunDeps, keepSample: Look) {
   };
 }
 
-/** Empty where its time was over. */
+/** Why the monitoring ended early. Empty if it ran for its full time. */
 function whyEnded({ watching: { signal } }: RestoreProgress): string {
   if (!signal.aborted) return "";
   return isAppError(signal.reason) ? ` ${signal.reason.userMessage}` : " Ended manually.";

@@ -29,12 +29,12 @@ export function acceptedOf(row: Pick<RestoreRecord, "acceptedJson">): PreflightN
 }
 
 /** The datacenter could not be compared, so nothing new is known. */
-export function notCompared(row: RestoreRecord, found: Unexamined): Outcome {
+export function notCompared(row: RestoreRecord, failure: Unexamined): Outcome {
   const { datacenter, consulStatus, finishedAt, outcomeText } = row;
   // For a repeated comparison, the text starts again, so that it doesn't grow each time.
   const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
-  const text = unexaminedText(found, { datacenter, isAnswered: consulStatus === 200, before });
-  const next = found.code === "consul_denied" ? "" : " Compare again as soon as Consul responds.";
+  const text = unexaminedText(failure, { datacenter, isAnswered: consulStatus === 200, before });
+  const next = failure.code === "consul_denied" ? "" : " Compare again as soon as Consul responds.";
   return { state: "unknown", text: `${text}${next}`, consulStatus };
 }
 
@@ -61,13 +61,16 @@ export function isProvenBefore({ finishedAt, verdict, consulStatus }: RestoreRec
  * A later comparison without a result, or with newer changes, doesn't invalidate the proof.
  * @param seen the result of this comparison: `holds neither of the two`.
  */
-export function stillProven({ datacenter, checkedAt, consulStatus }: RestoreRecord, seen: string): Outcome {
+export function stillProven(
+  { datacenter, checkedAt, consulStatus }: RestoreRecord,
+  resultText: string,
+): Outcome {
   const at = checkedAt === null ? "before" : moment(checkedAt.toISOString());
-  const text = `Compared again: ${datacenter} ${seen.replace(/\.$/, "")}. The result from ${at} still applies: nothing was replaced.`;
+  const text = `Compared again: ${datacenter} ${resultText.replace(/\.$/, "")}. The result from ${at} still applies: nothing was replaced.`;
   return { state: "failed", text, consulStatus };
 }
 
-export function answered(outcome: Outcome): string {
+export function responseWords(outcome: Outcome): string {
   return outcome.consulStatus === null ? "got no response" : `returned ${outcome.consulStatus}`;
 }
 

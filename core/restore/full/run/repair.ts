@@ -5,7 +5,7 @@ import { labelOf } from "../label.ts";
 import { whyNotSaveToken } from "../repairs/previous-token.ts";
 import { previousTokenText, repairedText } from "../repairs/words.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
-import { keepCompared, keepRepaired } from "./keep-compared.ts";
+import { storeComparedSnapshot, storeRepairedSnapshot } from "./keep-compared.ts";
 import type { Compared } from "./sides.ts";
 
 const auditActions = { previous_token: "restore.previous_token", nodes: "restore.repair_nodes" } as const;
@@ -14,12 +14,16 @@ const auditActions = { previous_token: "restore.previous_token", nodes: "restore
  * Ends a proven restore: does the repairs that were asked for, and keeps a snapshot. A repair that fails stays open on the
  * page of the restore, and doesn't change the outcome.
  */
-export async function repairAndKeep(deps: RunDeps, restoring: Restoring, compared: Compared): Promise<void> {
+export async function repairAndStoreSnapshot(
+  deps: RunDeps,
+  restoring: Restoring,
+  compared: Compared,
+): Promise<void> {
   const isKept = await repair(deps, restoring, compared.token).catch((error: unknown) => {
     deps.log.warn({ err: error, restoreId: restoring.row.id }, "repairs after a restore failed");
     return false;
   });
-  if (!isKept) await keepCompared(deps, restoring, compared);
+  if (!isKept) await storeComparedSnapshot(deps, restoring, compared);
 }
 
 /**
@@ -42,7 +46,7 @@ async function repair(deps: RunDeps, restoring: Restoring, token: string | undef
   const hasToken = !isTokenRejected || (await attempt("previous_token", saveToken));
   const hasNewNodes = staleNodes > 0 && (await attempt("nodes", writeNodes));
   await deps.health.check(row.clusterId ?? "", row.datacenter);
-  return hasToken && hasNewNodes && keepRepaired(deps, restoring);
+  return hasToken && hasNewNodes && storeRepairedSnapshot(deps, restoring);
 }
 
 /** Runs a repair as a step, with the audit entries that its button would write. The result is whether it has worked. */
@@ -53,7 +57,7 @@ function createAttempt({ audit }: RunDeps, { row, steps, job }: Restoring, reque
     job.signal.throwIfAborted();
     const subject = { ...request, action: auditActions[step], target, correlationId: newCorrelationId() };
     await audit.write(subject, "intent", null);
-    const ended = await steps.beginOrGoOn(step);
+    const ended = await steps.beginOrResume(step);
     const result = await work().catch(toAppError);
     if (typeof result === "string") {
       await ended("done", result);

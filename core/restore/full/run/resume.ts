@@ -23,7 +23,7 @@ export function createResume(deps: RunDeps, conclusion: ReturnType<typeof create
       job.progress.phase = "done";
       return;
     }
-    const left = await markInterrupted(deps, row, failedInternally, row.runner);
-    await conclusion.conclude({ ...restoring, row: left });
+    const interrupted = await markInterrupted(deps, row, failedInternally, row.runner);
+    await conclusion.conclude({ ...restoring, row: interrupted });
   };
 }

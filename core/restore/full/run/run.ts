@@ -3,11 +3,11 @@ import type { RestoreRecord } from "../store.ts";
 import { createConclusion } from "./conclude.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 import { endRestore } from "./end.ts";
-import { assertSafetySnapshot, assertUnchangedSincePreflight } from "./final-checks.ts";
+import { assertQuickChecksPass, assertSafetySnapshot } from "./final-checks.ts";
 import { fromThrown } from "./outcome-words.ts";
 import { createResume } from "./resume.ts";
 import { takeSafety } from "./safety.ts";
-import { checkInAdvance, send } from "./send.ts";
+import { send, verifyArchiveInAdvance } from "./send.ts";
 
 /** Runs a restore: check, safety snapshot, send, compare, monitor. Always writes the outcome to the row. */
 export function createRestoreRun(deps: RunDeps) {
@@ -21,7 +21,7 @@ export function createRestoreRun(deps: RunDeps) {
     );
     if (outcome.state !== "succeeded" && outcome.state !== "unknown")
       return endRestore(deps, restoring, outcome);
-    await keepAnswer(restoring, outcome);
+    await saveResponse(restoring, outcome);
     await steps.log(outcome.text);
     if (outcome.state === "succeeded")
       await steps.done("applied", `PUT /v1/snapshot?dc=${row.datacenter} returned 200`);
@@ -32,35 +32,36 @@ export function createRestoreRun(deps: RunDeps) {
 
   async function sendWithSafety(restoring: Restoring): Promise<Outcome> {
     const { row, job, secrets, steps } = restoring;
-    await assertUnchangedSincePreflight(deps, restoring);
-    const kept = await deps.keepAuthMethods(row, secrets.token);
-    if (kept.length > 0) await steps.log(`Auth methods saved with the safety snapshot: ${kept.join(", ")}`);
+    await assertQuickChecksPass(deps, restoring);
+    const authMethodNames = await deps.saveAuthMethods(row, secrets.token);
+    if (authMethodNames.length > 0)
+      await steps.log(`Auth methods saved with the safety snapshot: ${authMethodNames.join(", ")}`);
     const unneeded = new AbortController();
     const [checkedVersion, sample] = await Promise.all([
-      checkInAdvance(deps, row.snapshotId, AbortSignal.any([job.signal, unneeded.signal])),
+      verifyArchiveInAdvance(deps, row.snapshotId, AbortSignal.any([job.signal, unneeded.signal])),
       // Without a safety snapshot, the raft index must be read as late as possible.
-      row.withoutSafetyReason === null ? conclusion.keepSample(row, secrets.token) : null,
+      row.withoutSafetyReason === null ? conclusion.recordSample(row, secrets.token) : null,
       takeSafety(deps, restoring),
     ]).finally(() => unneeded.abort());
     job.signal.throwIfAborted();
     job.progress.phase = "sending";
-    if (sample === null) await noteLiveIndex(row.id, await conclusion.keepSample(row, secrets.token));
+    if (sample === null) await saveLiveIndex(row.id, await conclusion.recordSample(row, secrets.token));
     await assertSafetySnapshot(deps, row.id);
     return send(deps, restoring, checkedVersion);
   }
 
   /** Without a safety snapshot, the servers' own index must show which records were written later. */
-  async function noteLiveIndex(
+  async function saveLiveIndex(
     id: RestoreRecord["id"],
     { raftIndex }: { raftIndex: number | null },
   ): Promise<void> {
-    const found = await store.find(id);
-    if (raftIndex === null || found === null || found.safetySnapshotId !== null) return;
+    const row = await store.find(id);
+    if (raftIndex === null || row === null || row.safetySnapshotId !== null) return;
     await store.update(id, { liveIndex: BigInt(raftIndex) });
   }
 
-  /** Until this write, only this process knows Consul's response. */
-  async function keepAnswer({ row, job }: Restoring, outcome: Outcome): Promise<void> {
+  /** Saves Consul's response before the comparison starts, so that it survives a crash. */
+  async function saveResponse({ row, job }: Restoring, outcome: Outcome): Promise<void> {
     const isAnswered = outcome.state === "succeeded";
     const now = new Date(clock.nowMs());
     const data = {

@@ -25,7 +25,7 @@ export async function takeSafety(deps: SafetyDeps, restoring: Restoring): Promis
     return steps.skipped("safety", `No safety snapshot: ${row.withoutSafetyReason}`);
   job.progress.phase = "safety";
   await deps.store.update(row.id, { phase: "safety" });
-  await steps.take("safety", `Taking a consistent snapshot of ${row.datacenter}`, async (say) => {
+  await steps.run("safety", `Taking a consistent snapshot of ${row.datacenter}`, async (setText) => {
     const id = await startTake(deps, restoring);
     const taken = await deps.snapshots.ended(id);
     job.progress.safetyId = null;
@@ -34,9 +34,9 @@ export async function takeSafety(deps: SafetyDeps, restoring: Restoring): Promis
       const userMessage = `The safety snapshot failed: ${taken.failureText ?? taken.state}`;
       throw new AppError({ code: "conflict", userMessage });
     }
-    assertKnownProblem(row, taken);
+    assertLoadProblemAccepted(row, taken);
     await deps.store.update(row.id, { liveIndex: taken.raftIndex === null ? null : BigInt(taken.raftIndex) });
-    say(`${id}, ${bytesText(taken.archiveBytes ?? 0)} at index ${taken.raftIndex}, verified and pinned`);
+    setText(`${id}, ${bytesText(taken.archiveBytes ?? 0)} at index ${taken.raftIndex}, verified and pinned`);
   });
 }
 
@@ -44,13 +44,16 @@ export async function takeSafety(deps: SafetyDeps, restoring: Restoring): Promis
  * A safety snapshot that its Consul can't load is useless for a rollback. The preflight checked that, so an unaccepted
  * problem is new. A rollback itself has no preflight, and should replace the current data in any case.
  */
-function assertKnownProblem(row: RestoreRecord, { loadProblem }: SnapshotDetail): void {
+function assertLoadProblemAccepted(row: RestoreRecord, { loadProblem }: SnapshotDetail): void {
   if (loadProblem === null || row.returnOf !== null || acceptedOf(row).includes("way_back")) return;
   const userMessage = `The safety snapshot can't be used for a rollback: ${loadProblem.title}. ${loadProblem.detail}`;
   throw new AppError({ code: "conflict", userMessage });
 }
 
-/** The restore's row knows of the snapshot in the same transaction in which that gets its own. */
+/**
+ * Creates the safety snapshot's row and links it to the restore in one transaction, so that a crash can't separate
+ * them.
+ */
 async function startTake(deps: SafetyDeps, { row, job, secrets, subject }: Restoring): Promise<string> {
   const reason = `safety snapshot of ${row.id}`;
   const takeSubject: AuditSubject = { ...subject, action: "snapshot.take", reason };

@@ -2,7 +2,7 @@ import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
-import { answered } from "./outcome-words.ts";
+import { responseWords } from "./outcome-words.ts";
 
 type Deps = Pick<
   RunDeps,
@@ -13,7 +13,11 @@ type Deps = Pick<
  * Checks the archive while Consul writes the safety snapshot.
  * @returns when the file was last changed, or null if it didn't pass. `send` then checks again and says why.
  */
-export async function checkInAdvance(deps: Deps, id: string, signal: AbortSignal): Promise<number | null> {
+export async function verifyArchiveInAdvance(
+  deps: Deps,
+  id: string,
+  signal: AbortSignal,
+): Promise<number | null> {
   try {
     const archive = await deps.snapshots.openArchive(id);
     await assertUnchanged(archive, signal);
@@ -25,7 +29,7 @@ export async function checkInAdvance(deps: Deps, id: string, signal: AbortSignal
 
 /**
  * Sends the archive once. Records the first byte in the row before it is sent.
- * @param checkedVersion the result of `checkInAdvance`. A file that has changed since then is checked again.
+ * @param checkedVersion the result of `verifyArchiveInAdvance`. A file that has changed since then is checked again.
  */
 export async function send(
   deps: Deps,
@@ -36,7 +40,7 @@ export async function send(
   const { signal, progress } = job;
   const archive = await deps.snapshots.openArchive(row.snapshotId);
   let unwritten: unknown = null;
-  return steps.take("sent", `Sending ${bytesText(archive.bytes)}`, async (say) => {
+  return steps.run("sent", `Sending ${bytesText(archive.bytes)}`, async (setText) => {
     if (archive.changedAtMs !== checkedVersion)
       await assertUnchanged(archive, signal).catch(async (error: unknown) => {
         if (isAppError(error) && error.code === "archive_invalid")
@@ -78,7 +82,7 @@ export async function send(
     // The error would describe a failed connection, although the row could not be written.
     if (unwritten !== null && !progress.firstByteSent) throw unwritable(unwritten);
     const sent = `${bytesText(progress.bytesSent)} of ${bytesText(archive.bytes)}`;
-    say(`${sent}; PUT /v1/snapshot?dc=${row.datacenter} ${answered(outcome)}`);
+    setText(`${sent}; PUT /v1/snapshot?dc=${row.datacenter} ${responseWords(outcome)}`);
     return outcome;
   });
 }

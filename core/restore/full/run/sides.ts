@@ -13,23 +13,23 @@ export function sideOf({ snapshots, contents }: Pick<RunDeps, "snapshots" | "con
     open: async () => (await snapshots.openArchive(id)).open(),
     async endsByItself(endsBeforeMs) {
       const index = await contents.indexOf(await snapshots.stored(id));
-      const found: string[] = [];
+      const recordIds: string[] = [];
       for (const kind of ["acl-token", "prepared-query", "ca-root"] as const) {
         for await (const record of recordsOf(index, kind))
           if (mayEnd(record, endsBeforeMs) || isIssuedToken(record))
-            found.push(idOfRecord(record.kind, record.identity));
+            recordIds.push(idOfRecord(record.kind, record.identity));
       }
-      return found;
+      return recordIds;
     },
   };
 }
 
 /** The snapshot of the last comparison. `token` undefined is the cluster's saved one. */
 export type Compared = { snapshot: Omit<TemporaryToKeep, "previousAccessorId">; token: string | undefined };
-export type FreshSnapshots = ReturnType<typeof createFresh>;
+export type FreshSnapshots = ReturnType<typeof createFreshSnapshots>;
 
 /** Snapshots of a restore's target, in a store of their own. The last one stays until `discard`. */
-export function createFresh(
+export function createFreshSnapshots(
   { clusters, snapshots, checks, log }: Pick<RunDeps, "clusters" | "snapshots" | "checks" | "log">,
   row: RestoreRecord,
 ) {

@@ -56,7 +56,7 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
       add({ kind: "step", step, state: "failed", text }),
 
     /** Starts a step, or continues that of an earlier process. @returns a function that ends it. */
-    async beginOrGoOn(step: RestoreStep): Promise<(state: EndState, text: string) => Promise<void>> {
+    async beginOrResume(step: RestoreStep): Promise<(state: EndState, text: string) => Promise<void>> {
       const written = await store.steps(restoreId).catch(() => []);
       const open = written.find((event) => event.step === step && event.state === "running");
       if (open === undefined) return begin(step, "");
@@ -65,16 +65,16 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
     },
 
     /** Runs a step. If `work` throws, the step ends as failed with its message. */
-    async take<T>(
+    async run<T>(
       step: RestoreStep,
       text: string,
-      work: (say: (text: string) => void) => Promise<T>,
+      work: (setText: (text: string) => void) => Promise<T>,
     ): Promise<T> {
       const ended = await begin(step, text);
       let words = text;
       try {
-        const result = await work((said) => {
-          words = said;
+        const result = await work((newText) => {
+          words = newText;
         });
         await ended("done", words);
         return result;

@@ -6,7 +6,7 @@ import type { Secrets } from "./deps.ts";
 import { acceptedOf } from "./outcome-words.ts";
 import type { Steps } from "./steps.ts";
 
-export type Looked = {
+export type TokensTried = {
   row: RestoreRecord;
   secrets: Secrets;
   tokens: readonly (string | undefined)[];
@@ -18,35 +18,39 @@ export type Looked = {
  * Reports whether the current token still works, if the preflight warned about it. Only uses Consul's current response.
  * Without one, there is no such step.
  */
-export async function tellToken(
+export async function recordTokenStep(
   deps: { store: RestoreStore; client: () => Promise<ConsulClient>; steps: Steps },
-  { row, secrets, tokens, previousToken }: Looked,
-  found: ExaminationResult | Unexamined,
+  { row, secrets, tokens, previousToken }: TokensTried,
+  result: ExaminationResult | Unexamined,
 ): Promise<void> {
   const { steps, store } = deps;
   if (!acceptedOf(row).includes("token")) return;
-  if ("problem" in found) {
-    if (found.code === "consul_denied")
-      await steps.failed("token", `Consul rejects every token that Snapkeep has: ${found.problem}`);
+  if ("problem" in result) {
+    if (result.code === "consul_denied")
+      await steps.failed("token", `Consul rejects every token that Snapkeep has: ${result.problem}`);
     return;
   }
-  if (found.verdict !== "snapshot" && found.verdict !== "both") return;
+  if (result.verdict !== "snapshot" && result.verdict !== "both") return;
   const client = await deps.client();
-  const look = (token: string | undefined) => selfOf(client, row.datacenter, token);
-  const before = await look(secrets.token);
-  if (before === "denied") {
-    const was = await nameBefore(store, row);
-    const used = previousToken ?? tokens[found.tokenAt];
-    const now = await look(used);
+  const accessorOf = (token: string | undefined) => selfOf(client, row.datacenter, token);
+  const oldAccessor = await accessorOf(secrets.token);
+  if (oldAccessor === "denied") {
+    const nameOfOldToken = await nameBefore(store, row);
+    const used = previousToken ?? tokens[result.tokenAt];
+    const usedAccessor = await accessorOf(used);
     const typed = used === undefined ? "the saved token" : "the token entered for this restore";
     const whose = previousToken === null ? typed : "the token that took the snapshot";
-    if (now !== null && now !== "denied")
-      await steps.done("token", `${was} no longer exists. Snapkeep used ${whose}: accessor ${short(now)}.`);
+    if (usedAccessor !== null && usedAccessor !== "denied")
+      await steps.done(
+        "token",
+        `${nameOfOldToken} no longer exists. Snapkeep used ${whose}: accessor ${short(usedAccessor)}.`,
+      );
     return;
   }
   // In a later comparison or after a restart, it is unknown whether another token was typed for the restore itself.
   const isOwn = row.finishedAt === null && secrets.areLost !== true;
-  if (before !== null && isOwn) await steps.skipped("token", `Accessor ${short(before)} still works.`);
+  if (oldAccessor !== null && isOwn)
+    await steps.skipped("token", `Accessor ${short(oldAccessor)} still works.`);
 }
 
 /** The accessor of a token. null: ACLs are disabled or Consul can't tell. */
@@ -58,10 +62,11 @@ async function selfOf(client: ConsulClient, datacenter: string, token: string | 
   }
 }
 
-/** The name from the preflight. */
+/** How the preflight's warning named the old token, such as `Accessor 1a2b…3c4d`. */
 async function nameBefore(store: RestoreStore, { preflightId }: RestoreRecord): Promise<string> {
-  const found = preflightId === null ? null : await store.findPreflight(preflightId);
-  const [, name] = /"(Accessor [^ "]+) (?:isn't|is not) in the snapshot/.exec(found?.linesJson ?? "") ?? [];
+  const preflight = preflightId === null ? null : await store.findPreflight(preflightId);
+  const [, name] =
+    /"(Accessor [^ "]+) (?:isn't|is not) in the snapshot/.exec(preflight?.linesJson ?? "") ?? [];
   return name ?? "The previous token";
 }
 

@@ -10,23 +10,23 @@ export const nameOf = ({ fields }: { fields: PlainFields }): string => textIn(fi
 
 /** Looks up the ACL records of a snapshot. */
 export function toAclSet(records: readonly WantedRecord[]) {
-  const own = records.filter((one) => ownerOf(one) !== "elsewhere");
-  const byKind = groupBy(own, ({ kind }) => kind);
+  const localRecords = records.filter((record) => ownerOf(record) !== "elsewhere");
+  const byKind = groupBy(localRecords, ({ kind }) => kind);
   const of = (kind: RestorableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
   const linkable = [...of("acl-policy"), ...of("acl-role")];
-  const byId = new Map(own.map((one) => [`${one.kind}:${one.identity}`, one]));
+  const byId = new Map(localRecords.map((record) => [`${record.kind}:${record.identity}`, record]));
   const byName = new Map(
-    [...linkable, ...of("acl-auth-method")].map((one) => [`${one.kind}:${nameOf(one)}`, one]),
+    [...linkable, ...of("acl-auth-method")].map((record) => [`${record.kind}:${nameOf(record)}`, record]),
   );
   return {
     of,
     /** The records that can have links. */
     holders: [...of("acl-role"), ...of("acl-token")],
     /** The names of policies and roles by their ID. */
-    names: new Map(linkable.map((one) => [one.identity, nameOf(one)])),
+    names: new Map(linkable.map((record) => [record.identity, nameOf(record)])),
     get: (kind: RestorableKind, identity: string) => byId.get(`${kind}:${identity}`),
     named: (kind: RestorableKind, name: string) => byName.get(`${kind}:${name}`),
-    /** Its counterpart of a record from another time: by the ID, and then by the name. */
+    /** Finds the same record in this set, given its version from another snapshot: by ID, and then by name. */
     same: ({ kind, identity, fields }: WantedRecord) =>
       byId.get(`${kind}:${identity}`) ?? byName.get(`${kind}:${recordName(kind, fields)}`),
   };

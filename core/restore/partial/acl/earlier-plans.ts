@@ -8,7 +8,11 @@ import { parseSelections } from "../rows.ts";
 import { selectsAcls } from "../selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 
-/** What Snapkeep's own writes took from Consul's knowledge of links, so that a policy can be restored a second time. */
+/**
+ * The links that Consul has forgotten because of earlier partial restores. A token keeps its link to a deleted policy
+ * only until the token is written. If a policy is restored, undone and restored again, only the first plan still knows
+ * which tokens used it.
+ */
 export type EarlierPlans = {
   /** The ID in the snapshot by the ID of the restored policy or role. */
   oldIds: Map<string, string>;
@@ -20,7 +24,7 @@ export async function readEarlierPlans(
   { store, files, clock }: { store: PartialRestoreStore; files: PartialRestoreFiles; clock: Clock },
   dc: Pick<PartialRestoreRecord, "clusterId" | "datacenter">,
 ): Promise<EarlierPlans> {
-  const found: EarlierPlans = { oldIds: new Map(), erased: new Map() };
+  const earlier: EarlierPlans = { oldIds: new Map(), erased: new Map() };
   const rows = await store.appliedIn(dc, new Date(clock.nowMs() - valuesKeptDays * dayMs));
   for (const { id } of rows.filter((row) => selectsAcls(parseSelections(row)))) {
     const results = await loadResults(files, id);
@@ -28,10 +32,10 @@ export async function readEarlierPlans(
       const { n, kind, action, deadLinks, id: oldId } = parsePlanItem(text);
       const { index = 0, ref = oldId } = results.of.get(n) ?? {};
       if (action === "create" && ref !== oldId && (kind === "acl-policy" || kind === "acl-role"))
-        found.oldIds.set(ref, oldId);
-      if (deadLinks !== undefined && index > (found.erased.get(deadLinks.of)?.index ?? 0))
-        found.erased.set(deadLinks.of, { index, ids: deadLinks.ids });
+        earlier.oldIds.set(ref, oldId);
+      if (deadLinks !== undefined && index > (earlier.erased.get(deadLinks.of)?.index ?? 0))
+        earlier.erased.set(deadLinks.of, { index, ids: deadLinks.ids });
     }
   }
-  return found;
+  return earlier;
 }

@@ -45,7 +45,7 @@ export function planLinks(holders: readonly WantedRecord[], linking: Linking, no
     for (const field of parts)
       body[field] = toLinks([
         ...linkNames(before, field),
-        ...added.filter((one) => fieldOf(one) === field).map(nameOf),
+        ...added.filter((target) => fieldOf(target) === field).map(nameOf),
       ]);
     const label = `Link ${added.map(nameOf).join(", ")} to ${labelOf(holder).replace(/^ACL /, "")}`;
     const live = { body: before, index: indexOf(fields), ref: identity };
@@ -83,9 +83,9 @@ export function unlinkedNotes(
       )
       .map((target) => ({ target, holder }));
   });
-  return [...groupBy(unlinked, ({ target }) => target)].map(([target, all]) => {
+  return [...groupBy(unlinked, ({ target }) => target)].map(([target, pairs]) => {
     const names = someOf(
-      all.map(({ holder }) => labelOf(holder)),
+      pairs.map(({ holder }) => labelOf(holder)),
       10,
     );
     return `${labelOf(target)} isn't linked to ${names}. Only the snapshot has this link, so it may have been removed on purpose. To restore it, select the token or role.`;

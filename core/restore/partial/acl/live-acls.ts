@@ -22,9 +22,9 @@ export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts,
   const acls = toAclSet(await readRecords(reading, timeouts));
   const tokens = acls.of("acl-token");
   const withOldIds = (id: string): string[] => {
-    const all = new Set([id]);
-    for (const one of all) all.add(earlier.oldIds.get(one) ?? one);
-    return [...all];
+    const ids = new Set([id]);
+    for (const knownId of ids) ids.add(earlier.oldIds.get(knownId) ?? knownId);
+    return [...ids];
   };
   return {
     ...acls,
@@ -35,11 +35,14 @@ export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts,
 
     /** Its links to deleted policies and roles. Each has its ID, and those that it had before Snapkeep restored it. */
     deadLinksOf({ identity, fields }: WantedRecord): string[][] {
-      const own = linkIds(fields).map(withOldIds);
+      const currentLinks = linkIds(fields).map(withOldIds);
       const erased = earlier.erased.get(identity);
       const remembered = erased?.index === indexOf(fields) ? erased.ids : [];
-      const all = [...own, ...remembered.filter((id) => !own.flat().includes(id)).map(withOldIds)];
-      return all.filter(([id = ""]) => !acls.names.has(id));
+      const links = [
+        ...currentLinks,
+        ...remembered.filter((id) => !currentLinks.flat().includes(id)).map(withOldIds),
+      ];
+      return links.filter(([id = ""]) => !acls.names.has(id));
     },
   };
 }
@@ -48,8 +51,8 @@ async function readRecords(reading: Reading, timeouts: SnapshotTimeouts): Promis
   const { client, datacenter, token, signal } = reading;
   const records: WantedRecord[] = [];
   const other = (record: OtherRecord): void => {
-    const found = isAclKind(record.kind) ? toWantedRecord(record) : null;
-    if (found !== null) records.push(found);
+    const acl = isAclKind(record.kind) ? toWantedRecord(record) : null;
+    if (acl !== null) records.push(acl);
   };
   const times = { firstByteTimeoutMs: timeouts.firstByteMs, idleTimeoutMs: timeouts.idleMs };
   const answer = await client.getSnapshot({ datacenter, stale: false, token, signal, ...times });

@@ -6,11 +6,11 @@ import { isAclKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
 import type { Wanted, WantedRecord } from "../planning/plan-archive.ts";
-import { because, type Compared, isWritten, type LeftOut } from "../planning/plan-record.ts";
+import { type Compared, isWritten, type LeftOut, leftOutBecause } from "../planning/plan-record.ts";
 import { expiryMsOf } from "../records/acl-token.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { localAgentOf, noLocalAgentText } from "../records/local-agent.ts";
-import { type Choice, recordKey } from "../selection/selection.ts";
+import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
 import { nameOf } from "./acl-set.ts";
 import { withoutIntended } from "./intended.ts";
 import { losingLinks, planLinks, unlinkedNotes } from "./links.ts";
@@ -28,7 +28,7 @@ const sameRule = "another binding rule in the snapshot has the same effect";
 
 const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
 
-/** What the plan of ACL records needs to know beyond a single record. */
+/** Plans what depends on several ACL records at once: links, renames, and which tokens can be written. */
 export async function createAclPlanner(sources: AclSources, choice: Choice, wanted: Wanted) {
   const { reading, nowMs } = sources;
   // A token that can only read may create the plan, so the rest is planned without the live records.
@@ -57,7 +57,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     if (kind !== "acl-token") return null;
     if (live === null) return `the live tokens can't be read: ${read}`;
     if (isLocal(record) && !hasAgent) return noLocalAgentText(reading);
-    const isSelected = choice.records.has(recordKey(kind, identity));
+    const isSelected = choice.records.has(toKindAndIdentity(kind, identity));
     return whyNotToken(record, live, nowMs) ?? (isSelected || !isManagement(body, sets) ? null : management);
   }
 
@@ -79,17 +79,19 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
     leftOut(record: WantedRecord, body: PlainFields): LeftOut | null {
       const reason = whyNot(record, body);
       const hasExpired = (expiryMsOf(record.fields) ?? nowMs) < nowMs;
-      const isNamed = choice.records.has(recordKey(record.kind, record.identity));
+      const isNamed = choice.records.has(toKindAndIdentity(record.kind, record.identity));
       if (reason === null) return null;
       const isNeedless = reason === sameRule || (hasExpired && !isNamed);
-      return { ...because(reason, isNeedless), mayBeRevoked: reason === management };
+      return { ...leftOutBecause(reason, isNeedless), mayBeRevoked: reason === management };
     },
 
     /** The parts of an item that only ACL records have. */
     describe({ kind, wanted: { body }, live: now }: Compared): Pick<NewItem, "detail" | "deadLinks"> {
       const holder = now === null ? undefined : live?.get(kind, now.ref);
       const ids =
-        holder === undefined ? [] : (live?.deadLinksOf(holder) ?? []).flatMap((all) => all.slice(0, 1));
+        holder === undefined
+          ? []
+          : (live?.deadLinksOf(holder) ?? []).flatMap((idHistory) => idHistory.slice(0, 1));
       return {
         ...(kind === "acl-token" ? { detail: permissionWords(body, isManagement(body, sets)) } : {}),
         ...(holder === undefined || ids.length === 0 ? {} : { deadLinks: { of: holder.identity, ids } }),
@@ -104,13 +106,15 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       if (live === null) return { links: [], losing: [], unlinked: [], notes: [] };
       const written = compared.filter(isWritten);
       const created = new Set(
-        written.filter((one) => one.live === null && isLinkable(one)).map(({ identity }) => identity),
+        written
+          .filter((record) => record.live === null && isLinkable(record))
+          .map(({ identity }) => identity),
       );
       const targets = records.filter(
-        (one) =>
-          isLinkable(one) &&
-          ownerOf(one) !== "elsewhere" &&
-          (created.has(one.identity) || live.named(one.kind, nameOf(one)) !== undefined),
+        (record) =>
+          isLinkable(record) &&
+          ownerOf(record) !== "elsewhere" &&
+          (created.has(record.identity) || live.named(record.kind, nameOf(record)) !== undefined),
       );
       const linking = {
         live: { ...live, names: liveNames },
@@ -122,7 +126,9 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       };
       // Each token and role is written once. A selected one gets the links that it has in the snapshot.
       const reset = new Set(written.flatMap(({ kind, live: now }) => (now && live.get(kind, now.ref)) ?? []));
-      const holders = live.holders.filter((one) => !reset.has(one) && (!isSecondary || isLocal(one)));
+      const holders = live.holders.filter(
+        (record) => !reset.has(record) && (!isSecondary || isLocal(record)),
+      );
       const needed = planLinks(holders, linking, nowMs);
       const links = needed.filter(({ holder }) => hasAgent || !isLocal(holder));
       const leftOut = countOf(

@@ -6,8 +6,9 @@ import { type AclSet, nameOf } from "./acl-set.ts";
 const linkedKinds = { Policies: "acl-policy", Roles: "acl-role" } as const;
 
 /**
- * Links are written by name, and a renamed policy or role only gets its old name back if it is selected. Tokens and roles
- * are written after that and undone before it, so both use the names from then.
+ * Finds the name that each policy and role has once the plan has written it. Links are written by name, and a renamed
+ * policy or role only gets its old name back if it is selected. Tokens and roles are written after their policies and
+ * undone before them, so their links need these names in both directions.
  */
 export function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choice) {
   const names = new Map(snapshot.names);
@@ -27,7 +28,7 @@ export function findRenames(snapshot: AclSet, live: AclSet | null, choice: Choic
     /** Gives a live token or role these names. */
     renameLinks(body: PlainFields): PlainFields {
       const renamed = { ...body };
-      for (const field of linkFields.filter((one) => one in body)) {
+      for (const field of linkFields.filter((name) => name in body)) {
         const idOf = (name: string) => live?.named(linkedKinds[field], name)?.identity ?? "";
         renamed[field] = toLinks(linkNames(body, field).map((name) => liveNames.get(idOf(name)) ?? name));
       }

@@ -57,7 +57,7 @@ const lists = [
 /** `Policies: app-config. Roles: apps.` */
 export function permissionWords(body: PlainFields, hasAclWrite: boolean): string {
   const parts = lists.flatMap(([words, field, name]) => {
-    const names = listIn(body, field).map((one) => textIn(one, name));
+    const names = listIn(body, field).map((permission) => textIn(permission, name));
     return names.length === 0 ? [] : [`${words}: ${cleanText(names.join(", "))}.`];
   });
   return [...(hasAclWrite ? ["Management token."] : []), ...parts].join(" ") || "No permissions.";

@@ -49,12 +49,12 @@ export function toLost(error: unknown): Answer {
 
 /** Interprets all statuses except 200 and 409. */
 export function toOtherAnswer({ status, text }: { status: number; text: string }): Answer {
-  const said = cleanText(text) || `Consul responded with ${status} and no message`;
-  if (status === 413 || isNameRefused(said)) return { kind: "apart", text: said };
+  const message = cleanText(text) || `Consul responded with ${status} and no message`;
+  if (status === 413 || isNameRefused(message)) return { kind: "apart", text: message };
   const isRefusal =
-    (status >= 400 && status < 500 && status !== 429) || consulSays("unknownDatacenter", said);
+    (status >= 400 && status < 500 && status !== 429) || consulSays("unknownDatacenter", message);
   // Without a leader, nothing can have been written.
   if (!isRefusal && (isRateLimited({ status, text }) || isBeforeWork({ status, text })))
-    return { kind: "unsent", text: said };
-  return isRefusal ? { kind: "refused", text: withoutForwarding(said) } : { kind: "lost", text: said };
+    return { kind: "unsent", text: message };
+  return isRefusal ? { kind: "refused", text: withoutForwarding(message) } : { kind: "lost", text: message };
 }

@@ -1,7 +1,7 @@
 import { consulSays } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { type Answer, toLost, toOtherAnswer, toOutcome } from "./answers.ts";
-import { goesAlone } from "./chunks.ts";
+import { needsOwnRequest } from "./chunks.ts";
 import type { KeyChange } from "./key-changes.ts";
 import { isPathKey } from "./keys.ts";
 import { casOp, parseTransaction } from "./kv-json.ts";
@@ -9,9 +9,9 @@ import type { Reading } from "./read-keys.ts";
 import { sendByPath } from "./send-by-path.ts";
 
 /** Sends changes once, as a single transaction, and interprets the response. */
-export async function askKeys(reading: Reading, chunk: readonly KeyChange[]): Promise<Answer> {
+export async function sendKeysOnce(reading: Reading, chunk: readonly KeyChange[]): Promise<Answer> {
   const [first] = chunk;
-  if (first !== undefined && chunk.length === 1 && goesAlone(first)) return sendByPath(reading, first);
+  if (first !== undefined && chunk.length === 1 && needsOwnRequest(first)) return sendByPath(reading, first);
   const { client, datacenter, token } = reading;
   const body = `[${chunk.map(({ key, index, to }) => casOp(key, index, to)).join(",")}]`;
   try {
@@ -26,10 +26,11 @@ export async function askKeys(reading: Reading, chunk: readonly KeyChange[]): Pr
   }
 }
 
-function toAnswer(chunk: readonly KeyChange[], said: { status: number; text: string }): Answer {
-  const answer = said.status === 200 || said.status === 409 ? parseTransaction(said.text) : null;
-  if (answer === null) return toOtherAnswer(said.status === 200 ? { ...said, status: 502 } : said);
-  if (said.status === 409) {
+function toAnswer(chunk: readonly KeyChange[], response: { status: number; text: string }): Answer {
+  const answer = response.status === 200 || response.status === 409 ? parseTransaction(response.text) : null;
+  if (answer === null)
+    return toOtherAnswer(response.status === 200 ? { ...response, status: 502 } : response);
+  if (response.status === 409) {
     const outcomes = answer.errors.flatMap(({ at, what }) => {
       const change = chunk[at];
       if (change === undefined) return [];

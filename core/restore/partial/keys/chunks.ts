@@ -12,15 +12,15 @@ export function createChunks() {
   return {
     /** Returns the previous chunk if this change doesn't fit into it. */
     add(change: KeyChange): KeyChange[] {
-      const alone = goesAlone(change);
+      const alone = needsOwnRequest(change);
       // Base64 turns three bytes into four, and JSON can need six bytes for one byte of a key.
-      const own = Math.ceil((change.to?.value.length ?? 0) / 3) * 4 + change.key.length * 6 + 120;
+      const changeBytes = Math.ceil((change.to?.value.length ?? 0) / 3) * 4 + change.key.length * 6 + 120;
       const isFull =
         waiting.length > 0 &&
-        (alone || waiting.length === transactionOpsMax || bytes + own > transactionBytesMax);
-      const full = isFull || waiting.some(goesAlone) ? this.rest() : [];
+        (alone || waiting.length === transactionOpsMax || bytes + changeBytes > transactionBytesMax);
+      const full = isFull || waiting.some(needsOwnRequest) ? this.rest() : [];
       waiting.push(change);
-      bytes += own;
+      bytes += changeBytes;
       return full;
     },
     rest(): KeyChange[] {
@@ -32,7 +32,7 @@ export function createChunks() {
   };
 }
 
-/** By `/v1/kv/` and not in a transaction. A delete carries no value. */
-export function goesAlone({ key, to }: KeyChange): boolean {
+/** Whether a change has to use `/v1/kv/`, because its name or the size of its new value doesn't fit a transaction. */
+export function needsOwnRequest({ key, to }: KeyChange): boolean {
   return !isTransactionKey(key) || (to?.value.length ?? 0) > transactionValueBytesMax;
 }

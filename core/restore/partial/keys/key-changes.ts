@@ -56,11 +56,11 @@ export function settle(change: KeyChange, now: KeyReading): Settled {
  * equal values may be from someone else and must not be undone, so their index stays unknown.
  */
 export function settleTogether(changes: readonly KeyChange[], now: readonly KeyReading[]): Settled[] {
-  const all = changes.map((change, at) => settle(change, now[at] ?? "hidden"));
-  const readable = all.filter((found, at) => found.kind !== "hidden" && changes[at]?.to !== null);
-  const indexes = new Set(readable.map((found) => (found.kind === "done" ? found.index : null)));
+  const results = changes.map((change, at) => settle(change, now[at] ?? "hidden"));
+  const readable = results.filter((result, at) => result.kind !== "hidden" && changes[at]?.to !== null);
+  const indexes = new Set(readable.map((result) => (result.kind === "done" ? result.index : null)));
   const isOurs = readable.length > 1 && indexes.size === 1;
-  return all.map((found) => (found.kind === "done" && !isOurs ? { kind: "done", index: 0 } : found));
+  return results.map((result) => (result.kind === "done" && !isOurs ? { kind: "done", index: 0 } : result));
 }
 
 function isSame(now: LiveKey, wanted: KeyState): boolean {

@@ -25,15 +25,15 @@ export function parseKey(text: string): { key: string; live: LiveKey } {
   return toLive(entry.parse(JSON.parse(flagsExactly(text))));
 }
 
-function toLive(found: z.output<typeof entry>): { key: string; live: LiveKey } {
-  const value = Buffer.from(found.Value ?? "", "base64");
-  const { ModifyIndex: index, Flags: flags } = found;
-  return { key: found.Key, live: { index, flags, value, session: found.Session ?? "" } };
+function toLive(kv: z.output<typeof entry>): { key: string; live: LiveKey } {
+  const value = Buffer.from(kv.Value ?? "", "base64");
+  const { ModifyIndex: index, Flags: flags } = kv;
+  return { key: kv.Key, live: { index, flags, value, session: kv.Session ?? "" } };
 }
 
 export function parseKeyList(text: string): LiveKey | null {
-  const [found] = z.array(entry).parse(JSON.parse(flagsExactly(text)));
-  return found === undefined ? null : toLive(found).live;
+  const [kv] = z.array(entry).parse(JSON.parse(flagsExactly(text)));
+  return kv === undefined ? null : toLive(kv).live;
 }
 
 const answer = z.object({

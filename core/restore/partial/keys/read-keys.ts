@@ -21,15 +21,15 @@ export type KeyReading = LiveKey | "absent" | "hidden" | "refused";
  * @throws AppError if there was no useful response.
  */
 export async function readKeys(reading: Reading, keys: readonly Buffer[]): Promise<KeyReading[]> {
-  const found = new Map<string, KeyReading>();
+  const readings = new Map<string, KeyReading>();
   const inTransactions = keys.filter(isTransactionKey);
   for (let from = 0; from < inTransactions.length; from += transactionOpsMax)
-    await readBatch(reading, inTransactions.slice(from, from + transactionOpsMax), found);
+    await readBatch(reading, inTransactions.slice(from, from + transactionOpsMax), readings);
   for (const key of keys) {
     const name = key.toString("latin1");
-    if (!found.has(name)) found.set(name, isPathKey(key) ? await readByPath(reading, key) : "refused");
+    if (!readings.has(name)) readings.set(name, isPathKey(key) ? await readByPath(reading, key) : "refused");
   }
-  return keys.map((key) => found.get(key.toString("latin1")) ?? "hidden");
+  return keys.map((key) => readings.get(key.toString("latin1")) ?? "hidden");
 }
 
 /**
@@ -40,38 +40,45 @@ export async function readKeys(reading: Reading, keys: readonly Buffer[]): Promi
 async function readBatch(
   reading: Reading,
   keys: readonly Buffer[],
-  found: Map<string, KeyReading>,
+  readings: Map<string, KeyReading>,
 ): Promise<void> {
   const { client, datacenter, token, signal } = reading;
-  let left = keys;
-  while (left.length > 0) {
-    const body = `[${left.map(getOp).join(",")}]`;
+  let remaining = keys;
+  while (remaining.length > 0) {
+    const body = `[${remaining.map(getOp).join(",")}]`;
     const path = `/v1/txn?dc=${encodeURIComponent(datacenter)}&consistent=`;
-    const said = await client.change(path, { method: "PUT", body, token, signal, bytesMax: answerBytesMax });
-    if (said.status === 413 || (said.status === 400 && isNameRefused(said.text))) {
-      const half = Math.ceil(left.length / 2);
-      if (left.length === 1) return;
-      await readBatch(reading, left.slice(0, half), found);
-      return readBatch(reading, left.slice(half), found);
+    const response = await client.change(path, {
+      method: "PUT",
+      body,
+      token,
+      signal,
+      bytesMax: answerBytesMax,
+    });
+    if (response.status === 413 || (response.status === 400 && isNameRefused(response.text))) {
+      const half = Math.ceil(remaining.length / 2);
+      if (remaining.length === 1) return;
+      await readBatch(reading, remaining.slice(0, half), readings);
+      return readBatch(reading, remaining.slice(half), readings);
     }
-    const answer = said.status === 200 || said.status === 409 ? parseTransaction(said.text) : null;
-    if (answer === null) throw fromAnswer(said);
-    if (said.status === 200) {
-      for (const { key, live } of answer.results) found.set(Buffer.from(key).toString("latin1"), live);
-      for (const key of left) {
+    const answer =
+      response.status === 200 || response.status === 409 ? parseTransaction(response.text) : null;
+    if (answer === null) throw fromAnswer(response);
+    if (response.status === 200) {
+      for (const { key, live } of answer.results) readings.set(Buffer.from(key).toString("latin1"), live);
+      for (const key of remaining) {
         const name = key.toString("latin1");
-        if (!found.has(name)) found.set(name, "hidden");
+        if (!readings.has(name)) readings.set(name, "hidden");
       }
       return;
     }
     for (const { at, what } of answer.errors) {
-      const key = left[at];
+      const key = remaining[at];
       if (key === undefined) continue;
       if (!consulSays("keyNotFound", what) && !consulSays("denied", what)) throw unclear(what);
-      found.set(key.toString("latin1"), consulSays("keyNotFound", what) ? "absent" : "hidden");
+      readings.set(key.toString("latin1"), consulSays("keyNotFound", what) ? "absent" : "hidden");
     }
     if (answer.errors.length === 0) throw unclear("409 without a reason");
-    left = left.filter((key) => !found.has(key.toString("latin1")));
+    remaining = remaining.filter((key) => !readings.has(key.toString("latin1")));
   }
 }
 

@@ -15,7 +15,7 @@ export async function sendByPath(reading: Reading, change: KeyChange): Promise<A
   const { key, index, to } = change;
   const query = `dc=${encodeURIComponent(datacenter)}&cas=${index}`;
   try {
-    const said =
+    const response =
       to === null
         ? await client.change(`${toKeyPath(key)}?${query}`, { method: "DELETE", token })
         : await client.change(`${toKeyPath(key)}?${query}&flags=${BigInt(to.flags)}`, {
@@ -23,11 +23,11 @@ export async function sendByPath(reading: Reading, change: KeyChange): Promise<A
             token,
             body: to.value,
           });
-    const word = said.text.trim();
+    const word = response.text.trim();
     // An error about the path only concerns this key, and so does a missing permission.
-    if (said.status === 400 || consulSays("denied", said.text))
-      return { kind: "apart", text: cleanText(withoutForwarding(said.text)) || pathText };
-    if (said.status !== 200 || (word !== "true" && word !== "false")) return toOtherAnswer(said);
+    if (response.status === 400 || consulSays("denied", response.text))
+      return { kind: "apart", text: cleanText(withoutForwarding(response.text)) || pathText };
+    if (response.status !== 200 || (word !== "true" && word !== "false")) return toOtherAnswer(response);
     if (word === "false")
       return { kind: "answered", outcomes: [{ change, kind: "stale", index: 0, text: "" }] };
     const ours = await indexAfter(reading, change);
@@ -41,6 +41,6 @@ const pathText = "Consul doesn't accept this name";
 
 async function indexAfter(reading: Reading, change: KeyChange): Promise<number> {
   const [now = "hidden"] = await readKeys(reading, [change.key]).catch(() => []);
-  const found = settle(change, now);
-  return found.kind === "done" ? found.index : 0;
+  const settled = settle(change, now);
+  return settled.kind === "done" ? settled.index : 0;
 }

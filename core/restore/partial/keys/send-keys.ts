@@ -1,11 +1,11 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { sentence } from "#core/kernel/sentence.ts";
 import { type ChangeOutcome, toOutcome } from "./answers.ts";
-import { askKeys } from "./ask-keys.ts";
+import { sendKeysOnce } from "./ask-keys.ts";
 import { type KeyChange, settleTogether } from "./key-changes.ts";
 import { type Reading, readKeys } from "./read-keys.ts";
 
-/** A leader is elected anew within seconds. */
+/** The pauses before each retry. Consul elects a new leader within seconds. */
 const waitsMs = [500, 1_000, 2_000, 4_000];
 
 export type Sender = {
@@ -23,30 +23,31 @@ export type Sender = {
  * @returns null, or why there is no point in continuing.
  */
 export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Promise<string | null> {
-  let left = chunk;
+  let remaining = chunk;
   let lost = false;
-  for (let attempt = 0; left.length > 0; ) {
-    await sender.sent(left.map((change) => change.n));
-    const answer = await askKeys(sender.reading, left);
+  for (let attempt = 0; remaining.length > 0; ) {
+    await sender.sent(remaining.map((change) => change.n));
+    const answer = await sendKeysOnce(sender.reading, remaining);
     switch (answer.kind) {
       case "answered": {
-        const outcomes = await lookAtStale(sender.reading, answer.outcomes, lost);
+        const outcomes = await resolveStaleKeys(sender.reading, answer.outcomes, lost);
         await sender.onOutcomes(outcomes);
         const settled = new Set(outcomes.map(({ change }) => change.n));
-        left = left.filter((change) => !settled.has(change.n));
+        remaining = remaining.filter((change) => !settled.has(change.n));
         break;
       }
       case "apart": {
-        const half = Math.ceil(left.length / 2);
-        if (left.length > 1)
+        const half = Math.ceil(remaining.length / 2);
+        if (remaining.length > 1)
           return (
-            (await sendChunk(sender, left.slice(0, half))) ?? (await sendChunk(sender, left.slice(half)))
+            (await sendChunk(sender, remaining.slice(0, half))) ??
+            (await sendChunk(sender, remaining.slice(half)))
           );
-        await sender.onOutcomes(left.map((change) => toOutcome(change, "refused", answer.text)));
+        await sender.onOutcomes(remaining.map((change) => toOutcome(change, "refused", answer.text)));
         return null;
       }
       case "refused":
-        await sender.onOutcomes(left.map((change) => toOutcome(change, "refused", answer.text)));
+        await sender.onOutcomes(remaining.map((change) => toOutcome(change, "refused", answer.text)));
         return answer.text;
       case "lost":
       case "unsent": {
@@ -58,9 +59,9 @@ export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Pr
           await sender.sent([]);
           return answer.text;
         }
-        if (lost) left = await lookAtLost(sender, left, isLast ? answer.text : null);
-        if (isLast && left.length > 0) return answer.text;
-        if (!isLast && left.length > 0) await wait(waitMs);
+        if (lost) remaining = await resolveLostResponse(sender, remaining, isLast ? answer.text : null);
+        if (isLast && remaining.length > 0) return answer.text;
+        if (!isLast && remaining.length > 0) await wait(waitMs);
         break;
       }
       default:
@@ -71,7 +72,7 @@ export async function sendChunk(sender: Sender, chunk: readonly KeyChange[]): Pr
 }
 
 /** A stale key can have the wanted value: from someone else, or after a lost response from our own write. */
-async function lookAtStale(
+async function resolveStaleKeys(
   reading: Reading,
   outcomes: ChangeOutcome[],
   wasLost: boolean,
@@ -91,9 +92,9 @@ async function lookAtStale(
     if (at < 0) return outcome;
     if (now === null && wasLost)
       return toOutcome(outcome.change, "unknown", `Consul's response was lost. ${unreadable}`);
-    const found = settled[at];
-    if (found?.kind !== "done") return outcome;
-    return toOutcome(outcome.change, wasLost ? "done" : "matched", "", found.index);
+    const result = settled[at];
+    if (result?.kind !== "done") return outcome;
+    return toOutcome(outcome.change, wasLost ? "done" : "matched", "", result.index);
   });
 }
 
@@ -104,28 +105,28 @@ const unreadable = "The key could not be read afterwards.";
  * @param lastWords if there is no further attempt: the text for changes with an unknown result.
  * @returns the changes to send again.
  */
-async function lookAtLost(
+async function resolveLostResponse(
   { reading, onOutcomes }: Sender,
-  left: readonly KeyChange[],
+  remaining: readonly KeyChange[],
   lastWords: string | null,
 ): Promise<readonly KeyChange[]> {
   const now = await readKeys(
     reading,
-    left.map((change) => change.key),
+    remaining.map((change) => change.key),
   ).catch(() => null);
-  const settled = now === null ? null : settleTogether(left, now);
+  const settled = now === null ? null : settleTogether(remaining, now);
   const again: KeyChange[] = [];
   const outcomes: ChangeOutcome[] = [];
-  for (const [at, change] of left.entries()) {
-    const found = settled?.[at];
-    if (found?.kind === "done") outcomes.push(toOutcome(change, "done", "", found.index));
-    else if (found?.kind === "moved") outcomes.push(toOutcome(change, "stale", ""));
+  for (const [at, change] of remaining.entries()) {
+    const result = settled?.[at];
+    if (result?.kind === "done") outcomes.push(toOutcome(change, "done", "", result.index));
+    else if (result?.kind === "moved") outcomes.push(toOutcome(change, "stale", ""));
     else {
       again.push(change);
       if (lastWords === null) continue;
-      const stands =
-        found?.kind === "untouched" ? "The key was unchanged when Snapkeep checked it." : unreadable;
-      outcomes.push(toOutcome(change, "unknown", `${sentence(lastWords)} ${stands}`));
+      const stateText =
+        result?.kind === "untouched" ? "The key was unchanged when Snapkeep checked it." : unreadable;
+      outcomes.push(toOutcome(change, "unknown", `${sentence(lastWords)} ${stateText}`));
     }
   }
   await onOutcomes(outcomes);

@@ -36,7 +36,10 @@ export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Pro
   };
 }
 
-/** What a search of the audit log has to find besides the target: the rest of the selection, and each written record. */
+/**
+ * The names for extra audit entries, so that a search finds them: the selections that the target omits, and each
+ * written record.
+ */
 async function namesOf(
   files: PartialRestoreFiles,
   { row, subject }: Ended,
@@ -44,7 +47,7 @@ async function namesOf(
 ): Promise<string[]> {
   const selections = parseSelections(row);
   const names = namesBeyond(subject.target.label, selections).map((name) => `Selected: ${name}`);
-  if (!selections.some((one) => "kind" in one)) return names;
+  if (!selections.some((selection) => "kind" in selection)) return names;
   const { of, open } = await loadResults(files, row.id);
   for await (const { text } of files.lines(row.id, "items")) {
     const { n, kind, label } = parsePlanItem(text);

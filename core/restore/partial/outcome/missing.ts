@@ -21,14 +21,14 @@ const namesMax = 10;
 export const nothingMissing: Missing = { count: 0, names: [], todos: [] };
 
 /** Adds the names of keys or records. Only the first are kept, because a plan can have 200,000. */
-export function withMissing(known: Missing, cause: Cause, names: readonly string[]): Missing {
-  if (names.length === 0) return known;
+export function withMissing(missing: Missing, cause: Cause, names: readonly string[]): Missing {
+  if (names.length === 0) return missing;
   return {
-    count: known.count + names.length,
-    names: [...known.names, ...names.slice(0, namesMax - known.names.length)],
-    todos: [...new Set([...known.todos, todos[cause]])],
+    count: missing.count + names.length,
+    names: [...missing.names, ...names.slice(0, namesMax - missing.names.length)],
+    todos: [...new Set([...missing.todos, todos[cause]])],
   };
 }
 
 export const toMissing = (groups: readonly (readonly [Cause, readonly string[]])[]): Missing =>
-  groups.reduce((known, [cause, names]) => withMissing(known, cause, names), nothingMissing);
+  groups.reduce((missing, [cause, names]) => withMissing(missing, cause, names), nothingMissing);

@@ -6,7 +6,7 @@ import type { Ended } from "../writing/run.ts";
 
 export type Outcome = { state: PartialRestoreState; text: string; audit: "ok" | "failed" | "unknown" };
 /** `stopped`: Snapkeep was stopped, in order or not. `firstRefusal`: Consul's reason for the first rejected item. */
-export type How = Ended & { stopped: boolean; firstRefusal?: string | null };
+export type RunEnd = Ended & { stopped: boolean; firstRefusal?: string | null };
 
 const stoppedWords = "Interrupted because Snapkeep stopped.";
 
@@ -14,7 +14,7 @@ const stoppedWords = "Interrupted because Snapkeep stopped.";
  * Describes the result of applying a plan: what was written and what wasn't.
  * @param leftOut how many of the selected keys and records the plan doesn't have.
  */
-export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: number): Outcome {
+export function toApplyOutcome(counts: PartialRestoreCounts, how: RunEnd, leftOut: number): Outcome {
   const { stoppedBy, stopped } = how;
   const total = countWrites(counts) + leftOut;
   const words = [
@@ -42,7 +42,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: 
   return stopped ? { state: "interrupted", text, audit: "failed" } : { state: "partial", text, audit: "ok" };
 }
 
-function refusedWords(count: number, { stoppedBy, firstRefusal = null }: How): string {
+function refusedWords(count: number, { stoppedBy, firstRefusal = null }: RunEnd): string {
   const refused = `${formatCount(count)} rejected by Consul`;
   // A refusal that ended the run follows later.
   if (firstRefusal === null || stoppedBy !== null) return `${refused}.`;
@@ -50,7 +50,7 @@ function refusedWords(count: number, { stoppedBy, firstRefusal = null }: How): s
 }
 
 /** Describes the result of undoing. Items that are still `applied` were not undone. */
-export function toUndoOutcome(counts: PartialRestoreCounts, { stoppedBy, stopped }: How): Outcome {
+export function toUndoOutcome(counts: PartialRestoreCounts, { stoppedBy, stopped }: RunEnd): Outcome {
   const words = [
     `${formatCount(counts.undone)} undone.`,
     counts.undoConflict > 0 ? `${formatCount(counts.undoConflict)} skipped because of later changes.` : "",

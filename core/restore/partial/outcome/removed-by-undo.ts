@@ -7,13 +7,13 @@ import type { PartialRestoreRecord } from "../store.ts";
  */
 export function removedByUndo(row: Pick<PartialRestoreRecord, "countsJson" | "selectionJson">) {
   const { counts, created } = parseFacts(row);
-  const made = Math.min(counts.create, counts.undone);
+  const removedMax = Math.min(counts.create, counts.undone);
   // Plans of older versions have one record per selection.
   const selected = (...kinds: string[]) =>
-    parseSelections(row).filter((one) => "kind" in one && kinds.includes(one.kind)).length;
+    parseSelections(row).filter((selection) => "kind" in selection && kinds.includes(selection.kind)).length;
   return {
-    keys: made,
-    acl: Math.min(made, created?.acl ?? selected("acl-policy", "acl-role")),
-    config: Math.min(made, created?.config ?? selected("config-entry", "intention")),
+    keys: removedMax,
+    acl: Math.min(removedMax, created?.acl ?? selected("acl-policy", "acl-role")),
+    config: Math.min(removedMax, created?.config ?? selected("config-entry", "intention")),
   };
 }

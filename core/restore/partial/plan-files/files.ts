@@ -15,7 +15,7 @@ export type Line = { text: string; at: number; next: number };
  * - `results`: one line per sent request and result.
  */
 export type PartialRestoreFile = "items" | "plan" | "results";
-const all: readonly PartialRestoreFile[] = ["items", "plan", "results"];
+const fileKinds: readonly PartialRestoreFile[] = ["items", "plan", "results"];
 const flushBytes = 1024 * 1024;
 
 export type PartialRestoreFiles = ReturnType<typeof createPartialRestoreFiles>;
@@ -88,10 +88,10 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
           userMessage: "The saved values of this partial restore have expired.",
         });
       const read = async ([offset, bytes]: ByteRange): Promise<Buffer> => {
-        const found = Buffer.alloc(bytes);
-        const { bytesRead } = await handle.read(found, 0, bytes, offset);
+        const buffer = Buffer.alloc(bytes);
+        const { bytesRead } = await handle.read(buffer, 0, bytes, offset);
         if (bytesRead !== bytes) throw new Error(`The plan of ${id} ends early.`);
-        return found;
+        return buffer;
       };
       return {
         read,
@@ -117,7 +117,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
     /** Deletes the values and keeps the items and results. */
     removeValues: (id: string) => rm(fileOf(id, "plan"), { force: true }),
     remove: async (id: string) => {
-      for (const which of all) await rm(fileOf(id, which), { force: true });
+      for (const which of fileKinds) await rm(fileOf(id, which), { force: true });
     },
   };
 }

@@ -68,10 +68,10 @@ export async function openJournal(files: PartialRestoreFiles, id: string, isUndo
       file.addLine({ sent: ns, undo: isUndo });
       await file.sync();
     },
-    async result(found: readonly (ItemResult & { n: number })[]): Promise<void> {
-      for (const one of found) {
-        file.addLine(one);
-        const { n, ...result } = one;
+    async result(newResults: readonly (ItemResult & { n: number })[]): Promise<void> {
+      for (const line of newResults) {
+        file.addLine(line);
+        const { n, ...result } = line;
         results.of.set(n, result);
       }
       await file.sync();

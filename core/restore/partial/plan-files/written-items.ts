@@ -4,7 +4,10 @@ import { loadResults } from "./results.ts";
 
 export type WrittenItem = Pick<PlanItem, "id" | "kind">;
 
-/** The keys and records that a partial restore has given the snapshot's value, or has found with it when it wrote. */
+/**
+ * The keys and records that had the snapshot's value after a partial restore, whether it wrote them or someone else
+ * did.
+ */
 export async function* writtenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {
   const results = await loadResults(files, id);
   for await (const { text } of files.lines(id, "items")) {

@@ -1,8 +1,8 @@
 // A plan from a list of differences is bound to what that list showed. If a colleague repairs a key while the user reads
-// the list, the plan must not take the repair for the damage.
+// the list, the plan must not overwrite that repair.
 import type { NewItem } from "../plan-files/plan-item.ts";
-import { type Choice, recordKey } from "../selection/selection.ts";
-import { listed } from "./plan-notes.ts";
+import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
+import { quotedNames } from "./plan-notes.ts";
 
 /** `index`: its ModifyIndex in the datacenter now, or 0 if it is missing. */
 type Write = Pick<NewItem, "kind" | "id" | "label" | "index">;
@@ -13,7 +13,7 @@ export function createListCheck({ listedIndexes }: Pick<Choice, "listedIndexes">
   return {
     /** Whether the plan has to skip this write, because the key or record has changed since the list was made. */
     skips({ kind, id, label, index }: Write): boolean {
-      const hasChanged = (listedIndexes.get(recordKey(kind, id)) ?? index) !== index;
+      const hasChanged = (listedIndexes.get(toKindAndIdentity(kind, id)) ?? index) !== index;
       if (hasChanged) skippedLabels.push(label);
       return hasChanged;
     },
@@ -21,6 +21,6 @@ export function createListCheck({ listedIndexes }: Pick<Choice, "listedIndexes">
     notes: (): string[] =>
       skippedLabels.length === 0
         ? []
-        : [`The plan skips items that changed after the comparison: ${listed(skippedLabels)}.`],
+        : [`The plan skips items that changed after the comparison: ${quotedNames(skippedLabels)}.`],
   };
 }

@@ -95,15 +95,15 @@ export function liftedDenies({ records }: Planned): Words {
   };
 }
 
-/** The names of what has changed around each item. */
+/** For each intention or service, the names of the wildcard denies or settings that have changed. */
 function changesByItem({ restored }: PlannedRecords, type: Change["type"]): Map<string, string> {
   const changes = restored
     .flatMap(({ wanted }) => wanted.surroundings?.changes ?? [])
     .filter((change) => change.type === type);
   return new Map(
-    [...groupBy(changes, ({ item }) => item)].map(([item, its]) => [
+    [...groupBy(changes, ({ item }) => item)].map(([item, itemChanges]) => [
       item,
-      someOf(its.map(({ name }) => name)),
+      someOf(itemChanges.map(({ name }) => name)),
     ]),
   );
 }

@@ -102,7 +102,7 @@ export async function readWanted(
     if (!isHere || ambiguous.has(name)) return;
     plannedBytes += record.valueBytes;
     if (wanted.keys.size >= plannedKeysMax || plannedBytes > plannedBytesMax) throw tooMuch();
-    // The record's bytes are only there during this call.
+    // Copied, because the reader reuses the buffer after this call.
     const bytes = Buffer.from(record.value ?? new Uint8Array());
     const value = { at: plan.add(bytes), flags: String(record.flags) };
     wanted.keys.set(name, {
@@ -116,16 +116,16 @@ export async function readWanted(
     const isWanted = choice.wantsRecord(record);
     const isAcl = choice.hasAcls && isAclKind(record.kind);
     const hasIntentions = record.kind === "intention" || record.identity.startsWith("service-intentions/");
-    const found = isWanted || isAcl || hasIntentions ? toWantedRecord(record) : null;
-    if (found === null) return;
-    if (isWanted) wanted.records.push(found);
-    if (isAcl) wanted.acls.push(found);
+    const plainRecord = isWanted || isAcl || hasIntentions ? toWantedRecord(record) : null;
+    if (plainRecord === null) return;
+    if (isWanted) wanted.records.push(plainRecord);
+    if (isAcl) wanted.acls.push(plainRecord);
     if (hasIntentions) {
-      const body = found.kind === "intention" ? found.fields : entryIn(found.fields);
+      const body = plainRecord.kind === "intention" ? plainRecord.fields : entryIn(plainRecord.fields);
       wanted.wildcards.push(...intentionsIn(body).filter(hasWildcard));
     }
   };
-  await pass(archive, choice.hasKeys ? { kv, other } : { other }, plan, signal);
+  await visitArchive(archive, choice.hasKeys ? { kv, other } : { other }, plan, signal);
   return { ...wanted, vaults: vaults.result() };
 }
 
@@ -135,13 +135,15 @@ export function toWantedRecord({
   identity,
   fields,
 }: Pick<OtherRecord, "kind" | "identity" | "fields">): WantedRecord | null {
-  const known = restorableKinds.find((one) => one === kind);
-  return known === undefined ? null : { kind: known, identity, fields: toPlainFields(fields) };
+  const restorableKind = restorableKinds.find((restorable) => restorable === kind);
+  return restorableKind === undefined
+    ? null
+    : { kind: restorableKind, identity, fields: toPlainFields(fields) };
 }
 
 type Visitor = { kv?: (record: KvRecord) => void; other: (record: OtherRecord) => void };
 
-async function pass(
+async function visitArchive(
   archive: StoredArchive,
   visitor: Visitor,
   plan: ValueSink,

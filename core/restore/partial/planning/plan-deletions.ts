@@ -8,7 +8,7 @@ import { isLock } from "../keys/locks.ts";
 import { isHidden, type KeyReading, type Reading, readKeys } from "../keys/read-keys.ts";
 import type { Appender } from "../plan-files/files.ts";
 import type { NewItem } from "../plan-files/plan-item.ts";
-import { endpointOf, standOf } from "../records/index.ts";
+import { endpointOf, versionOf } from "../records/index.ts";
 import type { Deletions } from "../selection/selection.ts";
 import type { ListCheck } from "./as-listed.ts";
 import { findForwarding } from "./forwarding.ts";
@@ -116,7 +116,7 @@ async function* entryItems(
         label,
         parts: [],
         closed: null,
-        index: standOf(live),
+        index: versionOf(live),
         liveBytes: Buffer.byteLength(JSON.stringify(record)),
         before: { at: plan.addRecord({ ...record, atCreation: live.atCreation ?? {} }), flags: "0" },
       };

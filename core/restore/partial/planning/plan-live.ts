@@ -25,7 +25,7 @@ export type LiveKeys = {
   refused: Set<string>;
   /** Existing keys that were only selected in case they are missing. */
   left: Set<string>;
-  /** Keys under the chosen prefixes that the snapshot hasn't. */
+  /** The number of live keys under the selected prefixes that aren't in the snapshot. */
   liveOnly: number;
 };
 
@@ -47,7 +47,7 @@ export async function readLive(
   wanted: Wanted,
   plan: ValueSink,
 ): Promise<LiveKeys> {
-  const found: LiveKeys = {
+  const liveKeys: LiveKeys = {
     matches: new Map(),
     hidden: new Set(),
     refused: new Set(),
@@ -57,7 +57,7 @@ export async function readLive(
   let plannedBytes = 0;
   const take = (name: string, want: WantedKey, live: LiveKey): void => {
     if (!choice.mayChange(name)) {
-      found.left.add(name);
+      liveKeys.left.add(name);
       return;
     }
     const parts: string[] = [];
@@ -66,7 +66,7 @@ export async function readLive(
     plannedBytes += parts.length > 0 ? live.value.length : 0;
     if (plannedBytes > plannedBytesMax) throw tooMuch();
     const before = parts.length === 0 ? null : { at: plan.add(live.value), flags: live.flags };
-    found.matches.set(name, {
+    liveKeys.matches.set(name, {
       index: live.index,
       bytes: live.value.length,
       parts,
@@ -79,24 +79,26 @@ export async function readLive(
     for await (const { name, live } of list(reading, prefix)) {
       const want = wanted.keys.get(name);
       if (want !== undefined) take(name, want, live);
-      else if (choice.wantsKey(name)) found.liveOnly += 1;
+      else if (choice.wantsKey(name)) liveKeys.liveOnly += 1;
       if (plan.isFull()) await plan.flush();
     }
   }
-  const single = [...wanted.keys.keys()].filter((name) => !found.matches.has(name) && !found.left.has(name));
+  const single = [...wanted.keys.keys()].filter(
+    (name) => !liveKeys.matches.has(name) && !liveKeys.left.has(name),
+  );
   for (let from = 0; from < single.length; from += transactionOpsMax) {
     const names = single.slice(from, from + transactionOpsMax);
     const answers = await readKeys(reading, names.map(keyOfName));
     for (const [at, name] of names.entries()) {
       const live = answers[at] ?? "hidden";
       const want = wanted.keys.get(name);
-      if (live === "hidden") found.hidden.add(name);
-      else if (live === "refused") found.refused.add(name);
+      if (live === "hidden") liveKeys.hidden.add(name);
+      else if (live === "refused") liveKeys.refused.add(name);
       else if (live !== "absent" && want !== undefined) take(name, want, live);
     }
     await plan.flush();
   }
-  return found;
+  return liveKeys;
 }
 
 async function* list(reading: Reading, prefix: string) {

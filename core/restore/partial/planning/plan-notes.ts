@@ -24,13 +24,13 @@ export type PlanNotes = {
   records: string[];
 };
 
-const keys = (count: number, one: string, many: string): string =>
-  count === 1 ? `1 key ${one}` : `${count.toLocaleString("en-US")} keys ${many}`;
+const keys = (count: number, singular: string, plural: string): string =>
+  count === 1 ? `1 key ${singular}` : `${count.toLocaleString("en-US")} keys ${plural}`;
 
 const namesMax = 10;
 
 /** `"a", "b", 3 more` */
-export function listed(names: readonly string[]): string {
+export function quotedNames(names: readonly string[]): string {
   const more = names.length - namesMax;
   const named = names.slice(0, namesMax).map((name) => JSON.stringify(name));
   return [...named, ...(more > 0 ? [`${more.toLocaleString("en-US")} more`] : [])].join(", ");
@@ -38,7 +38,7 @@ export function listed(names: readonly string[]): string {
 
 /** `3 keys are left out, <why>: "a", "b", "c".` */
 const leftOut = (names: readonly string[], why: string): string =>
-  `${keys(names.length, "is", "are")} not included, ${why}: ${listed(names)}.`;
+  `${keys(names.length, "is", "are")} not included, ${why}: ${quotedNames(names)}.`;
 
 export const locksNote = (locks: readonly string[]): string =>
   `${leftOut(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is one of Consul's lock or semaphore keys. To restore a lock anyway, select it by its full name.`;
@@ -59,7 +59,7 @@ export function toNotes(notes: PlanNotes): string[] {
       absentLostKeys,
       `${keys(absentLostKeys, "from this loss isn't", "from this loss aren't")} in the snapshot.`,
     ],
-    [emptyPrefixes.length, `The snapshot has no keys that start with ${listed(emptyPrefixes)}.`],
+    [emptyPrefixes.length, `The snapshot has no keys that start with ${quotedNames(emptyPrefixes)}.`],
     [hidden.length, leftOut(hidden, "because the ACL token can't read their current value")],
     [
       refused.length,

@@ -4,7 +4,7 @@ import type { Reading } from "../keys/read-keys.ts";
 import type { Appender } from "../plan-files/files.ts";
 import type { NewItem, StoredRecord } from "../plan-files/plan-item.ts";
 import { itemChangeWords } from "../records/entry-items.ts";
-import { differingFields, endpointOf, fitted, type LiveRecord, standOf } from "../records/index.ts";
+import { differingFields, endpointOf, fitted, type LiveRecord, versionOf } from "../records/index.ts";
 import { effectWords } from "../records/intention.ts";
 import { type PlainFields, textIn, without } from "../records/kind.ts";
 import { unwrittenFields } from "../records/unknown-fields.ts";
@@ -25,7 +25,7 @@ export type Compared = Omit<WantedRecord, "fields"> & {
 export type LeftOut = {
   /** The rest of the sentence "… is not included". */
   why: string;
-  /** The datacenter lacks nothing without it. */
+  /** Leaving the record out does no harm, so it doesn't count as missing. */
   isNeedless?: boolean;
   /** It is a token that someone may have revoked, so its absence needs a decision, and no repair. */
   mayBeRevoked?: boolean;
@@ -33,13 +33,13 @@ export type LeftOut = {
 
 type Comparing = {
   mayChange: boolean;
-  /** Whether that is known already. */
+  /** The record is already known to be missing, so Consul isn't asked. */
   isMissing: boolean;
   renameLinks: (body: PlainFields) => PlainFields;
   wildcards: Wanted["wildcards"];
 };
 
-export const because = (reason: string, isNeedless = false): LeftOut => ({
+export const leftOutBecause = (reason: string, isNeedless = false): LeftOut => ({
   why: `, because ${sentence(reason)}`,
   isNeedless,
 });
@@ -75,7 +75,7 @@ export async function compareRecord(
   if (live !== null && differingFields(full, live.body).length === 0) return same;
   const writable = await endpoint.writable?.(reading, { ...full, ...atCreation }, live);
   const fit = await fitted(endpoint, reading, writable?.body ?? { ...full, ...atCreation });
-  if ("refusal" in fit) return because(fit.refusal);
+  if ("refusal" in fit) return leftOutBecause(fit.refusal);
   const body = without(fit.body, new Set(Object.keys(atCreation)));
   const parts = live === null ? [] : differingFields(body, live.body);
   const surroundings = await compareSurroundings(reading, selected, body, how.wildcards).catch(unreadable);
@@ -112,7 +112,7 @@ export function toRecordItem(compared: Compared, plan: Appender): NewItem {
   if (live === null)
     return { ...common, action: "create", index: 0, liveBytes: null, want: store(wanted), before: null };
   const before = { body: live.body, ref: live.ref };
-  const found = { ...common, index: standOf(live), liveBytes: bytesOf(before) };
-  if (parts.length === 0) return { ...found, action: "unchanged", want: null, before: null };
-  return { ...found, action: "update", want: store(wanted), before: store(before) };
+  const existing = { ...common, index: versionOf(live), liveBytes: bytesOf(before) };
+  if (parts.length === 0) return { ...existing, action: "unchanged", want: null, before: null };
+  return { ...existing, action: "update", want: store(wanted), before: store(before) };
 }

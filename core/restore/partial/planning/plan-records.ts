@@ -13,16 +13,16 @@ import { toEntryItem } from "../records/entry-item.ts";
 import { filterItems } from "../records/entry-items.ts";
 import { differingFields, endpointOf, orderOf } from "../records/index.ts";
 import type { PlainFields } from "../records/kind.ts";
-import { type Choice, recordKey } from "../selection/selection.ts";
+import { type Choice, toKindAndIdentity } from "../selection/selection.ts";
 import type { ListCheck } from "./as-listed.ts";
 import { findForwarding, whyForwarded } from "./forwarding.ts";
 import type { Wanted, WantedRecord } from "./plan-archive.ts";
 import {
-  because,
   type Compared,
   compareRecord,
   isWritten,
   type LeftOut,
+  leftOutBecause,
   toRecordItem,
 } from "./plan-record.ts";
 import { withoutWarnedItems } from "./unattended.ts";
@@ -54,11 +54,13 @@ export async function planRecords(
     wanted,
   );
   const { links, losing, unlinked, notes } = await acls.links(records, compared, forwarding !== null);
-  const linked = new Set(links.map(({ kind, identity }) => recordKey(kind, identity)));
-  const own = compared.filter(({ kind, live }) => !linked.has(recordKey(kind, live?.ref ?? "")));
+  const linked = new Set(links.map(({ kind, identity }) => toKindAndIdentity(kind, identity)));
+  const withoutLinked = compared.filter(
+    ({ kind, live }) => !linked.has(toKindAndIdentity(kind, live?.ref ?? "")),
+  );
   const items: NewItem[] = [];
-  for (const one of [...own, ...links]) {
-    items.push({ ...toRecordItem(one, plan), ...acls.describe(one) });
+  for (const change of [...withoutLinked, ...links]) {
+    items.push({ ...toRecordItem(change, plan), ...acls.describe(change) });
     if (plan.isFull()) await plan.flush();
   }
   const inSnapshot = new Set(wanted.records.flatMap(keysOf));
@@ -72,16 +74,16 @@ export async function planRecords(
   return {
     items,
     /** The records that are written as they are in the snapshot. */
-    restored: own.filter(isWritten),
-    dropped: own.flatMap(({ dropped }) => dropped),
+    restored: withoutLinked.filter(isWritten),
+    dropped: withoutLinked.flatMap(({ dropped }) => dropped),
     acls,
     losingLinks: losing,
     notInSnapshot,
     leftOut: [...leftOut, ...unlinked],
     withheld,
     notes: [
-      ...counted.flatMap(([count, one, many]) =>
-        count > 0 ? `${countOf(count, `record ${one}`, `records ${many}`)}.` : [],
+      ...counted.flatMap(([count, singular, plural]) =>
+        count > 0 ? `${countOf(count, `record ${singular}`, `records ${plural}`)}.` : [],
       ),
       ...toSentences(remarks),
       ...notes,
@@ -100,9 +102,9 @@ async function compareAll(planning: Planning, wanted: Wanted) {
     if (!isNeedless) (mayBeRevoked ? withheld : leftOut).push(label);
   }
   let existing = 0;
-  // Grows in the loop. The value names the record that needs it.
+  // The loop adds the records that others depend on. The value is the label of the dependent record, or null if it was selected.
   const queue = new Map<WantedRecord, string | null>(
-    inOrder(wanted.records).map((one) => [withWantedItems(one, choice), null]),
+    inOrder(wanted.records).map((selected) => [withWantedItems(selected, choice), null]),
   );
   const lost = new Set<WantedRecord>();
   for (const [record, neededBy] of queue) {
@@ -110,36 +112,37 @@ async function compareAll(planning: Planning, wanted: Wanted) {
     const endpoint = endpointOf(record.kind, record.isEntryItem);
     const body = endpoint.toBody(record.fields, acls.names);
     const label = endpoint.label(body);
-    const found = await compare(planning, record, body, wanted.wildcards);
-    if (found === null) {
+    const result = await compare(planning, record, body, wanted.wildcards);
+    if (result === null) {
       const items = lostItemsOf(record, choice);
       for (const item of items) queue.set(item, null);
       existing += neededBy === null && items.length === 0 ? 1 : 0;
-      // A needed record that exists isn't part of the plan, so it gets no links, unless a needed role has lost it.
+      // A dependency that exists isn't part of the plan, so no tokens are linked to it. The exception is a policy that a
+      // needed role has lost its link to.
       if (neededBy !== null && !lost.has(record)) queue.delete(record);
-    } else if ("why" in found) {
-      leaveOut(label, found);
+    } else if ("why" in result) {
+      leaveOut(label, result);
     } else if (
-      isWritten(found) &&
-      listCheck.skips({ kind: record.kind, id: record.identity, label, index: found.live?.index ?? 0 })
+      isWritten(result) &&
+      listCheck.skips({ kind: record.kind, id: record.identity, label, index: result.live?.index ?? 0 })
     ) {
       // It gets no links either.
       queue.delete(record);
     } else {
       const { rest, warned } = isUnattended(record, choice)
-        ? withoutWarnedItems(found)
-        : { rest: found, warned: [] };
+        ? withoutWarnedItems(result)
+        : { rest: result, warned: [] };
       for (const item of warned) leaveOut(item.label, item);
       if (rest !== null) compared.push(rest);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
-      for (const intended of isWritten(found) ? acls.intendedNeedsOf(record) : [])
+      for (const intended of isWritten(result) ? acls.intendedNeedsOf(record) : [])
         remarks.push({
           label,
           why: ` is restored without ${intended}, whose deletion was marked as intended.`,
         });
       const needs = needsOf(record.kind, body, acls.snapshot);
-      const ofRoles = needs.flatMap((one) => lostPoliciesOf(one, acls.snapshot, acls.live));
+      const ofRoles = needs.flatMap((needed) => lostPoliciesOf(needed, acls.snapshot, acls.live));
       for (const policy of ofRoles) lost.add(policy);
       for (const needed of [...needs, ...ofRoles]) if (!queue.has(needed)) queue.set(needed, label);
     }
@@ -151,8 +154,8 @@ const isEntry = ({ kind, isEntryItem }: WantedRecord): boolean => kind === "conf
 
 /** A record and its items, as selections name them. */
 const keysOf = (record: WantedRecord): string[] => [
-  recordKey(record.kind, record.identity),
-  ...entryItemNames(record.fields).map((name) => recordKey(entryItemKind(record.fields), name)),
+  toKindAndIdentity(record.kind, record.identity),
+  ...entryItemNames(record.fields).map((name) => toKindAndIdentity(entryItemKind(record.fields), name)),
 ];
 
 const isUnattended = ({ kind, identity, fields, isEntryItem }: WantedRecord, choice: Choice): boolean =>
@@ -160,7 +163,7 @@ const isUnattended = ({ kind, identity, fields, isEntryItem }: WantedRecord, cho
     ? choice.isUnattended("config-entry", recordName("config-entry", fields))
     : choice.isUnattended(kind, identity);
 
-/** A lost config entry comes back without the items that were deleted apart from it. */
+/** Restores a lost config entry without the sources and services that were deleted separately from that loss. */
 function withWantedItems(record: WantedRecord, choice: Choice): WantedRecord {
   if (!isEntry(record)) return record;
   const names = choice.wantedItemsOf(record);
@@ -183,12 +186,12 @@ async function compare(
   const owner = ownerOf(record);
   if (!mayChange && (exists === true || owner === "consul")) return null;
   if (forwarding !== null && !isLocal(record))
-    return because(whyForwarded(forwarding), await isInPlace(reading, record, body));
-  if (owner === "consul") return because("Consul creates it automatically", true);
-  if (owner === "elsewhere") return because("it is in an Enterprise namespace or partition");
+    return leftOutBecause(whyForwarded(forwarding), await isInPlace(reading, record, body));
+  if (owner === "consul") return leftOutBecause("Consul creates it automatically", true);
+  if (owner === "elsewhere") return leftOutBecause("it is in an Enterprise namespace or partition");
   if (owner === "issuer" && choice.isOnlyLost(kind, identity))
     return {
-      ...because(
+      ...leftOutBecause(
         "it was issued to a workload, and may have been revoked. Restart the workload to get a new token",
       ),
       mayBeRevoked: true,
@@ -205,7 +208,10 @@ async function compare(
   );
 }
 
-/** A policy of the primary datacenter is also selected only to link local tokens to it. */
+/**
+ * Whether the live record already equals the snapshot's. A user may select such a policy of the primary datacenter only
+ * to link local tokens to it, so it doesn't count as missing.
+ */
 async function isInPlace(
   reading: Reading,
   { kind, identity }: WantedRecord,
@@ -217,8 +223,8 @@ async function isInPlace(
   return live !== null && differingFields(body, live.body).length === 0;
 }
 
-const inOrder = <One extends Pick<WantedRecord, "kind" | "identity">>(all: readonly One[]): One[] =>
-  all.toSorted((a, b) => orderOf(a.kind, a.identity) - orderOf(b.kind, b.identity));
+const inOrder = <Item extends Pick<WantedRecord, "kind" | "identity">>(records: readonly Item[]): Item[] =>
+  records.toSorted((a, b) => orderOf(a.kind, a.identity) - orderOf(b.kind, b.identity));
 
 /** The records that a secondary datacenter owns itself. */
 const isLocal = ({ kind, fields }: WantedRecord): boolean =>
@@ -226,9 +232,9 @@ const isLocal = ({ kind, fields }: WantedRecord): boolean =>
 
 /** A sentence for each record, or one for many with the same reason. */
 function toSentences(remarks: readonly Remark[]): string[] {
-  return [...groupBy(remarks, ({ why }) => why)].flatMap(([why, all]) => {
-    const [first, ...others] = all.map(({ label }) => label);
-    if (others.length < 10) return all.map(({ label }) => `${label}${why}`);
+  return [...groupBy(remarks, ({ why }) => why)].flatMap(([why, sameRemarks]) => {
+    const [first, ...others] = sameRemarks.map(({ label }) => label);
+    if (others.length < 10) return sameRemarks.map(({ label }) => `${label}${why}`);
     return `${first}${why} The same applies to ${someOf(others, 10)}.`;
   });
 }

@@ -20,7 +20,7 @@ import {
   type Words,
 } from "./overwrite-warnings.ts";
 import type { Wanted } from "./plan-archive.ts";
-import { listed } from "./plan-notes.ts";
+import { quotedNames } from "./plan-notes.ts";
 import type { PlannedRecords } from "./plan-records.ts";
 
 type NamedScope = { clusterId: string | null; clusterName: string; datacenter: string | null };
@@ -40,7 +40,7 @@ type PlanFacts = {
 };
 
 /** The checks of a full restore that concern what the plan writes, and those of ACL records. */
-const checks: readonly (readonly [PlanWarning["name"], (found: PlanFacts) => Words | Promise<Words>])[] = [
+const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Words | Promise<Words>])[] = [
   ["vault", vault],
   ["sessions", locks],
   ["same_cluster", otherCluster],
@@ -55,27 +55,31 @@ const checks: readonly (readonly [PlanWarning["name"], (found: PlanFacts) => Wor
   ["lifted_denies", liftedDenies],
 ];
 
-export async function findWarnings(found: PlanFacts): Promise<PlanWarning[]> {
+export async function findWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
   const warnings: PlanWarning[] = [];
   for (const [name, check] of checks) {
-    const words = await check(found);
+    const words = await check(facts);
     if (words !== null) warnings.push({ name, ...words });
   }
   return warnings;
 }
 
 async function vault({ reading: { client, datacenter, token }, wanted, keys }: PlanFacts): Promise<Words> {
-  const all: ReturnType<typeof vaultWarning>[] = [];
-  for (const path of wanted.vaults.filter((one) => keys.written.some((key) => key.startsWith(one))))
-    all.push(vaultWarning(path, await isVaultActive(client, datacenter, path, token)));
-  return all[0] === undefined ? null : { ...all[0], detail: all.map(({ detail }) => detail).join(" ") };
+  const warnings: ReturnType<typeof vaultWarning>[] = [];
+  for (const path of wanted.vaults.filter((vaultPath) =>
+    keys.written.some((key) => key.startsWith(vaultPath)),
+  ))
+    warnings.push(vaultWarning(path, await isVaultActive(client, datacenter, path, token)));
+  return warnings[0] === undefined
+    ? null
+    : { ...warnings[0], detail: warnings.map(({ detail }) => detail).join(" ") };
 }
 
 function locks({ keys: { writtenLocks } }: PlanFacts): Words {
   if (writtenLocks.length === 0) return null;
   return {
     title: `${countOf(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
-    detail: `${listed(writtenLocks)}. Only the value is restored, not the session. A current holder may give up its role, and a key without a session never expires.`,
+    detail: `${quotedNames(writtenLocks)}. Only the value is restored, not the session. A current holder may give up its role, and a key without a session never expires.`,
     todo: "Leave the lock out, because its applications create it again. Otherwise, stop them first.",
     accept: "I want to write the old value into the lock",
   };
@@ -133,8 +137,8 @@ async function ownToken({ reading, records: { restored, acls } }: PlanFacts): Pr
   const self = changed.length === 0 ? null : await getOne(reading, "/v1/acl/token/self").catch(() => null);
   if (self === null) return null;
   const ofRoles = linkIds(self).flatMap((id) => linkIds(acls.live?.get("acl-role", id)?.fields ?? {}));
-  const own = new Set([textIn(self, "AccessorID"), ...linkIds(self), ...ofRoles]);
-  const labels = changed.filter(({ live }) => own.has(live?.ref ?? "")).map(({ label }) => label);
+  const ownIds = new Set([textIn(self, "AccessorID"), ...linkIds(self), ...ofRoles]);
+  const labels = changed.filter(({ live }) => ownIds.has(live?.ref ?? "")).map(({ label }) => label);
   if (labels.length === 0) return null;
   return {
     title: "The plan changes the permissions of the token in use",

@@ -38,7 +38,7 @@ type PlanDeps = RecordSources & {
  * separate file. Writes nothing to Consul.
  * @throws AppError with the reason. There is no plan then.
  */
-export async function makePlan(deps: PlanDeps, choice: Choice): Promise<Planned> {
+export async function createPlan(deps: PlanDeps, choice: Choice): Promise<Planned> {
   const { files, id, archive, reading } = deps;
   const plan = await files.append(id, "plan");
   const items = await files.append(id, "items").catch(async (error: unknown) => {
@@ -154,7 +154,7 @@ export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean 
 
 const labelOf = (name: string): string => toKeyName(shortKey(keyOfName(name))).text;
 
-/** Null for a key that neither of Consul's ways can carry. */
+/** Returns null for a key that can be written neither in a transaction nor by path. */
 function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
   const want = wanted.keys.get(name);
   const key = keyOfName(name);

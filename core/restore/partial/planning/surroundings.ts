@@ -65,12 +65,14 @@ export async function compareSurroundings(
   if (intentions.length === 0 && !isEntryItem) return null;
   const older = {
     entry: isEntryItem ? configEntry.toBody(fields, new Map()) : null,
-    wildcards: olderWildcards.filter((other) => intentions.some((own) => overrideOf(own, other) !== null)),
+    wildcards: olderWildcards.filter((other) =>
+      intentions.some((intention) => overrideOf(intention, other) !== null),
+    ),
   };
   return { ...older, changes: await findChanges(reading, body, older) };
 }
 
-/** A plan can wait for a day. Whether its record now has a change around it that the plan hasn't warned about. */
+/** Whether the record's surroundings have changed in a way that the plan didn't warn about. A plan can be a day old. */
 export async function hasNewSurroundings(
   reading: Reading,
   { body, surroundings }: StoredRecord,

@@ -4,7 +4,7 @@ import { entryItemNames } from "#core/engine/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { allOf } from "#core/kernel/words.ts";
 import { filterItems } from "../records/entry-items.ts";
-import { because, type Compared } from "./plan-record.ts";
+import { type Compared, leftOutBecause } from "./plan-record.ts";
 import type { Change } from "./surroundings.ts";
 
 const words: Record<Change["type"], (names: string) => string> = {
@@ -13,10 +13,10 @@ const words: Record<Change["type"], (names: string) => string> = {
 };
 
 function whyLeftOut(changes: readonly Change[]): string {
-  const reasons = [...groupBy(changes, ({ type }) => type)].map(([type, its]) =>
-    words[type](allOf(its.map(({ name }) => name))),
+  const reasons = [...groupBy(changes, ({ type }) => type)].map(([type, changesOfType]) =>
+    words[type](allOf(changesOfType.map(({ name }) => name))),
   );
-  return because(
+  return leftOutBecause(
     `${reasons.join(", and ")}. To restore it anyway, use the datacenter's page, or set onlyMissing to false`,
   ).why;
 }

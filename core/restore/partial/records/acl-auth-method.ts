@@ -5,13 +5,21 @@ import { getList, indexOf, send } from "./ask.ts";
 import { accepted, isFields, type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 import { unknownFields } from "./unknown-fields.ts";
 
-const own = ["Name", "Type", "DisplayName", "Description", "MaxTokenTTL", "TokenLocality", "TokenNameFormat"];
+const bodyFields = [
+  "Name",
+  "Type",
+  "DisplayName",
+  "Description",
+  "MaxTokenTTL",
+  "TokenLocality",
+  "TokenNameFormat",
+];
 /** The versions that have this field fill it in, and the others reject it. */
 // biome-ignore lint/suspicious/noTemplateCurlyInString: these are Consul's placeholders.
 const defaultNameFormat = "${auth_method_type}-${auth_method_name}";
 
 function toBody(fields: PlainFields): PlainFields {
-  const body = pick(fields, own);
+  const body = pick(fields, bodyFields);
   if (body.TokenNameFormat === defaultNameFormat) delete body.TokenNameFormat;
   return { ...body, Config: isFields(fields.Config) ? fields.Config : {} };
 }
@@ -25,15 +33,15 @@ export const aclAuthMethod: KindEndpoint = {
   rights: aclRights,
   find: async (reading, body) => {
     const ref = textIn(body, "Name");
-    const found = await getIfExists(reading, pathOf(ref));
-    if (found === null) return null;
-    const unknown = unknownFields(found, [...own, "Config"]);
-    return { body: toBody(found), index: indexOf(found), ref, unknown };
+    const method = await getIfExists(reading, pathOf(ref));
+    if (method === null) return null;
+    const unknown = unknownFields(method, [...bodyFields, "Config"]);
+    return { body: toBody(method), index: indexOf(method), ref, unknown };
   },
   // Consul checks the fields before the name, and creates no method without one.
   tryOut: async (reading, body) => {
-    const said = await sendAuthMethod(reading.client, reading, { ...body, Name: "", Config: {} });
-    return consulSays("authMethodWithoutName", said.text) ? accepted : said;
+    const response = await sendAuthMethod(reading.client, reading, { ...body, Name: "", Config: {} });
+    return consulSays("authMethodWithoutName", response.text) ? accepted : response;
   },
   put: (reading, body, live) => sendAuthMethod(reading.client, reading, { ...live?.unknown, ...body }),
   remove: async (reading, live) =>

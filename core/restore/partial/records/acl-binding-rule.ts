@@ -1,13 +1,13 @@
 import { aclRights, toVariables } from "./acl.ts";
-import { indexOf, nobodysId, send } from "./ask.ts";
+import { indexOf, send, unusedId } from "./ask.ts";
 import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 import { unknownFields } from "./unknown-fields.ts";
 
-const own = ["AuthMethod", "Selector", "BindType", "BindName", "Description"];
+const bodyFields = ["AuthMethod", "Selector", "BindType", "BindName", "Description"];
 
 const toBody = (fields: PlainFields): PlainFields => ({
-  ...pick(fields, own),
+  ...pick(fields, bodyFields),
   ...toVariables(fields, "BindVars"),
 });
 const pathOf = (id: string): string => `/v1/acl/binding-rule/${encodeURIComponent(id)}`;
@@ -24,13 +24,13 @@ export const aclBindingRule: KindEndpoint = {
   rights: aclRights,
   find: async (reading, body, ref) => {
     const path = rulesPathOf(textIn(body, "AuthMethod"));
-    const found = await findSame(reading, path, { kind: "acl-binding-rule", body, ref });
-    if (found === undefined) return null;
-    const unknown = unknownFields(found, [...own, "BindVars"]);
-    return { body: toBody(found), index: indexOf(found), ref: textIn(found, "ID"), unknown };
+    const rule = await findSame(reading, path, { kind: "acl-binding-rule", body, ref });
+    if (rule === undefined) return null;
+    const unknown = unknownFields(rule, [...bodyFields, "BindVars"]);
+    return { body: toBody(rule), index: indexOf(rule), ref: textIn(rule, "ID"), unknown };
   },
   tryOut: (reading, body) => {
-    const ID = nobodysId();
+    const ID = unusedId();
     return send(reading, "PUT", pathOf(ID), { ...body, ID });
   },
   put: (reading, body, live) =>

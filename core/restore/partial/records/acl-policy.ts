@@ -1,11 +1,11 @@
 import { aclRights } from "./acl.ts";
-import { getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { getOne, indexOf, send, unusedId } from "./ask.ts";
 import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 import { unknownFields } from "./unknown-fields.ts";
 
-const own = ["Name", "Description", "Rules", "Datacenters"];
-const toBody = (fields: PlainFields): PlainFields => pick(fields, own);
+const bodyFields = ["Name", "Description", "Rules", "Datacenters"];
+const toBody = (fields: PlainFields): PlainFields => pick(fields, bodyFields);
 
 /** A policy is looked up in the list, because a request for it gives the same error if it or the permission is missing. */
 export const aclPolicy: KindEndpoint = {
@@ -17,11 +17,16 @@ export const aclPolicy: KindEndpoint = {
     const listed = await findSame(reading, "/v1/acl/policies", { kind: "acl-policy", body, ref });
     if (listed === undefined) return null;
     const id = textIn(listed, "ID");
-    const found = await getOne(reading, `/v1/acl/policy/${encodeURIComponent(id)}`);
-    return { body: toBody(found), index: indexOf(found), ref: id, unknown: unknownFields(found, own) };
+    const policy = await getOne(reading, `/v1/acl/policy/${encodeURIComponent(id)}`);
+    return {
+      body: toBody(policy),
+      index: indexOf(policy),
+      ref: id,
+      unknown: unknownFields(policy, bodyFields),
+    };
   },
   tryOut: (reading, body) => {
-    const ID = nobodysId();
+    const ID = unusedId();
     return send(reading, "PUT", `/v1/acl/policy/${ID}`, { ...body, ID });
   },
   put: (reading, body, live) =>

@@ -1,13 +1,13 @@
 import { aclRights, permissionFields, toPermissions } from "./acl.ts";
-import { getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { getOne, indexOf, send, unusedId } from "./ask.ts";
 import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 import { unknownFields } from "./unknown-fields.ts";
 
-const own = ["Name", "Description"];
+const bodyFields = ["Name", "Description"];
 
 const toBody = (fields: PlainFields, names?: ReadonlyMap<string, string>): PlainFields => ({
-  ...pick(fields, own),
+  ...pick(fields, bodyFields),
   ...toPermissions(fields, names),
 });
 
@@ -20,12 +20,12 @@ export const aclRole: KindEndpoint = {
     const listed = await findSame(reading, "/v1/acl/roles", { kind: "acl-role", body, ref });
     if (listed === undefined) return null;
     const id = textIn(listed, "ID");
-    const found = await getOne(reading, `/v1/acl/role/${encodeURIComponent(id)}`);
-    const unknown = unknownFields(found, [...own, ...permissionFields]);
-    return { body: toBody(found), index: indexOf(found), ref: id, unknown };
+    const role = await getOne(reading, `/v1/acl/role/${encodeURIComponent(id)}`);
+    const unknown = unknownFields(role, [...bodyFields, ...permissionFields]);
+    return { body: toBody(role), index: indexOf(role), ref: id, unknown };
   },
   tryOut: (reading, body) => {
-    const ID = nobodysId();
+    const ID = unusedId();
     return send(reading, "PUT", `/v1/acl/role/${ID}`, { ...body, ID });
   },
   put: (reading, body, live) =>

@@ -2,19 +2,19 @@ import { consulSays, redactAnswer } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { aclRights, getIfExists, permissionFields, toPermissions } from "./acl.ts";
-import { indexOf, nobodysId, send } from "./ask.ts";
-import { accepted, type KindEndpoint, type PlainFields, pick, type Said, textIn } from "./kind.ts";
+import { indexOf, send, unusedId } from "./ask.ts";
+import { accepted, type ConsulResponse, type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 import { localAgentOf, noLocalAgentText } from "./local-agent.ts";
 import { unknownFields } from "./unknown-fields.ts";
 
-const own = ["AccessorID", "Name", "Description", "Local"];
+const bodyFields = ["AccessorID", "Name", "Description", "Local"];
 /** Consul keeps them if a change leaves them out. */
 const constant = ["SecretID", "ExpirationTime"];
 /** Every version and datacenter accepts a token with nothing but these. */
 const basic = new Set(["AccessorID", "SecretID", "Description", "Policies", "Roles", "ServiceIdentities"]);
 
 const toBody = (fields: PlainFields, names?: ReadonlyMap<string, string>): PlainFields => ({
-  ...pick(fields, own),
+  ...pick(fields, bodyFields),
   ...toPermissions(fields, names),
 });
 const pathOf = (body: PlainFields): string =>
@@ -31,7 +31,7 @@ async function sendToken(
   method: "PUT" | "DELETE",
   path: string,
   token: PlainFields,
-): Promise<Said> {
+): Promise<ConsulResponse> {
   const address = token.Local === true ? await localAgentOf(reading) : undefined;
   if (address === null) return { status: 409, text: `Not sent, because ${noLocalAgentText(reading)}.` };
   return send(reading, method, path, method === "PUT" ? token : undefined, address);
@@ -48,28 +48,28 @@ export const aclToken: KindEndpoint = {
   },
   rights: aclRights,
   find: async (reading, body) => {
-    const found = await getIfExists(reading, pathOf(body));
-    if (found === null) return null;
-    const unknown = unknownFields(found, [...own, ...constant, ...permissionFields]);
+    const token = await getIfExists(reading, pathOf(body));
+    if (token === null) return null;
+    const unknown = unknownFields(token, [...bodyFields, ...constant, ...permissionFields]);
     return {
-      body: toBody(found),
-      index: indexOf(found),
-      ref: textIn(found, "AccessorID"),
+      body: toBody(token),
+      index: indexOf(token),
+      ref: textIn(token, "AccessorID"),
       unknown,
-      atCreation: pick(found, ["SecretID"]),
+      atCreation: pick(token, ["SecretID"]),
     };
   },
   // Consul checks the fields and the expiry before the links, and creates no token with a link to a missing policy.
   tryOut: async (reading, body) => {
     if (Object.keys(body).every((name) => basic.has(name))) return accepted;
     const { AccessorID: _, SecretID: __, Roles: ___, ...rest } = body;
-    const said = await sendToken(reading, "PUT", "/v1/acl/token", {
+    const response = await sendToken(reading, "PUT", "/v1/acl/token", {
       ...rest,
-      Policies: [{ Name: nobodysId() }],
+      Policies: [{ Name: unusedId() }],
     });
-    return consulSays("linkedPolicyNotFound", said.text)
+    return consulSays("linkedPolicyNotFound", response.text)
       ? accepted
-      : { ...said, text: said.text.replace(/ \(was [^)]*\)/, "") };
+      : { ...response, text: response.text.replace(/ \(was [^)]*\)/, "") };
   },
   put: async (reading, body, live) => {
     const path = live === null ? "/v1/acl/token" : pathOf(body);

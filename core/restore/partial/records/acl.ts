@@ -28,10 +28,10 @@ export const toLinks = (names: readonly string[]): PlainFields[] =>
  */
 export function toPermissions(fields: PlainFields, names?: ReadonlyMap<string, string>): PlainFields {
   const links = linkFields.map((field) => {
-    const found = listIn(fields, field).flatMap((link) =>
+    const linkedNames = listIn(fields, field).flatMap((link) =>
       names === undefined ? textIn(link, "Name") : (names.get(textIn(link, "ID")) ?? []),
     );
-    return [field, toLinks(found)];
+    return [field, toLinks(linkedNames)];
   });
   const TemplatedPolicies = listIn(fields, "TemplatedPolicies").map(toTemplated);
   return pick({ ...fields, ...Object.fromEntries(links), TemplatedPolicies }, permissionFields);

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { z } from "zod";
 import { parseAs } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
-import type { PlainFields, Said } from "./kind.ts";
+import type { ConsulResponse, PlainFields } from "./kind.ts";
 
 const plain: z.ZodType<PlainFields> = z.record(z.string(), z.json());
 
@@ -37,7 +37,7 @@ export function send(
   path: string,
   body?: PlainFields,
   address?: string,
-): Promise<Said> {
+): Promise<ConsulResponse> {
   const { client, token, signal } = reading;
   return client.change(withDc(reading, path), {
     method,
@@ -51,4 +51,4 @@ export function send(
 export const indexOf = (fields: PlainFields): number => Number(fields.ModifyIndex ?? 0);
 
 /** A random ID that no record has, for changes that are only tests. */
-export const nobodysId = (): string => randomUUID();
+export const unusedId = (): string => randomUUID();

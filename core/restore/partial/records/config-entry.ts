@@ -2,13 +2,13 @@ import { consulSays, type Right } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getOne, indexOf, send } from "./ask.ts";
 import {
+  type ConsulResponse,
   isFields,
   type Json,
   type KindEndpoint,
   listIn,
   markOf,
   type PlainFields,
-  type Said,
   textIn,
   without,
   withoutNulls,
@@ -54,7 +54,7 @@ const pathOf = (body: PlainFields): string =>
 
 const highestIndex = "18446744073709551615";
 
-function put(reading: Reading, body: PlainFields, cas: string): Promise<Said> {
+function put(reading: Reading, body: PlainFields, cas: string): Promise<ConsulResponse> {
   // The `mesh` entry is sent without its name, which Consul rejects.
   const sent = textIn(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : withoutOldApi(body);
   return send(reading, "PUT", `/v1/config?cas=${cas}`, sent);
@@ -86,11 +86,11 @@ export const configEntry: KindEndpoint = {
   rights,
   find: async (reading, body) => {
     try {
-      const found = await getOne(reading, pathOf(body));
-      const entry = toEntry(textIn(body, "Kind"), found);
-      const live = { body: entry, index: indexOf(found), ref: pathOf(body), ...oldApiFacts(found) };
+      const stored = await getOne(reading, pathOf(body));
+      const entry = toEntry(textIn(body, "Kind"), stored);
+      const live = { body: entry, index: indexOf(stored), ref: pathOf(body), ...oldApiFacts(stored) };
       // Consul updates the status of gateways and routes whenever another one changes.
-      return "Status" in found ? { ...live, mark: markOf(entry) } : live;
+      return "Status" in stored ? { ...live, mark: markOf(entry) } : live;
     } catch (error) {
       if (consulSays("configEntryNotFound", error)) return null;
       throw error;

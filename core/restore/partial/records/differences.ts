@@ -4,15 +4,15 @@ import { isFields, type Json, listIn, type PlainFields } from "./kind.ts";
 
 /** The names of the fields that differ between two records, by the rules of every comparison of snapshots. */
 export function differingFields(a: PlainFields, b: PlainFields): string[] {
-  const [one, other] = [withSortedItems(a), withSortedItems(b)];
-  const meaningOf = (name: string, own: PlainFields, compared: PlainFields): string =>
+  const [left, right] = [withSortedItems(a), withSortedItems(b)];
+  const meaningOf = (name: string, record: PlainFields, compared: PlainFields): string =>
     canonicalField(
-      asStored(name, own[name] ?? null, compared[name]),
+      asStored(name, record[name] ?? null, compared[name]),
       { path: ["Entry", name], names: "fields" },
       null,
     );
-  return Object.keys({ ...one, ...other })
-    .filter((name) => meaningOf(name, one, other) !== meaningOf(name, other, one))
+  return Object.keys({ ...left, ...right })
+    .filter((name) => meaningOf(name, left, right) !== meaningOf(name, right, left))
     .sort();
 }
 
@@ -42,7 +42,9 @@ function asStored(name: string, value: Json, compared: Json | undefined): Json {
   // The weight of a split has 32 bits.
   if (typeof value === "number" && name === "Weight" && !Number.isInteger(value)) return Math.fround(value);
   if (Array.isArray(value))
-    return value.map((one, at) => asStored("", one, Array.isArray(compared) ? compared[at] : undefined));
+    return value.map((element, at) =>
+      asStored("", element, Array.isArray(compared) ? compared[at] : undefined),
+    );
   if (!isFields(value)) return value;
   const fields = Object.entries(name === "PassiveHealthCheck" ? { ...zerosOfHealthChecks, ...value } : value);
   // The API leaves out unset fields. A structure that has only those still exists.

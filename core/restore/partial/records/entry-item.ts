@@ -4,6 +4,7 @@ import type { WantedRecord } from "../planning/plan-archive.ts";
 import { configEntry, entryIn } from "./config-entry.ts";
 import { filterItems, onlyItem, withItems } from "./entry-items.ts";
 import {
+  type ConsulResponse,
   casAttemptsMax,
   casFailed,
   isCasFailure,
@@ -12,7 +13,6 @@ import {
   listIn,
   markOf,
   type PlainFields,
-  type Said,
   without,
 } from "./kind.ts";
 import { usesOldApi, writableEntry } from "./old-intentions.ts";
@@ -24,7 +24,7 @@ const findEntry = (reading: Reading, body: PlainFields) => configEntry.find(read
 export const toEntryItem = ({ identity, fields }: WantedRecord, name: string): WantedRecord => ({
   kind: entryItemKind(fields),
   identity: `${identity}/${name}`,
-  fields: { ...fields, Entry: filterItems(entryIn(fields), (one) => one === name) },
+  fields: { ...fields, Entry: filterItems(entryIn(fields), (itemName) => itemName === name) },
   isEntryItem: true,
 });
 
@@ -34,15 +34,15 @@ function itemIn(entry: LiveRecord | null, name: string): LiveRecord | null {
   return { body, index: entry.index, mark: markOf(body), ref: entry.ref };
 }
 
-/** A listener that is gone, too, needs its settings again. */
+/** Adds the listener's settings, which are needed if the listener was deleted with the service. */
 function withListenerSettings(planned: PlainFields): PlainFields {
   const settings = listIn(planned, "ListenerSettings");
   const body = without(planned, new Set(["ListenerSettings"]));
-  const Listeners = listIn(body, "Listeners").map((one, at) => ({ ...settings[at], ...one }));
+  const Listeners = listIn(body, "Listeners").map((listener, at) => ({ ...settings[at], ...listener }));
   return Listeners.length === 0 ? body : { ...body, Listeners };
 }
 
-const erasesIds: Said = {
+const erasesIds: ConsulResponse = {
   status: 409,
   text: "the other intentions of its destination are from the old API, and would lose their IDs. Select the whole config entry",
 };
@@ -51,26 +51,29 @@ const erasesIds: Said = {
 function add(
   entry: LiveRecord,
   body: PlainFields,
-  write: (merged: PlainFields) => Promise<Said>,
-): Promise<Said> {
+  write: (merged: PlainFields) => Promise<ConsulResponse>,
+): Promise<ConsulResponse> {
   const merged = withItems(entry.body, withListenerSettings(body));
   return entry.intentionIds !== undefined && !usesOldApi(merged, entry)
     ? Promise.resolve(erasesIds)
     : write(merged);
 }
 
-/** Repeats a check-and-set of the entry for as long as others only write its other items. */
+/**
+ * Writes the entry with check-and-set. Retries if someone changed other items of the entry, but not if they changed
+ * this one.
+ */
 async function change(
   reading: Reading,
   body: PlainFields,
   expected: LiveRecord | null,
-  write: (entry: LiveRecord) => Promise<Said>,
-): Promise<Said> {
+  write: (entry: LiveRecord) => Promise<ConsulResponse>,
+): Promise<ConsulResponse> {
   for (let attempt = 0; attempt < casAttemptsMax; attempt += 1) {
     const entry = await findEntry(reading, body);
     if (entry === null || itemIn(entry, nameOf(body))?.mark !== expected?.mark) break;
-    const said = await write(entry);
-    if (!isCasFailure(said)) return said;
+    const response = await write(entry);
+    if (!isCasFailure(response)) return response;
   }
   return casFailed;
 }

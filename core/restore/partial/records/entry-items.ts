@@ -18,17 +18,17 @@ export function filterItems(entry: PlainFields, isKept: (name: string) => boolea
     return result;
   }
   if (!("Listeners" in entry)) return filtered(entry);
-  const Listeners = listIn(entry, "Listeners").flatMap((one) =>
-    hasServices(one) ? [filtered(one)].filter(hasServices) : one,
+  const Listeners = listIn(entry, "Listeners").flatMap((listener) =>
+    hasServices(listener) ? [filtered(listener)].filter(hasServices) : listener,
   );
   return { ...entry, Listeners };
 }
 
 /** An entry with nothing but one item, and without the settings that it shares with others. */
 export function onlyItem(entry: PlainFields, name: string): PlainFields {
-  const own = filterItems(entry, (one) => one === name);
-  const Listeners = listIn(own, "Listeners").map((one) => pick(one, ["Port", "Services"]));
-  return pick({ ...own, Listeners }, ["Kind", "Name", "Listeners", ...itemLists]);
+  const narrowed = filterItems(entry, (itemName) => itemName === name);
+  const Listeners = listIn(narrowed, "Listeners").map((listener) => pick(listener, ["Port", "Services"]));
+  return pick({ ...narrowed, Listeners }, ["Kind", "Name", "Listeners", ...itemLists]);
 }
 
 /** Adds the items of another entry. An existing listener keeps its settings. */
@@ -37,10 +37,10 @@ export function withItems(entry: PlainFields, added: PlainFields): PlainFields {
   for (const list of itemLists.filter((name) => name in added))
     result[list] = [...listIn(entry, list), ...listIn(added, list)];
   if (!("Listeners" in added)) return result;
-  const listeners = new Map(listIn(entry, "Listeners").map((one) => [one.Port, one]));
-  for (const one of listIn(added, "Listeners")) {
-    const existing = listeners.get(one.Port);
-    listeners.set(one.Port, existing === undefined ? one : withItems(existing, one));
+  const listeners = new Map(listIn(entry, "Listeners").map((listener) => [listener.Port, listener]));
+  for (const listener of listIn(added, "Listeners")) {
+    const existing = listeners.get(listener.Port);
+    listeners.set(listener.Port, existing === undefined ? listener : withItems(existing, listener));
   }
   return { ...result, Listeners: [...listeners.values()] };
 }

@@ -19,6 +19,10 @@ export async function findSame(
   path: string,
   { kind, body, ref }: { kind: RestorableKind; body: PlainFields; ref: string },
 ): Promise<PlainFields | undefined> {
-  const found = await getList(reading, path, (one) => one.ID === ref || hasSameName(kind, one, body));
-  return found.find(({ ID }) => ID === ref) ?? found[0];
+  const matches = await getList(
+    reading,
+    path,
+    (record) => record.ID === ref || hasSameName(kind, record, body),
+  );
+  return matches.find(({ ID }) => ID === ref) ?? matches[0];
 }

@@ -7,7 +7,14 @@ import {
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import type { Reading } from "../keys/read-keys.ts";
-import { isFields, isZero, type Json, type KindEndpoint, type PlainFields, type Said } from "./kind.ts";
+import {
+  type ConsulResponse,
+  isFields,
+  isZero,
+  type Json,
+  type KindEndpoint,
+  type PlainFields,
+} from "./kind.ts";
 
 /**
  * Adapts a record to this Consul version, or returns the reason for a refusal. Unknown fields are removed if they are
@@ -18,29 +25,30 @@ export async function fitted(
   reading: Reading,
   body: PlainFields,
 ): Promise<{ body: PlainFields } | { refusal: string }> {
-  const said = await endpoint.tryOut(reading, body);
+  const response = await endpoint.tryOut(reading, body);
   const smaller = structuredClone(body);
-  const { paths, name } = unknownFieldsIn(said.text);
+  const { paths, name } = unknownFieldsIn(response.text);
   const gone = paths.filter((path) => removeAt(smaller, path.split(/[.[\]]+/)));
   if (gone.length > 0 || (name !== undefined && removeNamed(smaller, name)))
     return fitted(endpoint, reading, smaller);
-  if (isTaken(said)) return { body };
+  if (isAcceptable(response)) return { body };
   const unknown = name === undefined ? paths : [name];
   return {
     refusal:
       unknown.length > 0
         ? `this Consul version doesn't support ${unknown.sort().join(", ")}`
-        : `this Consul rejects it: ${cleanText(withoutForwarding(said.text))}`,
+        : `this Consul rejects it: ${cleanText(withoutForwarding(response.text))}`,
   };
 }
 
 /** @throws AppError if the response isn't about the record. */
-function isTaken(said: Said): boolean {
-  if (said.status === 200 || consulSays("nothingToUpdate", said.text)) return true;
-  const error = fromAnswer(said);
+function isAcceptable(response: ConsulResponse): boolean {
+  if (response.status === 200 || consulSays("nothingToUpdate", response.text)) return true;
+  const error = fromAnswer(response);
   // Another token may be used for applying the plan.
   if (error.code === "consul_denied") return true;
-  if (error.code !== "consul_error" || isBeforeWork(said) || consulSays("serverLost", said.text)) throw error;
+  if (error.code !== "consul_error" || isBeforeWork(response) || consulSays("serverLost", response.text))
+    throw error;
   return false;
 }
 
@@ -49,7 +57,7 @@ function removeAt(from: Json, [name = "", ...rest]: readonly string[]): boolean 
   if (Array.isArray(from)) return removeAt(from[Number(name)] ?? null, rest);
   if (!isFields(from) || !(name in from)) return false;
   const inner = from[name] ?? null;
-  if (rest.some((one) => one !== "")) return removeAt(inner, rest);
+  if (rest.some((segment) => segment !== "")) return removeAt(inner, rest);
   if (!isZero(inner)) return false;
   delete from[name];
   return true;
@@ -60,7 +68,7 @@ const maps = new Set(["Meta", "NodeMeta", "ServiceMeta"]);
 
 /** Consul may only report the name. Removes all empty fields with it. */
 function removeNamed(from: Json, name: string): boolean {
-  if (Array.isArray(from)) return from.filter((one) => removeNamed(one, name)).length > 0;
+  if (Array.isArray(from)) return from.filter((element) => removeNamed(element, name)).length > 0;
   if (!isFields(from)) return false;
   const isGone = name in from && isZero(from[name] ?? null);
   if (isGone) delete from[name];

@@ -26,17 +26,19 @@ const kindsFirst = ["proxy-defaults", "service-defaults", "service-resolver"];
 
 export function endpointOf(kind: RestorableKind, isEntryItem = false): KindEndpoint {
   if (isEntryItem) return entryItem;
-  const found = endpoints.find((one) => one.kind === kind);
-  if (found === undefined) throw new Error(`No endpoint for ${kind}.`);
-  return found;
+  const endpoint = endpoints.find((candidate) => candidate.kind === kind);
+  if (endpoint === undefined) throw new Error(`No endpoint for ${kind}.`);
+  return endpoint;
 }
 
 /** Policies before roles, and defaults and resolvers before the entries that require them. */
 export function orderOf(kind: RestorableKind, identity: string): number {
   const first = kindsFirst.findIndex((name) => identity.startsWith(`${name}/`));
-  return endpoints.findIndex((one) => one.kind === kind) * 10 + (first < 0 ? kindsFirst.length : first);
+  return (
+    endpoints.findIndex((candidate) => candidate.kind === kind) * 10 + (first < 0 ? kindsFirst.length : first)
+  );
 }
 
 export { differingFields } from "./differences.ts";
 export { fitted } from "./fitted.ts";
-export { type LiveRecord, type Said, standOf, standsAt } from "./kind.ts";
+export { type ConsulResponse, hasVersion, type LiveRecord, versionOf } from "./kind.ts";

@@ -1,6 +1,6 @@
 import { consulSays } from "#core/engine/consul/index.ts";
 import { isHidden, type Reading } from "../keys/read-keys.ts";
-import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { getList, getOne, indexOf, send, unusedId } from "./ask.ts";
 import { type KindEndpoint, listIn, markOf, type PlainFields, pick, textIn } from "./kind.ts";
 
 const endpointFields = [
@@ -42,23 +42,23 @@ export const intention: KindEndpoint = {
   label: (body) => `Intention ${textIn(body, "SourceName")} to ${textIn(body, "DestinationName")}`,
   rights: (body) => [{ Resource: "intention", Segment: textIn(body, "DestinationName"), Access: "write" }],
   find: async (reading, body) => {
-    const isSame = (one: PlainFields) => toEndpoints(one) === toEndpoints(body);
-    const [found] = await getList(reading, "/v1/connect/intentions", isSame);
-    if (found === undefined) {
+    const isSame = (candidate: PlainFields) => toEndpoints(candidate) === toEndpoints(body);
+    const [match] = await getList(reading, "/v1/connect/intentions", isSame);
+    if (match === undefined) {
       await assertNotHidden(reading, body);
       return null;
     }
     // From 1.9 on the index is that of all intentions with this destination.
-    const common = { body: toBody(found), index: indexOf(found), mark: markOf(toBody(found)) };
-    return { ...common, ref: textIn(found, "ID") || exactPath(body) };
+    const common = { body: toBody(match), index: indexOf(match), mark: markOf(toBody(match)) };
+    return { ...common, ref: textIn(match, "ID") || exactPath(body) };
   },
-  tryOut: (reading, body) => send(reading, "PUT", `/v1/connect/intentions/${nobodysId()}`, body),
+  tryOut: (reading, body) => send(reading, "PUT", `/v1/connect/intentions/${unusedId()}`, body),
   put: async (reading, body, live) => {
     if (live === null) {
-      const said = await send(reading, "POST", "/v1/connect/intentions", body);
+      const response = await send(reading, "POST", "/v1/connect/intentions", body);
       // An intention with an ID can't be added to a config entry with intentions from the new API.
-      const mayHaveNoId = said.status !== 200 && consulSays("legacyIntentionRefused", said.text);
-      return mayHaveNoId ? send(reading, "PUT", exactPath(body), body) : said;
+      const mayHaveNoId = response.status !== 200 && consulSays("legacyIntentionRefused", response.text);
+      return mayHaveNoId ? send(reading, "PUT", exactPath(body), body) : response;
     }
     const isExact = live.ref.startsWith("/");
     const path = isExact ? live.ref : `/v1/connect/intentions/${encodeURIComponent(live.ref)}`;

@@ -24,10 +24,11 @@ export type LiveRecord = {
 };
 /** `dropped`: whole sentences. */
 export type Writable = { body: PlainFields; dropped: string[] };
-export type Said = { status: number; text: string };
-export const accepted: Said = { status: 200, text: "" };
-export const casFailed: Said = { status: 200, text: "false" };
-export const isCasFailure = ({ status, text }: Said): boolean => status === 200 && text.trim() === "false";
+export type ConsulResponse = { status: number; text: string };
+export const accepted: ConsulResponse = { status: 200, text: "" };
+export const casFailed: ConsulResponse = { status: 200, text: "false" };
+export const isCasFailure = ({ status, text }: ConsulResponse): boolean =>
+  status === 200 && text.trim() === "false";
 export const casAttemptsMax = 5;
 
 /** How to find and write one kind of record. These endpoints don't support transactions. */
@@ -48,16 +49,16 @@ export type KindEndpoint = {
    * @param ref its probable ID.
    */
   find: (reading: Reading, body: PlainFields, ref: string) => Promise<LiveRecord | null>;
-  /** Takes out what this write can't keep, and says what the record loses. */
+  /** Removes the fields that this write can't restore, and describes them for a warning. */
   writable?: (reading: Reading, body: PlainFields, live: LiveRecord | null) => Promise<Writable>;
   /**
    * Tests whether Consul would accept the record, with a change that can't happen: for an unused ID or an impossible
    * index.
    */
-  tryOut: (reading: Reading, body: PlainFields) => Promise<Said>;
+  tryOut: (reading: Reading, body: PlainFields) => Promise<ConsulResponse>;
   /** Creates the record or changes the existing one. */
-  put: (reading: Reading, body: PlainFields, live: LiveRecord | null) => Promise<Said>;
-  remove: (reading: Reading, live: LiveRecord) => Promise<Said>;
+  put: (reading: Reading, body: PlainFields, live: LiveRecord | null) => Promise<ConsulResponse>;
+  remove: (reading: Reading, live: LiveRecord) => Promise<ConsulResponse>;
   /** What to tell users if Consul assigned a new ID. Empty if IDs don't matter. */
   newIdText: string;
 };
@@ -65,13 +66,13 @@ export type KindEndpoint = {
 export const markOf = (body: PlainFields): number =>
   -1 - createHash("sha256").update(JSON.stringify(body)).digest().readUIntBE(0, 6);
 
-/** The value that shows later whether a record has changed. */
-export const standOf = ({ index, mark }: LiveRecord): number => mark ?? index;
+/** The record's ModifyIndex, or its `mark`. A later read has another version if the record has changed. */
+export const versionOf = ({ index, mark }: LiveRecord): number => mark ?? index;
 
 /** 0: the record didn't exist. */
-export function standsAt(live: LiveRecord | null, stand: number): boolean {
-  if (live === null) return stand === 0;
-  return stand === (stand < 0 ? live.mark : live.index);
+export function hasVersion(live: LiveRecord | null, version: number): boolean {
+  if (live === null) return version === 0;
+  return version === (version < 0 ? live.mark : live.index);
 }
 
 export function textIn(fields: PlainFields, name: string): string {
@@ -103,7 +104,7 @@ export const without = (fields: PlainFields, names: ReadonlySet<string>): PlainF
 
 /** In Go, null means that a field is unset, and some endpoints reject it. */
 export function withoutNulls(value: Json, leftOut: ReadonlySet<string> = new Set()): Json {
-  if (Array.isArray(value)) return value.map((one) => withoutNulls(one, leftOut));
+  if (Array.isArray(value)) return value.map((element) => withoutNulls(element, leftOut));
   if (!isFields(value)) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, inner]) =>

@@ -1,25 +1,26 @@
 import { readAgentSelf } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 
-const found = new WeakMap<Reading, Promise<string | null>>();
+const addressCache = new WeakMap<Reading, Promise<string | null>>();
 
 /**
  * The address of an agent in the target datacenter, or null. Consul ignores `?dc=` when it writes a token, so another
  * agent would write a local token into its own datacenter.
  */
 export function localAgentOf(reading: Reading): Promise<string | null> {
-  const address = found.get(reading) ?? find(reading);
-  found.set(reading, address);
+  const address = addressCache.get(reading) ?? find(reading);
+  addressCache.set(reading, address);
   return address;
 }
 
 async function find({ client, datacenter, token }: Reading): Promise<string | null> {
   for (const address of client.addressesInOrder()) {
     // This needs no permission, and is enough without a federation.
-    const all = await client.getJson("/v1/catalog/datacenters", { address }).catch(() => null);
-    if (!Array.isArray(all)) continue;
-    const self = all.length === 1 ? null : await readAgentSelf(client, { token, address }).catch(() => null);
-    if ((all.length === 1 ? all[0] : self?.datacenter) === datacenter) return address;
+    const datacenters = await client.getJson("/v1/catalog/datacenters", { address }).catch(() => null);
+    if (!Array.isArray(datacenters)) continue;
+    const self =
+      datacenters.length === 1 ? null : await readAgentSelf(client, { token, address }).catch(() => null);
+    if ((datacenters.length === 1 ? datacenters[0] : self?.datacenter) === datacenter) return address;
   }
   return null;
 }

@@ -7,12 +7,12 @@ import { send } from "./ask.ts";
 import { differingFields } from "./differences.ts";
 import {
   accepted,
+  type ConsulResponse,
   isZero,
   type LiveRecord,
   listIn,
   type PlainFields,
   pick,
-  type Said,
   textIn,
   type Writable,
   without,
@@ -28,7 +28,7 @@ const sourcesOf = (entry: PlainFields): PlainFields[] => listIn(entry, "Sources"
 
 /** What an entry of a snapshot or of Consul's API has from the old API. All its sources have an ID, or none. */
 export function oldApiFacts(entry: PlainFields): Pick<LiveRecord, "atCreation" | "intentionIds"> {
-  const ids = sourcesOf(entry).map((one) => [textIn(one, "Name"), textIn(one, "LegacyID")] as const);
+  const ids = sourcesOf(entry).map((source) => [textIn(source, "Name"), textIn(source, "LegacyID")] as const);
   const isOld = ids.length > 0 && ids.every(([, id]) => id !== "");
   return isOld ? { atCreation: { [mark]: true }, intentionIds: new Map(ids) } : {};
 }
@@ -39,21 +39,23 @@ export function usesOldApi(body: PlainFields, live: LiveRecord | null): boolean 
   return (
     isOld &&
     isZero(without(body, entryFields)) &&
-    sourcesOf(body).every((one) => isZero(without(one, sourceFields)))
+    sourcesOf(body).every((source) => isZero(without(source, sourceFields)))
   );
 }
 
 /** The entry as the API of config entries accepts it. */
 export function withoutOldApi(body: PlainFields): PlainFields {
   if (body.Kind !== "service-intentions") return body;
-  const Sources = sourcesOf(body).map((one) => without(one, new Set(["LegacyMeta"])));
+  const Sources = sourcesOf(body).map((source) => without(source, new Set(["LegacyMeta"])));
   return { ...without(body, new Set([mark])), Sources };
 }
 
 export function writableEntry(body: PlainFields, live: LiveRecord | null): Writable {
   if (usesOldApi(body, live)) return { body, dropped: [] };
   const name = textIn(body, "Name");
-  const withMeta = sourcesOf(body).flatMap((one) => ("LegacyMeta" in one ? entryItemName(body, one) : []));
+  const withMeta = sourcesOf(body).flatMap((source) =>
+    "LegacyMeta" in source ? entryItemName(body, source) : [],
+  );
   const dropped: string[] = [];
   if (withMeta.length > 0)
     dropped.push(
@@ -77,7 +79,7 @@ type Request = [method: "PUT" | "POST" | "DELETE", path: string, body?: PlainFie
 
 /** Deletions come last, because Consul deletes the entry with its last source. */
 function requestsFor(body: PlainFields, live: LiveRecord | null): Request[] {
-  const left = new Map(sourcesOf(live?.body ?? {}).map((one) => [textIn(one, "Name"), one]));
+  const liveSources = new Map(sourcesOf(live?.body ?? {}).map((source) => [textIn(source, "Name"), source]));
   const pathOf = (name: string) => `${path}/${encodeURIComponent(live?.intentionIds?.get(name) ?? "")}`;
   const requests: Request[] = [];
   for (const source of sourcesOf(body)) {
@@ -88,12 +90,12 @@ function requestsFor(body: PlainFields, live: LiveRecord | null): Request[] {
       ...pick(source, ["Action", "Description"]),
       Meta: source.LegacyMeta ?? {},
     };
-    const now = left.get(name);
-    left.delete(name);
+    const now = liveSources.get(name);
+    liveSources.delete(name);
     if (now === undefined) requests.push(["POST", path, intention]);
     else if (differingFields(source, now).length > 0) requests.push(["PUT", pathOf(name), intention]);
   }
-  return [...requests, ...[...left.keys()].map((name): Request => ["DELETE", pathOf(name)])];
+  return [...requests, ...[...liveSources.keys()].map((name): Request => ["DELETE", pathOf(name)])];
 }
 
 /** Writes only the sources that differ. If it fails after the first one, the result is unknown. */
@@ -101,13 +103,13 @@ export async function putOldIntentions(
   reading: Reading,
   body: PlainFields,
   live: LiveRecord | null,
-): Promise<Said> {
+): Promise<ConsulResponse> {
   for (const [written, request] of requestsFor(body, live).entries()) {
-    const said = await send(reading, ...request);
-    if (said.status === 200) continue;
+    const response = await send(reading, ...request);
+    if (response.status === 200) continue;
     return written === 0
-      ? said
-      : { status: 0, text: `Only some of its intentions were written: ${said.text}` };
+      ? response
+      : { status: 0, text: `Only some of its intentions were written: ${response.text}` };
   }
   return accepted;
 }

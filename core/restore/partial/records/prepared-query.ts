@@ -1,7 +1,7 @@
 import { consulSays } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../keys/read-keys.ts";
-import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
+import { getList, getOne, indexOf, send, unusedId } from "./ask.ts";
 import { findSame } from "./find-same.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 import { unknownFields } from "./unknown-fields.ts";
@@ -16,21 +16,21 @@ export const preparedQuery: KindEndpoint = {
   label: (body) => `Prepared query ${textIn(body, "Name") || "without a name"}`,
   rights: (body) => [{ Resource: "query", Segment: textIn(body, "Name"), Access: "write" }],
   find: async (reading, body, ref) => {
-    const found = await findSame(reading, "/v1/query", { kind: "prepared-query", body, ref });
-    if (found === undefined) {
+    const query = await findSame(reading, "/v1/query", { kind: "prepared-query", body, ref });
+    if (query === undefined) {
       await assertNotHidden(reading, [ref, textIn(body, "Name")]);
       return null;
     }
     // Writing back the redacted text when undoing would destroy the query's token.
-    if (textIn(found, "Token") === "<hidden>") {
+    if (textIn(query, "Token") === "<hidden>") {
       const userMessage = "Only a management token can read the token of a prepared query.";
       throw new AppError({ code: "consul_denied", userMessage });
     }
     return {
-      body: toBody(found),
-      index: indexOf(found),
-      ref: textIn(found, "ID"),
-      unknown: unknownFields(found, names),
+      body: toBody(query),
+      index: indexOf(query),
+      ref: textIn(query, "ID"),
+      unknown: unknownFields(query, names),
     };
   },
   tryOut: async (reading, body) => {
@@ -43,7 +43,7 @@ export const preparedQuery: KindEndpoint = {
         status: 400,
         text: "its session no longer exists, and Consul deletes a query together with its session",
       };
-    return send(reading, "PUT", `/v1/query/${nobodysId()}`, body);
+    return send(reading, "PUT", `/v1/query/${unusedId()}`, body);
   },
   put: (reading, body, live) =>
     live === null
@@ -58,8 +58,8 @@ export const preparedQuery: KindEndpoint = {
  * @throws AppError `consul_denied`
  */
 async function assertNotHidden(reading: Reading, idsOrNames: readonly string[]): Promise<void> {
-  for (const one of idsOrNames.filter((text) => text !== ""))
-    await getOne(reading, `/v1/query/${encodeURIComponent(one)}/explain`).catch((error: unknown) => {
+  for (const idOrName of idsOrNames.filter((text) => text !== ""))
+    await getOne(reading, `/v1/query/${encodeURIComponent(idOrName)}/explain`).catch((error: unknown) => {
       if (!consulSays("queryNotFound", error)) throw error;
     });
 }

@@ -15,10 +15,10 @@ const ofConsul = [
   "Syntax",
 ];
 
-export const unknownFields = (found: PlainFields, known: readonly string[]): PlainFields =>
-  without(found, new Set([...known, ...ofConsul]));
+export const unknownFields = (record: PlainFields, knownNames: readonly string[]): PlainFields =>
+  without(record, new Set([...knownNames, ...ofConsul]));
 
-/** Only a default, a link to a deleted record or a value that can't change keeps these out of a request. */
+/** Known fields. A request only omits them if they have their default, link to a deleted record, or can't be changed. */
 const handled = [
   "EnterpriseMeta",
   "Namespace",

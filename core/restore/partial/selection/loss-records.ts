@@ -39,15 +39,18 @@ export type LossRecords = {
   records: ExactRecords["records"];
   /** How many keys the plan's snapshot should have of it. 0 for its own snapshot, which has all. */
   keysToFind: number;
-  /** It counts issued tokens, but can't tell them from those that their issuer has revoked. */
+  /**
+   * The loss includes issued tokens. It only has their number, so it can't exclude tokens that their issuer has
+   * revoked.
+   */
   hasIssuedTokens: boolean;
   /** The IDs of the policies and roles that stay deleted, even if one of its records needs them. */
   intendedAclIds: readonly string[];
-  /** What the plan says about it. */
+  /** The plan's notes about the loss. */
   notes: string[];
 };
 
-const withOneAnswer = (answer: boolean, ...notes: string[]): LossRecords => ({
+const matchAllOrNone = (answer: boolean, ...notes: string[]): LossRecords => ({
   hasKey: () => answer,
   hasRecord: () => answer,
   itemsOf: ({ fields }) => (answer ? entryItemNames(fields) : []),
@@ -57,23 +60,23 @@ const withOneAnswer = (answer: boolean, ...notes: string[]): LossRecords => ({
   intendedAclIds: [],
   notes,
 });
-export const allRecords = withOneAnswer(true);
+export const allRecords = matchAllOrNone(true);
 
 const endedNote = "This loss has ended, because its records are back or a user has marked it as intended.";
 const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan includes everything that is missing in the selection. Check that none of it was deleted on purpose.";
 
-/** A loss only follows names, and an application may have written its defaults under them. */
+/** A loss only tracks names. A key that exists again may have an application's default instead of its old value. */
 const backNote = (count: number): string =>
   `The plan leaves out ${countOf(count, "key or record that exists", "keys and records that exist")} again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
 
 function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
   const { hasEnded, missing, intendedAcls } = loss;
-  if (hasEnded) return withOneAnswer(false, endedNote);
+  if (hasEnded) return matchAllOrNone(false, endedNote);
   const intendedAclIds = intendedAcls.map(({ id }) => id);
   if (missing === null) {
     const hasRecord = (_: string, identity: string) => !intendedAclIds.includes(identity);
-    return { ...withOneAnswer(true, inexactNote), hasRecord, intendedAclIds };
+    return { ...matchAllOrNone(true, inexactNote), hasRecord, intendedAclIds };
   }
   const keys = createNameSet();
   keys.addHashes(missing.keys);
@@ -100,10 +103,10 @@ function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords
 }
 
 const lossIdsOf = (selections: readonly PlannedSelection[]): Set<string> =>
-  new Set(selections.flatMap((one) => ("lossId" in one && one.lossId) || []));
+  new Set(selections.flatMap((selection) => ("lossId" in selection && selection.lossId) || []));
 
 /**
- * A plan can wait for a day.
+ * Checks the losses again before applying, because a plan can be a day old.
  * @param readCreatedAcls the labels of the ACL records that the plan creates, by their ID in the snapshot.
  * @throws AppError `conflict` if a user has since marked one of its losses as intended, or a policy or role that it creates.
  */

@@ -4,13 +4,14 @@ import type { PlannedSelection } from "../contract.ts";
 
 /** What was selected, for the audit log and reports. */
 export function selectionNames(selections: readonly PlannedSelection[]): string[] {
-  return selections.map((one) => {
-    if ("differences" in one) return cleanText(one.differences);
-    if ("keyId" in one) return cleanText(Buffer.from(one.keyId, "base64url").toString("utf8"));
-    if ("prefix" in one) return one.prefix === "" ? "all keys" : `${cleanText(one.prefix)}*`;
-    if ("identity" in one) return `${one.kind} ${cleanText(one.identity)}`;
-    const except = one.except?.length ? ` except ${cleanText(one.except.join(", "))}` : "";
-    return `every ${one.lossId === undefined ? "missing" : "lost"} ${one.kind}${except}`;
+  return selections.map((selection) => {
+    if ("differences" in selection) return cleanText(selection.differences);
+    if ("keyId" in selection) return cleanText(Buffer.from(selection.keyId, "base64url").toString("utf8"));
+    if ("prefix" in selection)
+      return selection.prefix === "" ? "all keys" : `${cleanText(selection.prefix)}*`;
+    if ("identity" in selection) return `${selection.kind} ${cleanText(selection.identity)}`;
+    const except = selection.except?.length ? ` except ${cleanText(selection.except.join(", "))}` : "";
+    return `every ${selection.lossId === undefined ? "missing" : "lost"} ${selection.kind}${except}`;
   });
 }
 

@@ -36,27 +36,30 @@ export type Choice = {
   wantedItemsOf: (entry: Entry) => ReadonlySet<string>;
   /** Those that are added to the entry if it exists. It otherwise stays as it is. */
   lostItemsOf: (entry: Entry) => ReadonlySet<string>;
-  /** The selected records of losses, by `recordKey`. That of a source or service has its name. */
+  /** The selected records of losses, by `toKindAndIdentity`. That of a source or service has its name. */
   lostRecords: ReadonlySet<string>;
   /** The keys of losses that another snapshot than their own may lack. */
   keysToFind: readonly { count: number; has: (key: Uint8Array) => boolean }[];
-  /** The records that were selected one by one, by `recordKey`. */
+  /** The records that were selected one by one, by `toKindAndIdentity`. */
   records: ReadonlySet<string>;
   /** The IDs of the policies and roles that are only restored if they are selected, and not because a record needs them. */
   intendedAclIds: readonly string[];
   notes: readonly string[];
   deletions: Deletions;
-  /** The ModifyIndex that each key and record had in the user's list of differences, by `recordKey`. 0: it was missing. */
+  /**
+   * The ModifyIndex that each key and record had in the user's list of differences, by `toKindAndIdentity`. 0: it was
+   * missing.
+   */
   listedIndexes: ReadonlyMap<string, number>;
 };
 
 /** What the snapshot doesn't have, and the user has chosen to delete. */
 export type Deletions = { keys: readonly Buffer[]; configEntries: readonly string[] };
 
-export const recordKey = (kind: string, identity: string): string => `${kind}:${identity}`;
+export const toKindAndIdentity = (kind: string, identity: string): string => `${kind}:${identity}`;
 
 export const selectsAcls = (selections: readonly PlannedSelection[]): boolean =>
-  selections.some((one) => "kind" in one && isAclKind(one.kind));
+  selections.some((selection) => "kind" in selection && isAclKind(selection.kind));
 
 /**
  * Combines the selections, with each key once.
@@ -76,24 +79,27 @@ export function toChoice(
     ...keys,
     hasKeys: keys.prefixes.length + keys.keys.size > 0,
     hasAcls: selectsAcls(selections),
-    wantsKey: (name) => parts.some(({ all, loss }) => all.wantsKey(name) && loss.hasKey(keyOfName(name))),
+    wantsKey: (name) =>
+      parts.some(({ selected, loss }) => selected.wantsKey(name) && loss.hasKey(keyOfName(name))),
     mayChange: plain.changing.wantsKey,
     wantsRecord: (record) =>
-      parts.some(({ all, loss }) => all.wantsRecord(record.kind, record.identity) && isIn(loss, record)),
+      parts.some(
+        ({ selected, loss }) => selected.wantsRecord(record.kind, record.identity) && isIn(loss, record),
+      ),
     mayChangeRecord: plain.changing.wantsRecord,
-    isOnlyLost: (kind, identity) => !plain.all.wantsRecord(kind, identity),
+    isOnlyLost: (kind, identity) => !plain.selected.wantsRecord(kind, identity),
     isUnattended: (kind, identity) =>
-      !plain.all.wantsRecord(kind, identity) &&
+      !plain.selected.wantsRecord(kind, identity) &&
       !lost.some(
         ({ changing, loss }) => changing.wantsRecord(kind, identity) && loss.hasRecord(kind, identity),
       ),
     wantedItemsOf: (entry) => itemsOf(parts, entry),
     lostItemsOf: (entry) => itemsOf(lost, entry),
     lostRecords: new Set(lost.flatMap(selectedRecordsOf)),
-    keysToFind: lost.flatMap(({ all, loss }) =>
-      all.hasKeys && loss.keysToFind > 0 ? { count: loss.keysToFind, has: loss.hasKey } : [],
+    keysToFind: lost.flatMap(({ selected, loss }) =>
+      selected.hasKeys && loss.keysToFind > 0 ? { count: loss.keysToFind, has: loss.hasKey } : [],
     ),
-    records: plain.all.records,
+    records: plain.selected.records,
     intendedAclIds: lost.flatMap(({ loss }) => loss.intendedAclIds),
     notes: [...new Set(lost.flatMap(({ loss }) => loss.notes))],
     deletions: { keys: [], configEntries: [] },
@@ -106,15 +112,15 @@ const isIn = (loss: LossRecords, record: SelectedRecord): boolean =>
 
 const itemsOf = (parts: readonly Part[], entry: Entry): Set<string> =>
   new Set(
-    parts.flatMap(({ all, loss }) =>
-      all.wantsRecord("config-entry", entry.identity) ? loss.itemsOf(entry) : [],
+    parts.flatMap(({ selected, loss }) =>
+      selected.wantsRecord("config-entry", entry.identity) ? loss.itemsOf(entry) : [],
     ),
   );
 
-const selectedRecordsOf = ({ all, loss }: Part): string[] =>
+const selectedRecordsOf = ({ selected, loss }: Part): string[] =>
   loss.records.flatMap(({ kind, identity, names, isItem }) => {
-    if (!all.wantsRecord(isItem ? "config-entry" : kind, identity)) return [];
-    return recordKey(kind, isItem ? (names.at(-1) ?? "") : identity);
+    if (!selected.wantsRecord(isItem ? "config-entry" : kind, identity)) return [];
+    return toKindAndIdentity(kind, isItem ? (names.at(-1) ?? "") : identity);
   });
 
 type Part = ReturnType<typeof toPart>;
@@ -122,15 +128,19 @@ type Part = ReturnType<typeof toPart>;
 /** The selections of one loss, or those without a loss. */
 function toPart(selections: readonly Selection[], loss: LossRecords) {
   const changing = selections.filter(({ onlyMissing }) => onlyMissing !== true);
-  return { loss, all: toMatcher(selections), changing: toMatcher(changing) };
+  return { loss, selected: toMatcher(selections), changing: toMatcher(changing) };
 }
 
 function toMatcher(selections: readonly Selection[]) {
   const records = new Set(
-    selections.flatMap((one) => ("identity" in one ? recordKey(one.kind, one.identity) : [])),
+    selections.flatMap((selection) =>
+      "identity" in selection ? toKindAndIdentity(selection.kind, selection.identity) : [],
+    ),
   );
-  const wholeKinds = selections.flatMap((one) =>
-    "kind" in one && !("identity" in one) ? { ...one, except: new Set(one.except) } : [],
+  const wholeKinds = selections.flatMap((selection) =>
+    "kind" in selection && !("identity" in selection)
+      ? { ...selection, except: new Set(selection.except) }
+      : [],
   );
   // A loss calls them intentions, also since Consul 1.9 keeps them in config entries.
   const hasLostIntentions = wholeKinds.some(
@@ -142,7 +152,7 @@ function toMatcher(selections: readonly Selection[]) {
     hasKeys: prefixes.length + keys.size > 0,
     wantsKey,
     wantsRecord: (kind: string, identity: string) =>
-      records.has(recordKey(kind, identity)) ||
+      records.has(toKindAndIdentity(kind, identity)) ||
       (hasLostIntentions && kind === "config-entry" && identity.startsWith("service-intentions/")) ||
       wholeKinds.some((whole) => whole.kind === kind && !whole.except.has(identity)),
   };
@@ -159,13 +169,17 @@ export function toBulkChoice(
 function toKeys(
   selections: readonly Selection[],
 ): Pick<Choice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
-  const wanted = selections.flatMap((one) => ("prefix" in one ? [nameOfKey(Buffer.from(one.prefix))] : []));
+  const wanted = selections.flatMap((selection) =>
+    "prefix" in selection ? [nameOfKey(Buffer.from(selection.prefix))] : [],
+  );
   const prefixes = [...new Set(wanted)].filter(
     (prefix) => !wanted.some((other) => other !== prefix && prefix.startsWith(other)),
   );
   const isBelow = (name: string) => prefixes.some((prefix) => name.startsWith(prefix));
   const named = new Set(
-    selections.flatMap((one) => ("keyId" in one ? [listedName(nameOfKey(toKey(one.keyId)))] : [])),
+    selections.flatMap((selection) =>
+      "keyId" in selection ? [listedName(nameOfKey(toKey(selection.keyId)))] : [],
+    ),
   );
   const keys = new Set([...named].filter((name) => !isBelow(name)));
   const isNamed = (name: string) => named.has(listedName(name));

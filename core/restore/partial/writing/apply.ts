@@ -37,9 +37,10 @@ export async function applyPlan(
       const stoppedBy = change === null ? null : await writing.keys(chunks.add(change));
       if (stoppedBy !== null) return { stoppedBy };
     }
-    const left = isStopping() ? null : await writing.keys(chunks.rest());
+    const keysStoppedBy = isStopping() ? null : await writing.keys(chunks.rest());
     return {
-      stoppedBy: left ?? (await writing.records(records, (item) => putRecord(reading, item, values))),
+      stoppedBy:
+        keysStoppedBy ?? (await writing.records(records, (item) => putRecord(reading, item, values))),
     };
   } finally {
     await journal.close().finally(values.close);

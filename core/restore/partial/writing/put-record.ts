@@ -8,12 +8,12 @@ import type { ItemResult } from "../plan-files/results.ts";
 import { withMissingRules } from "../planning/missing-rules.ts";
 import { hasNewSurroundings } from "../planning/surroundings.ts";
 import {
+  type ConsulResponse,
   differingFields,
   endpointOf,
+  hasVersion,
   type LiveRecord,
-  type Said,
-  standOf,
-  standsAt,
+  versionOf,
 } from "../records/index.ts";
 import { accepted, casAttemptsMax, isCasFailure } from "../records/kind.ts";
 import { matchedText, movedSinceText, movedText, unknownIndexText } from "./run.ts";
@@ -25,7 +25,7 @@ export type RecordResult = ItemResult & {
   isRefused?: boolean;
 };
 
-async function open(reading: Reading, item: PlanItem, values: ValueReader) {
+async function readItemRecords(reading: Reading, item: PlanItem, values: ValueReader) {
   // A record to delete is looked up by its previous contents.
   const stored = item.want ?? item.before;
   if (item.kind === "kv" || stored === null) throw new Error("Not a record to write.");
@@ -38,14 +38,14 @@ async function open(reading: Reading, item: PlanItem, values: ValueReader) {
     find: (ref = wanted.ref) => endpoint.find(reading, wanted.body, ref),
 
     /** If Consul refuses to show the record or is unreachable, nothing was written. */
-    async guarded(work: () => Promise<ItemResult>): Promise<RecordResult> {
-      const found = await work().catch((error: unknown): RecordResult => {
+    async refusedOnError(work: () => Promise<ItemResult>): Promise<RecordResult> {
+      const result = await work().catch((error: unknown): RecordResult => {
         const { code, userMessage: text } = toAppError(error);
         return { result: "refused", index: 0, text, stops: code === "consul_unreachable" };
       });
-      if (found.result !== "refused") return found;
-      const text = await withMissingRules(reading, found.text, endpoint.rights(wanted.body));
-      return { ...found, text, isRefused: true };
+      if (result.result !== "refused") return result;
+      const text = await withMissingRules(reading, result.text, endpoint.rights(wanted.body));
+      return { ...result, text, isRefused: true };
     },
   };
 }
@@ -60,29 +60,31 @@ export async function putRecord(
   item: PlanItem,
   values: ValueReader,
 ): Promise<RecordResult> {
-  const { endpoint, wanted, find, guarded } = await open(reading, item, values);
+  const { endpoint, wanted, find, refusedOnError } = await readItemRecords(reading, item, values);
   if (item.action === "delete")
-    return guarded(() => deleteAt(item.index, find, (live) => endpoint.remove(reading, live)));
-  return guarded(async () => {
+    return refusedOnError(() =>
+      deleteIfUnchanged(item.index, find, (live) => endpoint.remove(reading, live)),
+    );
+  return refusedOnError(async () => {
     if (await hasNewSurroundings(reading, wanted))
       return isBack(await find(), wanted) ? matched : { ...skipped, text: newSurroundingsText };
     const body = { ...wanted.body, ...wanted.atCreation };
-    const found = await writeAt(item.index, find, (live) => endpoint.put(reading, body, live));
-    if (found === null) return isBack(await find(), wanted) ? matched : skipped;
-    const { live, said } = found;
-    const now = await find(idIn(said)).catch(() => null);
+    const attempt = await writeIfUnchanged(item.index, find, (live) => endpoint.put(reading, body, live));
+    if (attempt === null) return isBack(await find(), wanted) ? matched : skipped;
+    const { live, response } = attempt;
+    const now = await find(idIn(response)).catch(() => null);
     const isThere = isWritten(now, wanted, item.index);
-    if (said.status !== 200 && !isThere) return refusedOr(said, "unknown");
+    if (response.status !== 200 && !isThere) return toFailedResult(response, "unknown");
     const hasId = endpoint.newIdText !== "" && now !== null && !now.ref.startsWith("/");
     const isNew = live === null && hasId && now.ref !== wanted.ref;
     // Without a response, the current record may be from someone else and must not be undone.
-    const isOurs = isThere && said.status === 200;
+    const isOurs = isThere && response.status === 200;
     const newId = isNew ? `Consul assigned a new ID, ${now.ref}. ${endpoint.newIdText}` : "";
     // If someone else has changed the record in the meantime, it can't be undone.
-    const text = isOurs ? newId : [newId, unknownIndexText].filter((one) => one !== "").join(" ");
+    const text = isOurs ? newId : [newId, unknownIndexText].filter((part) => part !== "").join(" ");
     return {
       result: "applied",
-      index: isOurs && now !== null ? standOf(now) : 0,
+      index: isOurs && now !== null ? versionOf(now) : 0,
       text,
       ref: now?.ref ?? wanted.ref,
     };
@@ -95,21 +97,23 @@ const skipped: ItemResult = { result: "conflict", index: 0, text: movedText };
 const newSurroundingsText =
   "Skipped, because a wildcard intention or the settings of its config entry changed after the plan was created.";
 
-/** A token with another secret helps no application. */
+/** Whether someone else has already restored the record. A token also needs its old secret, which applications use. */
 function isBack(now: LiveRecord | null, { body, atCreation }: StoredRecord): boolean {
   const secret = atCreation?.SecretID;
   if (now === null || (secret !== undefined && secret !== now.atCreation?.SecretID)) return false;
   return differingFields(now.body, body).length === 0;
 }
 
-async function deleteAt(
-  stand: number,
+async function deleteIfUnchanged(
+  version: number,
   find: () => Promise<LiveRecord | null>,
-  remove: (live: LiveRecord) => Promise<Said>,
+  remove: (live: LiveRecord) => Promise<ConsulResponse>,
 ): Promise<ItemResult> {
-  const found = await writeAt(stand, find, async (live) => (live === null ? accepted : remove(live)));
-  if (found === null) return (await find()) === null ? matched : skipped;
-  return found.said.status === 200 ? deleted : refusedOr(found.said, "unknown");
+  const attempt = await writeIfUnchanged(version, find, async (live) =>
+    live === null ? accepted : remove(live),
+  );
+  if (attempt === null) return (await find()) === null ? matched : skipped;
+  return attempt.response.status === 200 ? deleted : toFailedResult(attempt.response, "unknown");
 }
 
 /** Undoes a record: deletes a new one, and restores the previous contents of a changed one. */
@@ -119,26 +123,26 @@ export async function undoRecord(
   applied: ItemResult,
   values: ValueReader,
 ): Promise<RecordResult> {
-  const { endpoint, before, find, guarded } = await open(reading, item, values);
+  const { endpoint, before, find, refusedOnError } = await readItemRecords(reading, item, values);
   const findOurs = () => find(applied.ref);
-  const found = await guarded(async () => {
+  const result = await refusedOnError(async () => {
     if (before === null && (await findOurs()) === null) return undone(applied, null);
-    const written = await writeAt(applied.index, findOurs, (live) => {
+    const written = await writeIfUnchanged(applied.index, findOurs, (live) => {
       if (before !== null) return endpoint.put(reading, { ...before.body, ...before.atCreation }, live);
       return live === null ? Promise.resolve(accepted) : endpoint.remove(reading, live);
     });
     if (written === null) return { result: "undo_conflict", index: 0, text: movedSinceText };
     // With the index of the original write, so that an unknown result can be checked again.
-    if (written.said.status !== 200)
-      return { ...applied, ...refusedOr(written.said, "unknown"), index: applied.index };
+    if (written.response.status !== 200)
+      return { ...applied, ...toFailedResult(written.response, "unknown"), index: applied.index };
     const now = item.deadLinks === undefined ? null : await findOurs().catch(() => null);
     return undone(applied, before !== null && isWritten(now, before, applied.index) ? now : null);
   });
   // If Consul refuses to undo it, the record is still there, and another attempt is possible.
-  return found.result === "refused" ? { ...found, ...applied, text: found.text } : found;
+  return result.result === "refused" ? { ...result, ...applied, text: result.text } : result;
 }
 
-/** Its ID and its index tell later plans which links it had. */
+/** Keeps the record's ID and new index, with which `readEarlierPlans` finds the links that the undo has erased. */
 const undone = (applied: ItemResult, now: LiveRecord | null): ItemResult => ({
   ...applied,
   result: "undone",
@@ -156,17 +160,17 @@ export async function settleRecord(
   values: ValueReader,
   applied: ItemResult | undefined,
 ): Promise<ItemResult | null> {
-  const { wanted, before, find } = await open(reading, item, values);
+  const { wanted, before, find } = await readItemRecords(reading, item, values);
   const now = await find(applied?.ref);
   if (applied !== undefined) {
-    if (standsAt(now, applied.index)) return { ...applied, result: "applied", text: "" };
+    if (hasVersion(now, applied.index)) return { ...applied, result: "applied", text: "" };
     const isUndone = before === null ? now === null : isWritten(now, before, applied.index);
     return isUndone ? undone(applied, now) : { result: "undo_conflict", index: 0, text: movedSinceText };
   }
   if (item.action === "delete" && now === null) return deleted;
   if (item.action !== "delete" && isWritten(now, wanted, item.index))
     return { result: "applied", index: 0, text: unknownIndexText, ref: now?.ref ?? wanted.ref };
-  if (standsAt(now, item.index)) return null;
+  if (hasVersion(now, item.index)) return null;
   return skipped;
 }
 
@@ -175,32 +179,35 @@ export async function settleRecord(
  * check-and-set that fails for that reason is repeated.
  * @returns null if someone else has changed it.
  */
-async function writeAt(
-  stand: number,
+async function writeIfUnchanged(
+  version: number,
   find: () => Promise<LiveRecord | null>,
-  write: (live: LiveRecord | null) => Promise<Said>,
-): Promise<{ live: LiveRecord | null; said: Said } | null> {
+  write: (live: LiveRecord | null) => Promise<ConsulResponse>,
+): Promise<{ live: LiveRecord | null; response: ConsulResponse } | null> {
   for (let attempt = 1; ; attempt += 1) {
     const live = await find();
-    if (!standsAt(live, stand)) return null;
-    const said = await write(live).catch(toSaid);
-    if (!isCasFailure(said)) return { live, said };
+    if (!hasVersion(live, version)) return null;
+    const response = await write(live).catch(toLostResponse);
+    if (!isCasFailure(response)) return { live, response };
     if (live?.mark === undefined || attempt === casAttemptsMax) return null;
   }
 }
 
 function isWritten(now: LiveRecord | null, wanted: StoredRecord, indexBefore: number): boolean {
-  return now !== null && !standsAt(now, indexBefore) && differingFields(now.body, wanted.body).length === 0;
+  return now !== null && !hasVersion(now, indexBefore) && differingFields(now.body, wanted.body).length === 0;
 }
 
-function idIn(said: Said): string | undefined {
-  return said.status === 200 ? /"ID":\s*"([^"]+)"/.exec(said.text)?.[1] : undefined;
+function idIn(response: ConsulResponse): string | undefined {
+  return response.status === 200 ? /"ID":\s*"([^"]+)"/.exec(response.text)?.[1] : undefined;
 }
 
-const toSaid = (error: unknown): Said => ({ status: 0, text: toAppError(error).userMessage });
+const toLostResponse = (error: unknown): ConsulResponse => ({
+  status: 0,
+  text: toAppError(error).userMessage,
+});
 
 /** Consul also responds with 500 to invalid records. Without a response from the leader, the result is unknown. */
-function refusedOr({ status, text }: Said, otherwise: "unknown"): ItemResult {
+function toFailedResult({ status, text }: ConsulResponse, otherwise: "unknown"): ItemResult {
   if (status === 0 || consulSays("serverLost", text))
     return { result: otherwise, index: 0, text: cleanText(text) };
   const words = cleanText(withoutForwarding(text)) || `Consul responded with ${status} and no message`;

@@ -50,9 +50,9 @@ export async function settleUnknown(deps: SettleDeps, journal: Journal, values: 
   // An unknown result of an undo keeps the index of the original write.
   const undone = unknown.filter((n) => (before.get(n)?.index ?? 0) !== 0);
   await settleItems(deps, { journal, values }, { all: new Set(unknown), undone: new Set(undone) });
-  const still = unknown.filter((n) => of.get(n) === before.get(n));
+  const unwritten = unknown.filter((n) => of.get(n) === before.get(n));
   const text = "Consul didn't respond, and nothing was written.";
-  await journal.result(still.map((n) => ({ n, result: "refused", index: 0, text })));
+  await journal.result(unwritten.map((n) => ({ n, result: "refused", index: 0, text })));
 }
 
 async function settleItems(
@@ -66,12 +66,12 @@ async function settleItems(
     if (!all.has(item.n)) continue;
     const before = undone.has(item.n) ? journal.results.of.get(item.n) : undefined;
     if (item.kind === "kv") (before === undefined ? keys.apply : keys.undo).push(item);
-    else await tell([item], async () => [await settleRecord(reading, item, values, before)]);
+    else await saveResults([item], async () => [await settleRecord(reading, item, values, before)]);
   }
-  await tell(keys.apply, () => tellApplied(reading, keys.apply, values));
-  await tell(keys.undo, () => tellUndone(reading, keys.undo, values, journal));
+  await saveResults(keys.apply, () => readAppliedResults(reading, keys.apply, values));
+  await saveResults(keys.undo, () => readUndoneResults(reading, keys.undo, values, journal));
 
-  async function tell(items: readonly PlanItem[], ask: () => Promise<KnownResult[]>): Promise<void> {
+  async function saveResults(items: readonly PlanItem[], ask: () => Promise<KnownResult[]>): Promise<void> {
     const answers = await ask().catch((error: unknown): KnownResult[] => {
       const text = `Snapkeep stopped before Consul responded, and could not check afterwards: ${toAppError(error).userMessage}`;
       return items.map(({ n }) => ({
@@ -80,18 +80,18 @@ async function settleItems(
         text,
       }));
     });
-    const known = items.flatMap(({ n }, at) => {
-      const one = answers[at] ?? null;
-      return one === null ? [] : [{ n, ...one }];
+    const certainResults = items.flatMap(({ n }, at) => {
+      const result = answers[at] ?? null;
+      return result === null ? [] : [{ n, ...result }];
     });
-    if (known.length > 0) await journal.result(known);
+    if (certainResults.length > 0) await journal.result(certainResults);
   }
 }
 
 const hiddenText = "The saved ACL token can't read this key.";
 
-/** Keys that were sent in one transaction, or whose transaction is unknown. */
-async function tellApplied(
+/** Reads keys whose write got no response, and returns whether each was applied. */
+async function readAppliedResults(
   reading: Reading,
   items: readonly PlanItem[],
   values: ValueReader,
@@ -101,30 +101,30 @@ async function tellApplied(
     const change = await toApplyChange(item, values);
     if (change !== null) changes.push(change);
   }
-  const settled = await askTogether(reading, changes);
+  const settled = await readSettledChanges(reading, changes);
   return items.map(({ n, want }): KnownResult => {
-    const found = settled.get(n);
-    switch (found?.kind) {
+    const state = settled.get(n);
+    switch (state?.kind) {
       case undefined:
       case "untouched":
         return null;
       case "done":
         return {
           result: "applied",
-          index: found.index,
-          text: found.index === 0 && want !== null ? unknownIndexText : "",
+          index: state.index,
+          text: state.index === 0 && want !== null ? unknownIndexText : "",
         };
       case "moved":
         return { result: "conflict", index: 0, text: movedText };
       case "hidden":
         return { result: "unknown", index: 0, text: hiddenText };
       default:
-        return found satisfies never;
+        return state satisfies never;
     }
   });
 }
 
-async function tellUndone(
+async function readUndoneResults(
   reading: Reading,
   items: readonly PlanItem[],
   values: ValueReader,
@@ -135,11 +135,11 @@ async function tellUndone(
     const applied = results.of.get(item.n);
     if (applied !== undefined) changes.push(await toUndoChange(item, applied, values));
   }
-  const settled = await askTogether(reading, changes);
+  const settled = await readSettledChanges(reading, changes);
   return items.map(({ n }): KnownResult => {
-    const [found, applied] = [settled.get(n), results.of.get(n)];
-    if (found === undefined || applied === undefined) return null;
-    switch (found.kind) {
+    const [state, applied] = [settled.get(n), results.of.get(n)];
+    if (state === undefined || applied === undefined) return null;
+    switch (state.kind) {
       case "done":
         return { result: "undone", index: 0, text: "" };
       case "untouched":
@@ -150,12 +150,15 @@ async function tellUndone(
         // With the index of the original write, so that it can be checked again.
         return { result: "unknown", index: applied.index, text: hiddenText };
       default:
-        return found satisfies never;
+        return state satisfies never;
     }
   });
 }
 
-async function askTogether(reading: Reading, changes: readonly KeyChange[]): Promise<Map<number, Settled>> {
+async function readSettledChanges(
+  reading: Reading,
+  changes: readonly KeyChange[],
+): Promise<Map<number, Settled>> {
   const now = await readKeys(
     reading,
     changes.map(({ key }) => key),

@@ -42,8 +42,8 @@ export async function undoPlan(
         if (stoppedBy !== null) return { stoppedBy };
       } else records.push({ ...item, applied });
     }
-    const left = isStopping() ? null : await writing.keys(chunks.rest());
-    if (left !== null) return { stoppedBy: left };
+    const keysStoppedBy = isStopping() ? null : await writing.keys(chunks.rest());
+    if (keysStoppedBy !== null) return { stoppedBy: keysStoppedBy };
     const undo = (item: AppliedItem) => undoRecord(reading, item, item.applied, values);
     // Roles are deleted before their policies.
     return { stoppedBy: await writing.records(records.reverse(), undo) };

@@ -18,7 +18,8 @@ export function createWriting(
     reading,
     isStopping,
     sent: journal.sent,
-    onOutcomes: (all) => journal.result(all.map((one) => toResult(explained(one), journal))),
+    onOutcomes: (outcomes) =>
+      journal.result(outcomes.map((outcome) => toResult(explained(outcome), journal))),
   };
   let done = 0;
   const count = async (items: number): Promise<void> => {
