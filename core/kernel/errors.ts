@@ -168,6 +168,18 @@ export function conflict(userMessage: string): AppError {
   return new AppError({ code: "conflict", userMessage });
 }
 
+/** For `.catch` of a lookup whose object may have been deleted. Throws every other error again. */
+export function nullIfNotFound(error: unknown): null {
+  if (isAppError(error) && error.code === "not_found") return null;
+  throw error;
+}
+
+/** For `.catch` of an optional read from Consul or an archive. Throws bugs and database errors again. */
+export function nullIfExpected(error: unknown): null {
+  if (isAppError(error) && errorTable[error.code].expected) return null;
+  throw error;
+}
+
 /** Turns any thrown value into an AppError. Unknown errors become `internal`. */
 export function toAppError(error: unknown): AppError {
   if (isAppError(error)) return error;

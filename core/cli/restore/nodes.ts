@@ -1,5 +1,5 @@
 import { verifyArchive } from "#core/engine/archive/index.ts";
-import { toAppError } from "#core/kernel/errors.ts";
+import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import {
@@ -36,7 +36,7 @@ export async function readKnownNodes(archive: ArchiveFile, where: Where): Promis
     visitor: { kv: collector.lock, other: (record) => collector.take(record.kind, record) },
   });
   const archived = collector.result();
-  const found = await findReplaced(where, archived).catch(() => null);
+  const found = await findReplaced(where, archived).catch(nullIfExpected);
   return { archived, replaced: found?.replaced ?? [] };
 }
 

@@ -10,7 +10,7 @@ import {
   tokenHelp,
 } from "#core/engine/consul/index.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { readEnvOf } from "../archive-file.ts";
@@ -58,7 +58,7 @@ export async function openTarget(wanted: string | null, { isRestoring = true } =
     leader,
     version: self.version,
     isServer,
-    primary: await readPrimary(client, datacenter).catch(() => null),
+    primary: await readPrimary(client, datacenter).catch(nullIfExpected),
     appliedIndex: isServer ? self.appliedIndex : null,
     timeouts: {
       firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,
@@ -73,7 +73,7 @@ const noLeaderText =
 
 /** Checked in advance, because after the first byte a refusal proves nothing. */
 async function assertMayRestore(client: ConsulClient): Promise<void> {
-  const isAllowed = await readAuthorized(client, { resource: "acl", access: "write" }).catch(() => null);
+  const isAllowed = await readAuthorized(client, { resource: "acl", access: "write" }).catch(nullIfExpected);
   if (isAllowed === false)
     throw new AppError({ code: "consul_denied", userMessage: `Permission denied. ${tokenHelp}` });
 }

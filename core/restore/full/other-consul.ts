@@ -1,3 +1,4 @@
+import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { type ClusterService, hasOtherAddresses } from "#core/platform/clusters/index.ts";
 import type { RestoreRecord } from "./store.ts";
 
@@ -8,6 +9,6 @@ export async function isOtherConsul(
   clusters: ClusterService,
   { clusterId, addressesJson }: Pick<RestoreRecord, "clusterId" | "addressesJson">,
 ): Promise<boolean> {
-  const cluster = clusterId === null ? null : await clusters.get(clusterId).catch(() => null);
+  const cluster = clusterId === null ? null : await clusters.get(clusterId).catch(nullIfNotFound);
   return cluster !== null && hasOtherAddresses(addressesJson, cluster.addresses);
 }

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
-import { conflict, noSuch } from "#core/kernel/errors.ts";
+import { conflict, noSuch, nullIfExpected } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
@@ -71,7 +71,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     restore.sendNumber !== null &&
     (await store.sentSince(restore, restore.sendNumber, { ...(tx && { tx }) })) > 0;
   const safetyOf = async ({ safetySnapshotId }: RestoreRecord) =>
-    safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(() => null);
+    safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(nullIfExpected);
 
   return {
     row,
@@ -125,7 +125,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       if (firstByteSent)
         throw conflict("Data has already been sent to Consul, so the restore can't be cancelled.");
       job.abort(cancelledBy(byName));
-      if (safetyId !== null) await snapshots.cancel(safetyId, byName).catch(() => undefined);
+      if (safetyId !== null) await snapshots.cancel(safetyId, byName).catch(nullIfExpected);
       await job.done;
     },
 

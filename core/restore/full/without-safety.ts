@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { type PreflightLine, preflightValidMs, type WithoutSafety } from "./contract.ts";
 import type { RestoreStore } from "./store.ts";
 
@@ -44,7 +44,7 @@ async function lastSafetyFailed({ store, snapshots, clock }: Deps, dc: Target): 
   // A failure in the future is from a wrong clock, and would allow skipping the snapshot until that time.
   const span = { since: new Date(nowMs - preflightValidMs), until: new Date(nowMs) };
   for (const { id, safetySnapshotId } of await store.safetiesSince(dc, span)) {
-    const safety = await snapshots.get(safetySnapshotId ?? "").catch(() => null);
+    const safety = await snapshots.get(safetySnapshotId ?? "").catch(nullIfExpected);
     if (safety === null || inconclusiveFailures.has(safety.failureCode)) continue;
     return safety.state === "failed" ? id : null;
   }

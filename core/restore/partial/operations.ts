@@ -1,6 +1,6 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
-import { conflict, isAppError } from "#core/kernel/errors.ts";
+import { conflict, nullIfNotFound } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -43,10 +43,7 @@ export function createPartialRestoreOperations(deps: {
   /** A plan contains data of two datacenters: that of the snapshot and the target. Users need access to both. */
   const bothTarget = async (id: string) => {
     const target = await targetOf(id);
-    const from = await snapshots.scopeOf(target.snapshotId).catch((error: unknown) => {
-      if (isAppError(error) && error.code === "not_found") return null;
-      throw error;
-    });
+    const from = await snapshots.scopeOf(target.snapshotId).catch(nullIfNotFound);
     return from === null ? target : { ...target, scopes: [...target.scopes, from] };
   };
   const choose = async (input: PlanInput) => {

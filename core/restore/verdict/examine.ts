@@ -5,7 +5,7 @@ import {
   replicatedAfterRestoreMs,
 } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { Timer } from "#core/kernel/timer.ts";
 import { compareSides, type Examination, type Sides } from "./compare.ts";
@@ -92,7 +92,8 @@ export async function examine(
 }
 
 /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
-const primaryOf = (question: Examined): Promise<Primary | null> => question.readPrimary().catch(() => null);
+const primaryOf = (question: Examined): Promise<Primary | null> =>
+  question.readPrimary().catch(nullIfExpected);
 
 async function compareOnce(
   question: Examined,

@@ -1,6 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import { type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { type Candidate, chooseSnapshot, missedForMs } from "./choose.ts";
 import type { SnapshotChoice } from "./contract.ts";
@@ -32,7 +33,7 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
   async function count(id: string): Promise<RecordCounts> {
     const counts = await countsOf(id);
     if (counts !== null) return counts;
-    const records = (await snapshots.get(id).catch(() => null))?.records ?? [];
+    const records = (await snapshots.get(id).catch(nullIfExpected))?.records ?? [];
     return records.length === 0 ? {} : { keys: records.find(({ name }) => name === "KVS")?.count ?? 0 };
   }
 

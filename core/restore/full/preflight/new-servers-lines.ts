@@ -1,6 +1,7 @@
 import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { nodeOfRecord } from "#core/engine/archive/identity/index.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import {
   type Archived,
   archivedKinds,
@@ -43,7 +44,7 @@ async function readReplaced(where: Where, index: ContentsIndex) {
   for (const kind of archivedKinds)
     if (kind !== "service") for await (const record of recordsOf(index, kind)) take(kind, record);
   // If the nodes can't be read, the check `nodes` says so.
-  const { members = null, replaced = [] } = (await findReplaced(where, result()).catch(() => null)) ?? {};
+  const { members = null, replaced = [] } = (await findReplaced(where, result()).catch(nullIfExpected)) ?? {};
   const names = new Set(replaced.map(({ name }) => name.toLowerCase()));
   const matters = (id: string) =>
     id.endsWith("/consul") || names.has(nodeOfRecord("service", id).toLowerCase());

@@ -2,7 +2,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
-import { toAppError } from "#core/kernel/errors.ts";
+import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { suggestedOf } from "../choice/describe.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
 import { ageLine, damagedLine } from "./archive-lines.ts";
@@ -55,7 +55,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
   /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
   async function primaryOf({ clusterId, datacenter }: PreflightTarget): Promise<Primary | null> {
-    return readPrimary(await clusters.client(clusterId), datacenter).catch(() => null);
+    return readPrimary(await clusters.client(clusterId), datacenter).catch(nullIfExpected);
   }
 
   /**
@@ -129,7 +129,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       isTargetEmpty: impact?.isTargetEmpty === true,
       hasNewerSnapshot: newerAt !== undefined,
       isOwnSnapshot: snapshot.clusterId === target.clusterId && snapshot.datacenter === target.datacenter,
-      hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(() => null))?.tokenAccessorId != null,
+      hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(nullIfExpected))?.tokenAccessorId != null,
     });
     return { ...findings, liveIndex: index, lines: inOrder(allLines) };
   }

@@ -5,7 +5,7 @@ import {
   readClusterId,
   readRights,
 } from "#core/engine/consul/index.ts";
-import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
@@ -95,7 +95,7 @@ export async function sameClusterLine(
   },
 ): Promise<CheckResult> {
   const { client, datacenter, facts, snapshot, from, isSameCluster, labels } = question;
-  const liveId = await readClusterId(client, datacenter, question.token).catch(() => null);
+  const liveId = await readClusterId(client, datacenter, question.token).catch(nullIfExpected);
   const { clusterId } = facts.inspection;
   const otherId = liveId !== null && clusterId !== null && liveId !== clusterId;
   if (from === datacenter && isSameCluster && !otherId)
@@ -149,7 +149,7 @@ export async function nodesLine(
     client,
     { datacenter, token },
     missing.map((node) => ({ Resource: "node", Access: "read", Segment: node })),
-  ).catch(() => null);
+  ).catch(nullIfExpected);
   const hidden = missing.filter((_, at) => rights?.[at] === false);
   const gone = missing.filter((_, at) => rights?.[at] !== false);
   const unseen = `The token can't read ${countOf(hidden.length, "node")} in the snapshot: ${someOf(hidden)}.`;

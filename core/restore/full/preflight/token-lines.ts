@@ -8,7 +8,7 @@ import {
   readRights,
 } from "#core/engine/consul/index.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
-import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
@@ -42,7 +42,7 @@ export async function readTokenInUse(
     const self = parseAs(selfSchema, await client.getJson(path, { token }), path);
     const rights = await readRights(client, { datacenter, token }, [
       { Resource: "acl", Access: "write" },
-    ]).catch(() => null);
+    ]).catch(nullIfExpected);
     const mayRestore = rights?.[0] ?? null;
     return {
       acl: true,

@@ -1,11 +1,13 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import { nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import { type ClusterService, hasNewAddress } from "#core/platform/clusters/index.ts";
 import type { RestoreRecord } from "../store.ts";
 
-type Deps = { clusters: ClusterService; snapshots: SnapshotService; contents: ContentsService };
+type Deps = { clusters: ClusterService; snapshots: SnapshotService; contents: ContentsService; log: Logger };
 
 /**
  * The AccessorID of the token with which Snapkeep took the restored snapshot. Its secret may only go to a Consul that has
@@ -13,13 +15,13 @@ type Deps = { clusters: ClusterService; snapshots: SnapshotService; contents: Co
  * @returns null if it is unknown or can't be used.
  */
 export async function previousAccessorOf(
-  { clusters, snapshots }: Deps,
+  { clusters, snapshots }: Pick<Deps, "clusters" | "snapshots">,
   row: RestoreRecord,
 ): Promise<string | null> {
   if (row.allSentAt === null && row.consulStatus !== 200) return null;
-  const cluster = await clusters.get(row.clusterId ?? "").catch(() => null);
+  const cluster = await clusters.get(row.clusterId ?? "").catch(nullIfNotFound);
   if (cluster === null || hasNewAddress(row.addressesJson, cluster.addresses)) return null;
-  return (await snapshots.openArchive(row.snapshotId).catch(() => null))?.tokenAccessorId ?? null;
+  return (await snapshots.openArchive(row.snapshotId).catch(nullIfExpected))?.tokenAccessorId ?? null;
 }
 
 /** Reads that token's secret from the archive. Snapkeep never uses any other token from an archive. */
@@ -27,7 +29,12 @@ export async function readPreviousToken(deps: Deps, row: RestoreRecord): Promise
   const accessorId = await previousAccessorOf(deps, row);
   if (accessorId === null) return null;
   // A secondary datacenter's snapshot may not contain the token.
-  const record = await deps.contents.revealRecord(row.snapshotId, "acl-token", accessorId).catch(() => null);
+  const record = await deps.contents
+    .revealRecord(row.snapshotId, "acl-token", accessorId)
+    .catch((error: unknown) => {
+      deps.log.debug({ err: error, restoreId: row.id }, "previous token could not be read from the snapshot");
+      return null;
+    });
   const secret = record?.fields.SecretID;
   return typeof secret === "string" && secret !== "" ? secret : null;
 }

@@ -3,7 +3,7 @@ import { readTokenSelf } from "#core/engine/consul/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { conflict, isAppError } from "#core/kernel/errors.ts";
+import { conflict, isAppError, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
@@ -106,7 +106,7 @@ export function createRepairs(deps: RepairsDeps) {
       ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
       : undefined;
     const read = (used: string | undefined) =>
-      findStaleNodes({ ...saved, token: used }, replaced).catch(() => null);
+      findStaleNodes({ ...saved, token: used }, replaced).catch(nullIfExpected);
     const nodes = (await read(working)) ?? (token === working ? null : await read(token));
     if (nodes === null) return { ...last(), isTokenRejected };
     const stranded = areStillStranded(nodes.members, clock.nowMs() - row.startedAt.getTime())
@@ -156,7 +156,7 @@ export function createRepairs(deps: RepairsDeps) {
 
   async function readRepairBasis(row: RestoreRecord) {
     // Without the snapshot, nodes can still be repaired. Only its sessions are unknown.
-    const archive = await snapshots.stored(row.snapshotId).catch(() => null);
+    const archive = await snapshots.stored(row.snapshotId).catch(nullIfExpected);
     const archived =
       archive === null
         ? { nodes: new Map(), sessions: new Map() }
@@ -170,7 +170,7 @@ export function createRepairs(deps: RepairsDeps) {
 
   /** Why the cluster can't switch to the token that took the snapshot, or null. */
   async function whyNoPreviousToken(row: RestoreRecord): Promise<string | null> {
-    const cluster = await clusters.get(row.clusterId ?? "").catch(() => null);
+    const cluster = await clusters.get(row.clusterId ?? "").catch(nullIfNotFound);
     if (cluster?.source === "environment")
       return "This cluster's token comes from CONSUL_HTTP_TOKEN or its file. Set a token from the snapshot there.";
     if (cluster?.fixed != null) return cluster.fixed;

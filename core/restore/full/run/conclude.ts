@@ -1,6 +1,7 @@
 import { type Outcome, readPrimary } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
+
 import {
   dataWords,
   type ExaminationResult,
@@ -114,10 +115,7 @@ export function createConclusion(deps: RunDeps) {
 
   async function toExamination(row: RestoreRecord): Promise<Omit<Examined, "fresh" | "tokens">> {
     // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
-    const snapshot = await snapshots.openArchive(row.snapshotId).catch((error: unknown) => {
-      if (isAppError(error)) return null;
-      throw error;
-    });
+    const snapshot = await snapshots.openArchive(row.snapshotId).catch(nullIfExpected);
     return {
       readPrimary: async () => readPrimary(await clusters.client(row.clusterId ?? ""), row.datacenter),
       sent: sideOf(deps, row.snapshotId),
@@ -132,7 +130,7 @@ export function createConclusion(deps: RunDeps) {
 
   /** The unpacked size, as Consul writes it. For a deleted snapshot, only the archive's size is known. */
   async function stateBytesOf(row: RestoreRecord): Promise<number> {
-    const snapshot = await snapshots.get(row.snapshotId).catch(() => null);
+    const snapshot = await snapshots.get(row.snapshotId).catch(nullIfExpected);
     return snapshot?.stateBytes ?? Number(row.bytesTotal);
   }
 

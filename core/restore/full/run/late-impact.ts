@@ -13,7 +13,7 @@ import type { RestoreRecord } from "../store.ts";
  * snapshots can't be read.
  */
 export async function readLateImpact(
-  { snapshots, contents, clock }: Pick<PreflightDeps, "snapshots" | "contents" | "clock">,
+  { snapshots, contents, clock, log }: Pick<PreflightDeps, "snapshots" | "contents" | "clock" | "log">,
   { snapshotId, safetySnapshotId }: RestoreRecord,
   /** After a restart, it is read from the index. */
   safetyOutline: Outline | undefined,
@@ -23,7 +23,8 @@ export async function readLateImpact(
   try {
     const safety = safetyOutline ?? (await outlineOf(await indexOf(safetySnapshotId)));
     return await findLateImpact(safety, await indexOf(snapshotId), clock.nowMs());
-  } catch {
+  } catch (error) {
+    log.warn({ err: error, snapshotId }, "workloads and tokens of a restore could not be compared");
     return undefined;
   }
 }

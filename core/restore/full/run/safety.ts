@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
@@ -67,7 +67,7 @@ async function startTake(deps: SafetyDeps, { row, job, secrets, subject }: Resto
   deps.contents.postponeIndex(id);
   start(takeSubject);
   // Cancelling may have happened before there was a snapshot to cancel.
-  if (job.signal.aborted) await deps.snapshots.cancel(id, "the restore").catch(() => undefined);
+  if (job.signal.aborted) await deps.snapshots.cancel(id, "the restore").catch(nullIfExpected);
   return id;
 }
 

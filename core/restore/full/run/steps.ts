@@ -57,7 +57,10 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
 
     /** Starts a step, or continues that of an earlier process. @returns a function that ends it. */
     async beginOrResume(step: RestoreStep): Promise<(state: EndState, text: string) => Promise<void>> {
-      const written = await store.steps(restoreId).catch(() => []);
+      const written = await store.steps(restoreId).catch((error: unknown) => {
+        deps.log.warn({ err: error, restoreId }, "steps of a restore could not be read");
+        return [];
+      });
       const open = written.find((event) => event.step === step && event.state === "running");
       if (open === undefined) return begin(step, "");
       const agoMs = Math.max(0, clock.nowMs() - open.at.getTime());

@@ -1,6 +1,6 @@
 import { type ConsulClient, countChecks, readAutopilot, readLeader } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { toAppError } from "#core/kernel/errors.ts";
+import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { pause } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
@@ -30,10 +30,10 @@ export async function sample(
   } catch (error) {
     return { at, leader: null, ...empty, problem: toAppError(error).userMessage };
   }
-  const answer = await readAutopilot(client, datacenter, token).catch(() => null);
+  const answer = await readAutopilot(client, datacenter, token).catch(nullIfExpected);
   // A newly elected leader has no data about the servers yet.
   const health = answer?.Servers.length === 0 ? null : answer;
-  const checks = await count(client, { datacenter, token }).catch(() => null);
+  const checks = await count(client, { datacenter, token }).catch(nullIfExpected);
   const index = Math.max(0, ...(health?.Servers ?? []).map((server) => server.LastIndex ?? 0));
   return {
     at,

@@ -1,6 +1,6 @@
 import { ownerOf, recordName } from "#core/engine/archive/index.ts";
 import { readDatacenters } from "#core/engine/consul/index.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import { isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { isAclKind } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
@@ -153,7 +153,9 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
 }
 
 async function otherDatacenterNotes({ client, datacenter }: Reading): Promise<string[]> {
-  const others = (await readDatacenters(client).catch(() => [])).filter((name) => name !== datacenter);
+  const others = ((await readDatacenters(client).catch(nullIfExpected)) ?? []).filter(
+    (name) => name !== datacenter,
+  );
   if (others.length === 0) return [];
   return [
     `Local tokens of ${someOf(others)} don't get their links back. Afterwards, restore the same policies and roles with each of these datacenters as the target.`,

@@ -1,5 +1,6 @@
 import { consulSays, withoutForwarding } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Answer, toLost, toOtherAnswer } from "./answers.ts";
 import { type KeyChange, settle } from "./key-changes.ts";
 import { toKeyPath } from "./keys.ts";
@@ -40,7 +41,7 @@ export async function sendByPath(reading: Reading, change: KeyChange): Promise<A
 const pathText = "Consul doesn't accept this name";
 
 async function indexAfter(reading: Reading, change: KeyChange): Promise<number> {
-  const [now = "hidden"] = await readKeys(reading, [change.key]).catch(() => []);
+  const [now = "hidden"] = (await readKeys(reading, [change.key]).catch(nullIfExpected)) ?? [];
   const settled = settle(change, now);
   return settled.kind === "done" ? settled.index : 0;
 }

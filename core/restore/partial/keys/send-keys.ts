@@ -1,4 +1,5 @@
 import { setTimeout as wait } from "node:timers/promises";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { type ChangeOutcome, toOutcome } from "./answers.ts";
 import { sendKeysOnce } from "./ask-keys.ts";
@@ -82,7 +83,7 @@ async function resolveStaleKeys(
   const now = await readKeys(
     reading,
     stale.map(({ change }) => change.key),
-  ).catch(() => null);
+  ).catch(nullIfExpected);
   const settled = settleTogether(
     stale.map(({ change }) => change),
     now ?? [],
@@ -113,7 +114,7 @@ async function resolveLostResponse(
   const now = await readKeys(
     reading,
     remaining.map((change) => change.key),
-  ).catch(() => null);
+  ).catch(nullIfExpected);
   const settled = now === null ? null : settleTogether(remaining, now);
   const again: KeyChange[] = [];
   const outcomes: ChangeOutcome[] = [];

@@ -56,7 +56,15 @@ export async function outcomeOfInterrupted(
   const isUndo = row.state === "undoing";
   const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how, facts.missing.count);
   // An unreadable plan can be the reason for the interruption.
-  const ended = isUndo ? facts : await withLeftToDo(files, row.id, facts).catch(() => facts);
+  const ended = isUndo
+    ? facts
+    : await withLeftToDo(files, row.id, facts).catch((error: unknown) => {
+        deps.log.warn(
+          { err: error, recoveryId: row.id },
+          "plan of an interrupted partial restore could not be read",
+        );
+        return facts;
+      });
   return endOf(deps, { row, outcome, facts: { ...ended, counts }, subject });
 }
 

@@ -81,7 +81,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
 
     /** @throws AppError `not_found` when the values are no longer kept. */
     async openValues(id: string) {
-      const handle = await open(fileOf(id, "plan"), constants.O_RDONLY).catch(() => null);
+      const handle = await open(fileOf(id, "plan"), constants.O_RDONLY).catch(nullIfAbsent);
       if (handle === null)
         throw new AppError({
           code: "not_found",
@@ -106,12 +106,12 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
 
     /** The ids whose values are kept. */
     async withValues(): Promise<string[]> {
-      const names = await readdir(folder).catch(() => []);
+      const names = (await readdir(folder).catch(nullIfAbsent)) ?? [];
       return names.filter((name) => name.endsWith(".plan")).map((name) => name.slice(0, -".plan".length));
     },
 
     async bytesOf(id: string, which: PartialRestoreFile): Promise<number> {
-      return (await stat(fileOf(id, which)).catch(() => null))?.size ?? 0;
+      return (await stat(fileOf(id, which)).catch(nullIfAbsent))?.size ?? 0;
     },
 
     /** Deletes the values and keeps the items and results. */
@@ -120,6 +120,11 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
       for (const which of fileKinds) await rm(fileOf(id, which), { force: true });
     },
   };
+}
+
+function nullIfAbsent(error: unknown): null {
+  if (error instanceof Error && "code" in error && error.code === "ENOENT") return null;
+  throw error;
 }
 
 function createAppender(handle: FileHandle, startBytes: number) {

@@ -1,4 +1,5 @@
 import { consulSays, type Right, readRights } from "#core/engine/consul/index.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { Reading } from "../keys/read-keys.ts";
 
@@ -21,7 +22,7 @@ export async function withMissingRules(
   needed: readonly Right[],
 ): Promise<string> {
   if (!consulSays("deniedWithoutRule", text)) return text;
-  const allowed = await readRights(reading.client, reading, needed).catch(() => null);
+  const allowed = await readRights(reading.client, reading, needed).catch(nullIfExpected);
   return withRules(
     text,
     needed.filter((_, at) => allowed?.[at] === false),

@@ -1,5 +1,6 @@
 import { entryItemKind, entryItemNames, ownerOf, recordName } from "#core/engine/archive/index.ts";
 import type { WriteTarget } from "#core/engine/consul/index.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { lostPoliciesOf, needsOf } from "../acl/needs.ts";
@@ -217,9 +218,7 @@ async function isInPlace(
   { kind, identity }: WantedRecord,
   body: PlainFields,
 ): Promise<boolean> {
-  const live = await endpointOf(kind)
-    .find(reading, body, identity)
-    .catch(() => null);
+  const live = await endpointOf(kind).find(reading, body, identity).catch(nullIfExpected);
   return live !== null && differingFields(body, live.body).length === 0;
 }
 

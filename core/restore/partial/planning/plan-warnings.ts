@@ -4,6 +4,7 @@ import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
@@ -134,7 +135,8 @@ async function ownToken({ reading, records: { restored, acls } }: PlanFacts): Pr
   const changed = restored.filter(
     ({ kind, live }) => live !== null && acls.live?.get(kind, live.ref) !== undefined,
   );
-  const self = changed.length === 0 ? null : await getOne(reading, "/v1/acl/token/self").catch(() => null);
+  const self =
+    changed.length === 0 ? null : await getOne(reading, "/v1/acl/token/self").catch(nullIfExpected);
   if (self === null) return null;
   const ofRoles = linkIds(self).flatMap((id) => linkIds(acls.live?.get("acl-role", id)?.fields ?? {}));
   const ownIds = new Set([textIn(self, "AccessorID"), ...linkIds(self), ...ofRoles]);

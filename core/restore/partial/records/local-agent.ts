@@ -1,4 +1,5 @@
 import { readAgentSelf } from "#core/engine/consul/index.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { Reading } from "../keys/read-keys.ts";
 
 const addressCache = new WeakMap<Reading, Promise<string | null>>();
@@ -16,10 +17,10 @@ export function localAgentOf(reading: Reading): Promise<string | null> {
 async function find({ client, datacenter, token }: Reading): Promise<string | null> {
   for (const address of client.addressesInOrder()) {
     // This needs no permission, and is enough without a federation.
-    const datacenters = await client.getJson("/v1/catalog/datacenters", { address }).catch(() => null);
+    const datacenters = await client.getJson("/v1/catalog/datacenters", { address }).catch(nullIfExpected);
     if (!Array.isArray(datacenters)) continue;
     const self =
-      datacenters.length === 1 ? null : await readAgentSelf(client, { token, address }).catch(() => null);
+      datacenters.length === 1 ? null : await readAgentSelf(client, { token, address }).catch(nullIfExpected);
     if ((datacenters.length === 1 ? datacenters[0] : self?.datacenter) === datacenter) return address;
   }
   return null;

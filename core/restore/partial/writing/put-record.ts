@@ -1,6 +1,6 @@
 import { consulSays, withoutForwarding } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { toAppError } from "#core/kernel/errors.ts";
+import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { ValueReader } from "../plan-files/files.ts";
 import type { PlanItem, StoredRecord } from "../plan-files/plan-item.ts";
@@ -40,7 +40,9 @@ async function readItemRecords(reading: Reading, item: PlanItem, values: ValueRe
     /** If Consul refuses to show the record or is unreachable, nothing was written. */
     async refusedOnError(work: () => Promise<ItemResult>): Promise<RecordResult> {
       const result = await work().catch((error: unknown): RecordResult => {
-        const { code, userMessage: text } = toAppError(error);
+        // Any other error may come after the write. It ends the run, which then reads the result from Consul.
+        if (!isAppError(error)) throw error;
+        const { code, userMessage: text } = error;
         return { result: "refused", index: 0, text, stops: code === "consul_unreachable" };
       });
       if (result.result !== "refused") return result;
@@ -72,7 +74,7 @@ export async function putRecord(
     const attempt = await writeIfUnchanged(item.index, find, (live) => endpoint.put(reading, body, live));
     if (attempt === null) return isBack(await find(), wanted) ? matched : skipped;
     const { live, response } = attempt;
-    const now = await find(idIn(response)).catch(() => null);
+    const now = await find(idIn(response)).catch(nullIfExpected);
     const isThere = isWritten(now, wanted, item.index);
     if (response.status !== 200 && !isThere) return toFailedResult(response, "unknown");
     const hasId = endpoint.newIdText !== "" && now !== null && !now.ref.startsWith("/");
@@ -135,7 +137,7 @@ export async function undoRecord(
     // With the index of the original write, so that an unknown result can be checked again.
     if (written.response.status !== 200)
       return { ...applied, ...toFailedResult(written.response, "unknown"), index: applied.index };
-    const now = item.deadLinks === undefined ? null : await findOurs().catch(() => null);
+    const now = item.deadLinks === undefined ? null : await findOurs().catch(nullIfExpected);
     return undone(applied, before !== null && isWritten(now, before, applied.index) ? now : null);
   });
   // If Consul refuses to undo it, the record is still there, and another attempt is possible.
