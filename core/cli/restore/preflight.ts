@@ -84,7 +84,7 @@ export async function runPreflight(question: Question): Promise<Preflight> {
 }
 
 /** Prefers the safety snapshot, because more can have changed while the command waited for its confirmation. */
-export async function readLateImpact(
+export async function readLateImpactFromFile(
   { lines, index }: Preflight,
   safetyFile: string | null,
 ): Promise<{ lines: CheckResult[]; workloads: WorkloadImpact | undefined }> {

@@ -18,7 +18,7 @@ import { checkRestore } from "./check.ts";
 import { checkNodes, type KnownNodes, readKnownNodes } from "./nodes.ts";
 import { type RestoreOptions, readRestoreOptions } from "./options.ts";
 import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound } from "./outcome.ts";
-import { type Preflight, readLateImpact, runPreflight } from "./preflight.ts";
+import { type Preflight, readLateImpactFromFile, runPreflight } from "./preflight.ts";
 import { countRemoved } from "./removed.ts";
 import { repairOnly } from "./repair-only.ts";
 import { type Safety, safetyFileOf, takeSafety } from "./safety.ts";
@@ -167,7 +167,7 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
         hasAclTokens: facts.hasAclTokens,
         hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
         isSecondary: target.primary !== null,
-        ...(await readLateImpact(before, isSent ? safetyFile : null)),
+        ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
         hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
         nodeSteps: [...joinSteps(before.lines), ...(after?.steps ?? [])],
       },

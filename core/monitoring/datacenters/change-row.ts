@@ -13,7 +13,7 @@ type Location = { phrase: Phrase; keyPaths: readonly PathChange[] };
 const namedMax = 3;
 
 /** The innermost folder that contains all these names, or an empty text. */
-function commonFolder(names: readonly string[]): string {
+function innermostFolder(names: readonly string[]): string {
   const levels = names[0]?.match(/[^/]*\//g) ?? [];
   const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
   return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
@@ -21,7 +21,7 @@ function commonFolder(names: readonly string[]): string {
 
 function locate(preposition: string, keyPaths: readonly PathChange[]): Location {
   // A summary lists the keys of a small folder one by one.
-  const folder = keyPaths.length > 2 ? commonFolder(keyPaths.map(({ text }) => text)) : "";
+  const folder = keyPaths.length > 2 ? innermostFolder(keyPaths.map(({ text }) => text)) : "";
   if (folder !== "") return { phrase: say(` ${preposition} `, named(folder)), keyPaths };
   if (keyPaths.length === 0 || keyPaths.some(({ text }) => text === "")) return { phrase: [], keyPaths: [] };
   const shown = keyPaths.slice(0, namedMax);

@@ -18,7 +18,9 @@ export async function findLateImpact(
   nowMs: number,
 ): Promise<LateImpact> {
   const sides = { live: safety, snapshot: await outlineOf(index) };
-  const administrators = await findAdministrators(index, nowMs);
+  // Finding the management tokens reads all ACL records, and they only matter if a token was deleted.
+  const hasDeletedTokens = deletedTokenLines({ ...sides, administrators: [], nowMs }).length > 0;
+  const administrators = hasDeletedTokens ? await findAdministrators(index, nowMs) : [];
   return {
     workloads: findWorkloadImpact(sides, nowMs),
     deletedTokens: deletedTokenLines({ ...sides, administrators, nowMs }, namedMax),
