@@ -177,8 +177,9 @@ describe("nothing is replaced", () => {
   });
 
   it("in an unknown datacenter, which blocks", async () => {
-    expect(await refusal(fixture.restore({ datacenter: "dc9" }))).toBe(
-      "conflict: Blockers can't be overridden: dc9 is unreachable.",
+    // The label has the cluster's name once an earlier test has added a second cluster.
+    expect(await refusal(fixture.restore({ datacenter: "dc9" }))).toMatch(
+      /^conflict: Blockers can't be overridden: (default\/)?dc9 is unreachable\.$/,
     );
   });
 
