@@ -144,6 +144,10 @@ test("among 37 datacenters, each of the four in trouble is found without scrolli
         ratio: 0.9,
       });
 
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await expect(table.getByRole("button", { name: "Silence…" }).first()).toBeInViewport({ ratio: 1 });
+    await page.setViewportSize({ width: 1440, height: 900 });
+
     await page.getByRole("button", { name: "With warnings 33" }).click();
     await table.getByRole("button", { name: "Datacenter" }).dblclick();
     await expect(page).toHaveURL("/?state=warnings&sort=-datacenter");
