@@ -336,8 +336,8 @@ it("tells a rollback from the restore that it rolled back", async () => {
   const { rows } = await snapkeep.execute("audit.list", { outcome: "ok" });
   expect(rows.map(({ sentence }) => sentence.map(({ text }) => text).join(""))).toEqual(
     expect.arrayContaining([
-      expect.stringMatching(/^ada rolled back dc1 to s-\w+$/),
-      "bob restored 1 key from payments/ in dc1",
+      expect.stringMatching(/^ada rolled back prod\/dc1 to s-\w+$/),
+      "bob restored 1 key from payments/ in prod/dc1",
     ]),
   );
 });
