@@ -196,7 +196,7 @@ describe("a running comparison", () => {
     [
       "misses it if the primary datacenter is unknown",
       minuteMs,
-      () => Promise.reject(new Error("no response")),
+      () => Promise.reject(new AppError({ code: "consul_unreachable", userMessage: "No response." })),
       "neither",
     ],
   ])("%s", async (_, leftMs, readPrimary, end) => {
