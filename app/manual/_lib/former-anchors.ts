@@ -6,7 +6,14 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/audit-log.md#audit-log": ["find-an-answer"],
   "docs/benchmarks.md#30000-keys": ["a-usual-datacenter"],
   "docs/changes.md#what-changed-and-losses": ["what-changed-and-removed-records"],
+  "docs/changes.md#recurring-deletions": ["routine"],
+  "docs/changes.md#the-deletion-check": ["the-live-check"],
   "docs/clouds.md#aws-azure-google-and-other-s3-services": ["azure-google-and-other-s3-services"],
+  "docs/consul-token.md#the-deletion-check": ["the-live-check"],
+  "docs/datacenters.md#the-status": ["the-verdict"],
+  "docs/datacenters.md#the-five-safeguards": ["the-five-facts"],
+  "docs/datacenters.md#the-selected-snapshot": ["the-picked-snapshot"],
+  "docs/datacenters.md#the-overview": ["the-fleet"],
   "docs/destinations.md#encryption": ["protect-copies-encryption-and-object-lock"],
   "docs/destinations.md#wrong-location": ["on-hold"],
   "docs/disaster-recovery.md#disaster-recovery": [
@@ -24,6 +31,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/disaster-recovery.md#2-restore": ["2-find-the-latest-good-archive", "5-restore"],
   "docs/disaster-recovery.md#3-join-the-clients": ["7-restart-one-after-the-other", "8-snapkeep-again"],
   "docs/disaster-recovery.md#tokens": ["6-tokens"],
+  "docs/getting-started.md#finish-protecting-the-datacenter": ["close-the-gaps"],
   "docs/install.md#install": [
     "install-upgrade-back-up",
     "upgrade",
@@ -57,6 +65,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   ],
   "docs/schedules.md#schedules-and-retention": ["approval"],
   "docs/schedules.md#the-rpo": ["the-objective"],
+  "docs/snapshots.md#staleness": ["how-fresh-is-it"],
   "docs/upgrade-from-0-1.md#what-to-do": ["subjects-of-notifications", "log-messages"],
   "docs/upgrade.md#from-010-to-100": [
     "what-to-do",
