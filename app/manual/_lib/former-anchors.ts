@@ -3,13 +3,17 @@
  * runbooks still have them. Each leads to the section that has the topic now, or that links to its new page.
  */
 export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
+  "docs/api.md#find-the-cluster-id": ["find-the-id-of-a-cluster"],
   "docs/audit-log.md#audit-log": ["find-an-answer"],
   "docs/benchmarks.md#30000-keys": ["a-usual-datacenter"],
   "docs/changes.md#what-changed-and-losses": ["what-changed-and-removed-records"],
   "docs/changes.md#recurring-deletions": ["routine"],
   "docs/changes.md#the-deletion-check": ["the-live-check"],
+  "docs/cli.md#the-snapkeep-command": ["the-command-snapkeep"],
+  "docs/cli.md#if-snapkeep-runs-as-a-service": ["on-the-host-of-a-service"],
   "docs/clouds.md#aws-azure-google-and-other-s3-services": ["azure-google-and-other-s3-services"],
   "docs/consul-token.md#the-deletion-check": ["the-live-check"],
+  "docs/datacenters.md#the-datacenter-page": ["the-page-of-a-datacenter"],
   "docs/datacenters.md#the-status": ["the-verdict"],
   "docs/datacenters.md#the-five-safeguards": ["the-five-facts"],
   "docs/datacenters.md#the-selected-snapshot": ["the-picked-snapshot"],
@@ -65,6 +69,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   ],
   "docs/schedules.md#schedules-and-retention": ["approval"],
   "docs/schedules.md#the-rpo": ["the-objective"],
+  "docs/scripts.md#other-consul-requests": ["other-requests-of-a-script"],
   "docs/snapshots.md#staleness": ["how-fresh-is-it"],
   "docs/upgrade-from-0-1.md#what-to-do": ["subjects-of-notifications", "log-messages"],
   "docs/upgrade.md#from-010-to-100": [
