@@ -18,6 +18,8 @@ let snapkeep: Snapkeep;
 let page: Page;
 let parts: ReturnType<typeof partsOf>;
 let errors: string[] = [];
+/** The last snapshot in which `shop/items/0` has its first value. */
+let beforeAccident: string;
 
 async function fill(folder: string, count: number): Promise<void> {
   for (let from = 0; from < count; from += 64) {
@@ -78,7 +80,7 @@ test("the checks of an open page don't count as activity of its session", async 
 test("a folder deleted after the latest snapshot is in the headline, and one key press opens its plan", async () => {
   const session = await callConsul<{ ID: string }>(consul.target(), "PUT", "/v1/session/create", {});
   await callConsul(consul.target(), "PUT", `/v1/kv/deploy/locks/release-58?acquire=${session.ID}`, "x");
-  const before = await takeCompared(page, "hourly");
+  beforeAccident = await takeCompared(page, "hourly");
   await page.goto("/");
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
   await Promise.all([remove("deploy/locks/"), remove("payments/routes/")]);
@@ -94,7 +96,7 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
   await expect(parts.timeline).toContainText(/\d open loss/);
   await parts.timeline.getByRole("button", { name: "24 h" }).click();
   await press(parts.verdict.getByRole("button", { name: "Restore 30 keys…" }));
-  await expect(page.getByRole("main")).toContainText(before);
+  await expect(page.getByRole("main")).toContainText(beforeAccident);
   await applyPlan(page, "30 keys");
   const values = ["payments/routes/29", "shop/items/0", "deploy/locks/release-58"];
   expect(await Promise.all(values.map((key) => readKey(consul.target(), key)))).toEqual([
@@ -112,7 +114,8 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
 });
 
 test("overwritten values are compared on request, and come back from the history of their key", async () => {
-  await page.goto("/");
+  // Snapkeep takes a snapshot some seconds after a restore, so the latest one may already have the new value.
+  await page.goto(`/?snapshot=${beforeAccident}`);
   await parts.picked.getByRole("button", { name: "Compare with now" }).click();
   await expect(parts.picked.getByRole("button", { name: "Review 0 changes" })).toBeVisible();
   await parts.picked.getByRole("link", { name: "Show the values" }).click();
