@@ -33,6 +33,7 @@ import { releasedKeptSnapshots } from "./api/released/kept-snapshots.ts";
 import { releasedLosses } from "./api/released/losses.ts";
 import { releasedPick } from "./api/released/picked-snapshot.ts";
 import { createRemovalOperations } from "./api/released/removals.ts";
+import { createSchedulesAnswerOperations } from "./api/released/schedules-answer.ts";
 import { createSummaryOperations } from "./api/released/snapshot-summary.ts";
 import { named } from "./execution/named.ts";
 import type { Services } from "./services.ts";
@@ -64,6 +65,7 @@ export function createOperations(deps: OperationDeps) {
     ...releasedKeptSnapshots(today, deps),
     ...createRemovalOperations(deps),
     ...createSummaryOperations(deps),
+    ...createSchedulesAnswerOperations(deps),
   });
 }
 

@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { snapshotRow } from "#core/backup/snapshots/contract.ts";
-import { alertList } from "#core/monitoring/alerts/contract.ts";
 import { fact } from "#core/monitoring/protection/contract.ts";
 import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
 import { snapshotChoice } from "#core/restore/full/contract.ts";
@@ -72,15 +71,3 @@ export const datacenterPage = datacenterRow.extend({
   toRestore: snapshotChoice.nullable(),
 });
 export type DatacenterPage = z.infer<typeof datacenterPage>;
-
-/** Whether all datacenters are backed up on schedule. */
-export const schedulesAnswer = z.object({
-  tone: z.enum(["good", "warn", "bad", "idle"]),
-  title: z.string(),
-  detail: z.string(),
-  /** The alert whose action helps. */
-  alarm: alertList.shape.alarms.element.nullable(),
-  /** The datacenter named in the title, if it has no schedule. */
-  without: z.object({ clusterId: z.string(), datacenter: z.string() }).nullable(),
-});
-export type SchedulesAnswer = z.infer<typeof schedulesAnswer>;

@@ -1,6 +1,6 @@
 export { findLastGood } from "./last-good.ts";
 export { createDatacenterOperations } from "./operations.ts";
-export { named, say } from "./phrase.ts";
+export { named, say, sentences, withoutStop } from "./phrase.ts";
 export { namesInside } from "./pick-groups.ts";
 export { createDatacenterService } from "./service.ts";
 export { createDatacenterStore } from "./store.ts";

@@ -1,8 +1,6 @@
 import { z } from "zod";
-import type { ScheduleService } from "#core/backup/schedules/index.ts";
 import { datacenterTarget } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
@@ -14,23 +12,19 @@ import {
   datacenterPage,
   pickedSnapshot,
   pickInput,
-  schedulesAnswer,
   timeline,
   timelineInput,
   verdictKinds,
   verdictList,
   verdictListInput,
 } from "./contract.ts";
-import { answerOf } from "./schedules-answer.ts";
 import type { DatacenterService } from "./service.ts";
 
 type Deps = {
   datacenters: DatacenterService;
   clusters: Pick<ClusterService, "get">;
   health: Pick<HealthMonitor, "datacenters">;
-  alerts: Pick<AlertService, "list" | "open">;
-  schedules: Pick<ScheduleService, "list">;
-  clock: Clock;
+  alerts: Pick<AlertService, "list">;
 };
 
 /** The results contain names of keys, so they need the same permission as the contents of a snapshot. */
@@ -91,7 +85,7 @@ function pageOperations({ datacenters, clusters }: Deps) {
 }
 
 /** Every list of datacenters is here, because each has their verdicts. */
-function listOperations({ datacenters, health, alerts, schedules, clock }: Deps) {
+function listOperations({ datacenters, health, alerts }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
   async function withVerdicts<One extends Datacenter>(caller: Caller, all: readonly One[]) {
     const kindOf = await datacenters.kinds(viewerOf(caller));
@@ -143,16 +137,6 @@ function listOperations({ datacenters, health, alerts, schedules, clock }: Deps)
         const list = await alerts.list(viewerOf(caller));
         return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
       },
-    }),
-    "schedules.verdict": operation({
-      api: ["GET /schedules/verdict", "Get whether all datacenters are backed up on schedule"],
-      sharesRun: true,
-      output: schedulesAnswer,
-      ...reading,
-      target,
-      auditAction: "schedule.list",
-      run: async ({ caller, reach }) =>
-        answerOf(await schedules.list(reach), await alerts.open(viewerOf(caller)), clock.nowMs()),
     }),
   };
 }

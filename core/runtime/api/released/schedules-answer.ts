@@ -1,13 +1,45 @@
+import { z } from "zod";
 import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
+import { operation } from "#core/engine/db/index.ts";
 import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { allOf, someOf } from "#core/kernel/words.ts";
-import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import type { SchedulesAnswer } from "./contract.ts";
-import { sentences, withoutStop } from "./phrase.ts";
+import { type AlertView, alertList } from "#core/monitoring/alerts/contract.ts";
+import { sentences, withoutStop } from "#core/monitoring/datacenters/index.ts";
+import type { Services } from "../../services.ts";
 
 const namesMax = 3;
+
+const schedulesAnswer = z.object({
+  tone: z.enum(["good", "warn", "bad", "idle"]),
+  title: z.string(),
+  detail: z.string(),
+  /** The alert whose action helps. */
+  alarm: alertList.shape.alarms.element.nullable(),
+  /** The datacenter named in the title, if it has no schedule. */
+  without: z.object({ clusterId: z.string(), datacenter: z.string() }).nullable(),
+});
+type SchedulesAnswer = z.infer<typeof schedulesAnswer>;
+
+type Deps = Pick<Services, "alerts" | "clock" | "schedules">;
+
+export const createSchedulesAnswerOperations = ({ alerts, clock, schedules }: Deps) => ({
+  "schedules.verdict": operation({
+    api: ["GET /schedules/verdict", "Get whether all datacenters are backed up on schedule"],
+    sharesRun: true,
+    output: schedulesAnswer,
+    // An alert can contain names of keys.
+    permission: "snapshot.read",
+    audit: "none",
+    auditAction: "schedule.list",
+    target: () => ({ kind: "cluster", id: null, label: "clusters" }),
+    async run({ caller, reach }) {
+      const viewer = caller.kind === "system" ? null : caller;
+      return answerOf(await schedules.list(reach), await alerts.open(viewer), clock.nowMs());
+    },
+  }),
+});
 
 /** Says whether all datacenters are backed up, based on the worst known problem. */
 export function answerOf(
