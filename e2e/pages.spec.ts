@@ -26,7 +26,7 @@ const pages: Record<string, Row> = {
   alerts: { address: "alerts", says: "Notification channels" },
   "alerts/history": { address: "alerts/history", says: "Recently resolved" },
   "api-reference": { address: "api-reference", says: "List snapshots, newest first" },
-  audit: { address: "audit", says: "snapshot.take" },
+  audit: { address: "audit", says: "took a snapshot" },
   clusters: { address: "clusters", says: "environment" },
   comparisons: {
     address: ({ snapshot, comparison }) => `comparisons?a=${snapshot}&b=live&id=${comparison}`,
