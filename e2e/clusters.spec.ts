@@ -18,7 +18,7 @@ test("a cluster is tested, added, edited without its token, and removed", async 
   // The other datacenter of the same cluster.
   await expect(dialog.getByText(/^Already connected as/)).toBeVisible();
   await dialog.getByRole("button", { name: "Save anyway" }).click();
-  await expect(page.getByRole("heading", { name: "Confirm the plan for second-door" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Set up backups for second-door" })).toBeVisible();
   await expect(dialog.getByRole("switch", { name: /^Take a snapshot every hour/ })).toBeChecked();
   await dialog.getByRole("button", { name: "Cancel" }).click();
   await expect(page.getByRole("heading", { name: "Clusters", level: 1 })).toBeVisible();

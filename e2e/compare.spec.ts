@@ -203,7 +203,7 @@ test("the comparison of a preflight goes from the live cluster to the snapshot, 
   await page.getByRole("link", { name: "Compare with now" }).click();
   await expect(page.getByRole("button", { name: /^A dc1/ })).toContainText("Live cluster");
   await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
-  const restore = page.getByRole("button", { name: "Restore what differs…" });
+  const restore = page.getByRole("button", { name: "Restore differences…" });
   await expect(restore).toHaveCount(0);
   await page.getByRole("button", { name: "Swap A and B" }).click();
   await expect(page.getByRole("button", { name: /^B dc1/ })).toContainText("Live cluster");

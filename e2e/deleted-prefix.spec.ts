@@ -57,8 +57,8 @@ test("removed records in a comparison can be restored from there", async ({ page
   await page.getByRole("row").filter({ hasText: "after it" }).getByRole("link").first().click();
   await page.getByRole("region", { name: "What changed" }).locator('a[href^="/comparisons?"]').click();
   await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
-  await page.getByRole("button", { name: "Restore what differs…" }).click();
-  const list = page.getByRole("region", { name: "Restore what differs" });
+  await page.getByRole("button", { name: "Restore differences…" }).click();
+  const list = page.getByRole("region", { name: "Restore differences" });
   await expect(list).toContainText("3 removed");
   await expectGoodLooks(page, "a comparison with its list to restore");
 });

@@ -152,7 +152,7 @@ test("among 37 datacenters, each of the four in trouble is found without scrolli
     await table.getByRole("button", { name: "Datacenter" }).dblclick();
     await expect(page).toHaveURL("/?state=warnings&sort=-datacenter");
     await expect(table.getByRole("rowheader").first()).toHaveText("site-35");
-    await table.getByRole("button", { name: "37 with a gap: Retention" }).click();
+    await table.getByRole("button", { name: "37 need attention: Retention" }).click();
     await expect(page).toHaveURL(/gap=retention/);
 
     await page.goto("/snapshots");

@@ -148,7 +148,7 @@ test("a deleted token comes back from a comparison, once its warning is accepted
   await acl.remove(`token/${token.AccessorID}`);
   const after = await take(page, { datacenter: "dc1", note: "without the token" });
   await page.goto(`/comparisons?a=${before}&b=${after}&kind=acl-token`);
-  await page.getByRole("button", { name: "Restore what differs…" }).click();
+  await page.getByRole("button", { name: "Restore differences…" }).click();
   await page.getByRole("checkbox", { name: /^Select everything/ }).click();
   await page.getByRole("button", { name: "Review 1 change" }).click();
   await expect(page.getByRole("list", { name: "Planned changes" })).toContainText(`Policies: ${policy}.`);

@@ -76,7 +76,7 @@ test("a question about backups is answered within three clicks of the overview",
     await expect.poll(states, { timeout: 150_000 }).toEqual(["verified", "verified"]);
     await askSchedules();
     for (const name of ["dc1", "dc2"]) await expect(rowOf(name)).toContainText("Verified");
-    await expect(page.getByRole("region", { name: "Runs to check" })).toContainText(
+    await expect(page.getByRole("region", { name: "Runs with problems" })).toContainText(
       "Every run in the last 30 days produced a good snapshot.",
     );
   });

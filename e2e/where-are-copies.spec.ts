@@ -42,7 +42,7 @@ test("one click from the page of dc1 shows where its copies are, and which snaps
     await partsOf(page).facts.getByRole("link", { name: "No off-host copy" }).click();
     const table = page.getByRole("table", { name: "If this host is lost" });
     const row = table.getByRole("row", { name: /^dc1/ });
-    await expect(table).toContainText("second folder, on the same disk");
+    await expect(table).toContainText("second folder (not off-host)");
     await expect(page.getByRole("heading", { name: "dc1 has no off-host copy" })).toBeVisible();
     await expect(row).toContainText(/1 snapshot$/);
     await expectGoodLooks(page, "destinations, in danger", everyWidth);

@@ -5,11 +5,17 @@ import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import classes from "./restore-page.module.css";
 
 /** Steps that Consul doesn't do itself after a restore. */
-export function NextSteps({ steps }: { steps: readonly ExplainedStep[] }) {
+export function NextSteps({
+  steps,
+  isUnproven = false,
+}: {
+  steps: readonly ExplainedStep[];
+  isUnproven?: boolean;
+}) {
   if (steps.length === 0) return null;
   return (
     <Panel>
-      <PanelHeader title="Next steps" />
+      <PanelHeader title={isUnproven ? "If the data was replaced" : "Next steps"} />
       <ol className={`lines ${classes.nextSteps}`}>
         {steps.map((step) => (
           <li key={step.title}>

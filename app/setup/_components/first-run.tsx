@@ -75,7 +75,7 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
                 <ClusterStep onDone={setCluster} />
               </LazyContent>
             </Step>
-            <Step number={3} state={stateOf(3)} title="Confirm the plan" sub={planSub}>
+            <Step number={3} state={stateOf(3)} title="Set up backups" sub={planSub}>
               {cluster !== null && (
                 <LazyContent>
                   <PlanStep cluster={cluster} onBack={() => setCluster(null)} />
@@ -91,4 +91,4 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
 
 const adminSub = "A local account with full access.";
 const clusterSub = "Snapkeep takes and restores snapshots through the Consul HTTP API.";
-const planSub = "The backup plan applies to every datacenter in the cluster. You can change it later.";
+const planSub = "These settings apply to every datacenter in the cluster. You can change them later.";

@@ -229,7 +229,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const reasons = found?.reasons ?? [];
       if (found?.isHeld) {
         const others = reasons.filter(({ by }) => by !== "full").map(toView);
-        const text = "Kept because it has records that were lost afterwards.";
+        const text = "This snapshot is kept because it contains records that were later deleted from Consul.";
         return { isOn: true, text, reasons: [...others, { by: "full", until: null }] };
       }
       // Retention never deletes a history entry without an archive.

@@ -27,7 +27,7 @@ export async function backupProblems({ ask, nowMs }: ConditionContext): Promise<
     severity: "notice",
     title: "If the Snapkeep host is lost, the stored Consul tokens can't be recovered.",
     detail:
-      "They are encrypted with a key that only exists on that host. Encrypt a destination: its backups then include the key, and the recovery kit opens them.",
+      "Their encryption key exists only on that host. To back up the key, turn on encryption for a destination and keep its recovery kit.",
     action: link("Encrypt…", "/destinations"),
     canWait: true,
   } as const;

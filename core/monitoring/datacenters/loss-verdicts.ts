@@ -14,13 +14,16 @@ function lossFound(loss: Loss, all: Situation): Omit<RuleResult, "tone"> {
   const seenMs = all.nowMs - Date.parse(loss.firstSeenAt);
   const others = recentLosses(all).filter((other) => other !== loss);
   const actions = restoreActions(loss);
+  const count = loss.parts.reduce((sum, part) => sum + part.count, 0);
+  const isOneKind = new Set(loss.parts.map(({ kind }) => kind)).size === 1;
+  const subject = isOneKind && count > 2 ? `All ${what} are` : `The missing data (${what}) is`;
   return {
     label: `Lost ${what}`,
     headline: say(`${all.name} lost `, lossPhrase(loss)),
     sentence: sentences(
       `Detected ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
       loss.isRestorable
-        ? `The ${time(loss.snapshot.takenAt, all)} snapshot has the ${what}.`
+        ? `${subject} in the ${time(loss.snapshot.takenAt, all)} snapshot.`
         : "The last snapshot with these records was deleted or is damaged.",
       agentAdvice(loss),
       others.some(({ leads }) => leads)

@@ -120,7 +120,7 @@ describe("the page of a datacenter", () => {
     expect((await look()).verdict.kind).toBe("protected");
     expect(await readKey(fixture.target, "checkout/flags/k1")).toBe("overwritten");
     expect(await titles()).toEqual([
-      "ada restored 30 records: payments/routes/*",
+      "ada restored 30 keys: payments/routes/*",
       "Snapshot",
       "30 keys deleted from payments/routes/",
       "Snapshot",

@@ -57,7 +57,7 @@ describe("without a live check", () => {
 
   it("a picked snapshot claims no result of one", async () => {
     const { note, everythingText } = await pick("latest");
-    expect(`${note} ${everythingText}`).not.toMatch(/is missing in Consul|no newer keys/);
+    expect(`${note} ${everythingText}`).not.toMatch(/is missing in Consul|No keys would be removed/);
   });
 });
 

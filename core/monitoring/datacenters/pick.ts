@@ -135,7 +135,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
         ? await listsOf({ ...dc, rowId }, snapshot.takenAt, back, changed)
         : await listsOfKey({ ...dc, rowId }, id, key);
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
-    const everythingText = `A full restore reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes${removesWords(back, changed)}`;
+    const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} ago)${removesWords(back, changed)}`;
     return { snapshot, ...lists, everythingText };
   };
 }
@@ -143,7 +143,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
 /** Only the live check knows how many newer keys there are now. */
 function removesWords(back: ComingBack | null, changed: ChangedData | null): string {
   const newerKeys = back?.newerKeys ?? null;
-  if (newerKeys === 0) return ". There are no newer keys to remove.";
+  if (newerKeys === 0) return ". No keys would be removed.";
   if (newerKeys !== null) return ` and removes ${countOf(newerKeys, "newer key")}.`;
   const added = changed?.added ?? 0;
   const latest =

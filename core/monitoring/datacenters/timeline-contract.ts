@@ -125,7 +125,7 @@ export const pickedSnapshot = z.object({
   comesBack: z.array(pickGroup),
   /** What the lists don't cover, or that they are empty. */
   note: z.string(),
-  /** "A full restore reverts 42 min of writes and removes 3 newer keys." */
+  /** "A full restore discards the changes made since this snapshot (42 min ago) and removes 3 newer keys." */
   everythingText: z.string(),
 });
 export type PickedSnapshot = z.infer<typeof pickedSnapshot>;

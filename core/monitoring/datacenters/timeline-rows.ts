@@ -138,7 +138,7 @@ export function drillRow({ id, state, startedAt, byName, trigger }: DrillEntry):
     failed: "failed",
     cancelled: "cancelled",
   };
-  const detail = trigger === "manual" ? `by ${byName}` : "";
+  const detail = trigger === "manual" ? `run by ${byName}` : "";
   return row({
     id,
     kind: "drill",
@@ -185,7 +185,9 @@ const partialWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
 };
 
 export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
-  const selected = selectionNames(parseSelections(one));
+  const selections = parseSelections(one);
+  const selected = selectionNames(selections);
+  const noun = selections.some((selection) => "kind" in selection) ? "record" : "key";
   const { applied, delete: deleted } = parseFacts(one).counts;
   // A plan skips what already matches, and the counts don't say which selection that was.
   const what = say(selected.length > 1 ? " from " : ": ", named(someOf(selected, namedMax)));
@@ -196,7 +198,7 @@ export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
     href: `/recoveries/${one.id}`,
     title:
       one.state === "applied" && deleted === 0
-        ? say(`${one.byName} restored ${countOf(applied, "record")}`, what)
+        ? say(`${one.byName} restored ${countOf(applied, noun)}`, what)
         : say(`Partial restore by ${one.byName}`, what),
     detail: listed(partialWords[one.state] ?? "", one.reason),
   });

@@ -138,7 +138,7 @@ describe("a report over a quarter", () => {
     });
     expect(found.changes.map(({ action }) => action)).toEqual(["cluster.add", "schedule.set"]);
     expect(found.chain).toMatchObject({ state: "intact", head: expect.stringMatching(/^[0-9a-f]{64}$/) });
-    expect(found.changes[1]?.sentence).toBe("ada set the schedule of prod/dc1");
+    expect(found.changes[1]?.sentence).toBe("ada set the schedule for prod/dc1");
     expect(found.gaps).toEqual([
       expect.stringContaining("Snapkeep was first used on"),
       expect.stringContaining("Scheduled runs are recorded since"),

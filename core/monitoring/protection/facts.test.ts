@@ -69,9 +69,14 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     "the channel is disabled",
     { channels: [channel({ enabled: false })] },
     {},
-    ["No channel gets critical alerts"],
+    ["Critical alerts aren't sent anywhere"],
   ],
-  ["there is only a heartbeat", { channels: [getting("n", [])] }, {}, ["No channel gets critical alerts"]],
+  [
+    "there is only a heartbeat",
+    { channels: [getting("n", [])] },
+    {},
+    ["Critical alerts aren't sent anywhere"],
+  ],
   [
     "an alert is left out",
     { channels: [getting("n", critical.slice(1))] },

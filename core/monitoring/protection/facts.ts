@@ -128,7 +128,7 @@ function retentionFact({ retention }: Protection): FactContent {
   return {
     title: "Retention is on",
     short: kept.at(-1) ?? "On",
-    detail: kept.length === 0 ? "" : `Keeps ${kept.join(", ")}`,
+    detail: kept.length === 0 ? "" : `Keeps snapshots: ${kept.join(", ")}`,
   };
 }
 
@@ -177,7 +177,7 @@ function notifiedFact({ channels }: Protection, { lastDeliveries }: State): Fact
   );
   if (told.length === 0)
     return {
-      title: "No channel gets critical alerts",
+      title: "Critical alerts aren't sent anywhere",
       short: "None",
       detail: whyUntold(channels),
       action: toChannels("Add channel…", "channel"),

@@ -78,7 +78,7 @@ it.each<[string, string, Partial<Shown>, string]>([
   ["restore.run", "dc1 in prod from s-1", amongTwo, "ada restored production/dc1 from s-1"],
   ["snapshot.delete", "dc1, s-1", amongTwo, "ada deleted snapshot s-1 of production/dc1"],
   ["silence.create", "all alerts of dc1 in prod", amongTwo, "ada silenced all alerts of production/dc1"],
-  ["schedule.set", "all datacenters in prod", amongTwo, "ada set the schedule of all datacenters in prod"],
+  ["schedule.set", "all datacenters in prod", amongTwo, "ada set the schedule for all datacenters in prod"],
   ["snapshot.take", "dc1 in prod", alone, "ada took a snapshot of dc1"],
   ["constructor", "x", {}, "ada ran the action constructor on x"],
 ])("%s on %s with %j reads: %s", (action, target, more, sentence) => {

@@ -8,7 +8,7 @@ const systemActors = new Map([
   ["snapkeep", "Snapkeep"],
   ["expiry", "Snapkeep"],
   ["restart", "Snapkeep (after a restart)"],
-  ["schedule", "The schedule"],
+  ["schedule", "The scheduler"],
   ["retention", "Retention"],
   ["removal check", "Loss detection"],
   ["destination", "The destination scan"],

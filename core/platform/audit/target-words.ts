@@ -45,16 +45,18 @@ function readRestore(label: string, entry: Shown, preposition: string): Parts {
   return [name(datacenterText(datacenter, entry)), words(` ${preposition} `), code(id)];
 }
 
+function selectionPart(stored: string): SentencePart {
+  if (stored === "what differs") return words("the differences");
+  return /^(?:all keys|every missing \S+)$/.test(stored) ? words(stored) : code(stored.replace(/\/\*$/, "/"));
+}
+
 /** `part of s-7f3k (payments/*, app/name) into dc1 in prod`. Earlier versions wrote no selection. */
 function parseSelection(label: string, entry: Shown) {
   const [, selected, datacenter] = /^part of \S+ (?:\((.*)\) )?into (.*)$/s.exec(label) ?? [];
   if (datacenter === undefined) return null;
   const [, names, more = ""] = /^(.*?)( and [\d,]+ more)?$/s.exec(selected ?? "") ?? [];
   const all = names ? names.split(", ") : [];
-  const listed = all.flatMap((one, at) => [
-    ...(at === 0 ? [] : [words(", ")]),
-    /^(?:all keys|every missing \S+)$/.test(one) ? words(one) : code(one.replace(/\/\*$/, "/")),
-  ]);
+  const listed = all.flatMap((one, at) => [...(at === 0 ? [] : [words(", ")]), selectionPart(one)]);
   return {
     selected: more === "" ? listed : [...listed, words(more)],
     isKeys: all.length > 0 && more === "" && all.every((one) => one.endsWith("*") || one === "all keys"),

@@ -4,7 +4,7 @@ import { nextStepsOf } from "./next-steps.ts";
 import { pass, warning } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/target-lines.ts";
 
-const restored = { state: "succeeded", openRepairs: null } as const;
+const restored = { state: "succeeded", verdict: null, openRepairs: null } as const;
 const warned = (name: PreflightName, reason = "") =>
   warning(name, "", { reason, detail: "", todo: "", accept: "" });
 const watchers = "If an application still has a value from before the restore, restart it";
@@ -61,5 +61,6 @@ describe("steps after a restore", () => {
       const steps = nextStepsOf({ ...restored, state }, [warned("vault")]);
       expect(steps.map(({ title }) => title)).toEqual(isTold ? ["Start Vault again", watchers] : []);
     }
+    expect(nextStepsOf({ ...restored, state: "unknown", verdict: "safety" }, [warned("vault")])).toEqual([]);
   });
 });

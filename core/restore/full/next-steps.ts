@@ -8,15 +8,17 @@ import type { WorkloadImpact } from "./preflight/workloads.ts";
 import { workloadSteps } from "./preflight/workloads-line.ts";
 
 /**
- * The next steps after data was or may have been replaced. Empty if nothing was sent.
+ * The next steps after data was or may have been replaced. Empty if nothing was sent, or if the datacenter
+ * was last seen with its previous data.
  * @param lines the checks of its preflight, also those whose warnings the caller didn't have to accept.
  */
 export function nextStepsOf(
-  { state, openRepairs }: Pick<RestoreDetail, "state" | "openRepairs">,
+  { state, verdict, openRepairs }: Pick<RestoreDetail, "state" | "verdict" | "openRepairs">,
   lines: readonly CheckResult[],
   workloads?: WorkloadImpact,
 ): RestoreDetail["nextSteps"] {
   if (state !== "succeeded" && state !== "unknown") return [];
+  if (verdict === "safety") return [];
   const warnings = lines.filter(({ result }) => result === "warning");
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");

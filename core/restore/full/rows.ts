@@ -143,7 +143,8 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
   },
   applied: {
     running: "Consul is applying the snapshot",
-    done: "Consul applied the snapshot",
+    // Only the comparison shows whether Consul has applied it.
+    done: "Consul accepted the archive",
     failed: "Consul didn't apply the snapshot",
     skipped: "Snapshot not applied",
   },

@@ -79,7 +79,7 @@ const steps = {
   },
   sessions: {
     title: "If a service keeps waiting for a lock, check who holds it",
-    text: "Sessions restarted with their full TTL. Sessions without a TTL keep their locks, even if their hosts were replaced.",
+    text: "Restored sessions start again with their full TTL. Sessions without a TTL keep their locks, even if their hosts were replaced.",
     command: "consul kv get -detailed <key>",
     manual: "/manual/restores#next-steps",
   },

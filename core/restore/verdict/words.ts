@@ -51,7 +51,8 @@ export function proofOf({ verdict, snapshot: report }: Examination, restored: Re
         text: `${answered}. ${datacenter} matches the snapshot, as it did before the restore: ${matchText(report)}`,
       };
     case "safety":
-      if (isAnswered) return unproven(`, but ${datacenter} still has its previous data.`);
+      if (isAnswered)
+        return unproven(`, but ${datacenter} still had its previous data when it was compared.`);
       return {
         end: "unchanged",
         text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.`,

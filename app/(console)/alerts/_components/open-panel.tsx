@@ -78,7 +78,7 @@ function Told({ alert: { told } }: { alert: AlertView }) {
     .map(({ at }) => at)
     .sort()
     .at(-1);
-  if (told.length === 0) return "no channel notified";
+  if (told.length === 0) return "no notification sent";
   return (
     <>
       {latest !== undefined && (

@@ -14,7 +14,7 @@ export function ResolvedPanel({ alerts }: { alerts: readonly AlertView[] }) {
     <Panel>
       <PanelHeader title="Recently resolved" />
       {over.length === 0 && (
-        <PanelBody className="t2">No resolved alerts yet. Notices aren't listed here.</PanelBody>
+        <PanelBody className="t2">No warnings or critical alerts have been resolved yet.</PanelBody>
       )}
       <ul className={`lines ${css.list} ${css.resolved}`} aria-label="Recently resolved alerts">
         {over.map((alert) => (

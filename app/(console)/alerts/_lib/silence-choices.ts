@@ -13,13 +13,13 @@ export function scopeChoices({ clusterId, clusterName, datacenter }: NamedScope)
   const all = { label: "All alerts, including those about Snapkeep", scope: everywhere };
   if (clusterId === null) return [all];
   const cluster = {
-    label: `All alerts of the cluster ${clusterName}`,
+    label: `All alerts for cluster ${clusterName}`,
     scope: { clusterId, datacenter: null },
   };
   if (datacenter === null) return [cluster];
   return [
     {
-      label: `All alerts of ${datacenterLabel({ clusterId, clusterName, datacenter })}`,
+      label: `All alerts for ${datacenterLabel({ clusterId, clusterName, datacenter })}`,
       scope: { clusterId, datacenter },
     },
     cluster,

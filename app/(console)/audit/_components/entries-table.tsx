@@ -95,7 +95,11 @@ const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] =>
 function What({ row: { sentence, edits, detail, reason } }: { row: AuditRow }) {
   // The detail of a pin only repeats its edit.
   const news = edits.some(({ label }) => label === detail) ? null : detail;
-  const more = [edits.map(editText).join(" · "), news ?? "", reason ? `Reason: ${reason}` : ""]
+  const more = [
+    edits.length === 0 ? "" : `(${edits.map(editText).join(" · ")})`,
+    news ?? "",
+    reason ? `Reason: ${reason}` : "",
+  ]
     .filter((text) => text !== "")
     .map(shortDetail)
     .join(" · ");

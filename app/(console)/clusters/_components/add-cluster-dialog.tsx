@@ -13,7 +13,7 @@ type Closable = { onClose: () => void };
 /** The second and third step of the setup: connect a cluster, and confirm its plan. */
 export function AddClusterDialog({ opened, onClose }: Closable & { opened: boolean }) {
   const [cluster, setCluster] = useState<ClusterView | null>(null);
-  const title = cluster === null ? "Add cluster" : `Confirm the plan for ${cluster.name}`;
+  const title = cluster === null ? "Add cluster" : `Set up backups for ${cluster.name}`;
   return (
     <FormDialog opened={opened} onClose={onClose} title={title} size={680}>
       {cluster === null ? (

@@ -13,7 +13,7 @@ export function unmetObjective(all: readonly Scheduled[], objectiveMinutes: numb
   if (late.length === 0) return null;
   const names = someOf(late.map(datacenterLabel));
   return {
-    title: `The schedule of ${names} can't meet the RPO of ${formatObjective(objectiveMinutes)}.`,
+    title: `The schedule for ${names} can't meet the RPO of ${formatObjective(objectiveMinutes)}.`,
     text: `Runs are up to ${formatObjective(Math.max(...late.map(gapOf)))} apart.`,
   };
 }

@@ -69,7 +69,7 @@ function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
           actions={
             comparison.a.snapshotId !== null && (
               <Button size="xs" aria-expanded={isRestoring} onClick={() => setRestoring(!isRestoring)}>
-                Restore what differs…
+                Restore differences…
               </Button>
             )
           }

@@ -1,6 +1,6 @@
 import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
-import { formatAge, formatBytes, formatBytesChange, formatChange } from "#app/_ui/text/format.ts";
-import { datacenterOf, sourceWords } from "#app/_ui/text/snapshot-name.ts";
+import { formatAge, formatBytes, formatChange } from "#app/_ui/text/format.ts";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ComparisonSide } from "#core/inspect/comparisons/contract.ts";
@@ -33,23 +33,34 @@ export function sideName(side: Pick<Side, "clusterName" | "datacenter" | "takenA
   return `${datacenter}, ${times.exact(side.takenAt)}`;
 }
 
-/** `Manual by ops-primary, before checkout cutover, 212.4 MB, +2.5 MB against A` */
+const sourceVerbs = new Map([
+  ["upload", "Uploaded"],
+  ["api", "Taken through the API"],
+  ["safety", "Safety snapshot taken"],
+]);
+
+/** `Taken by ops-primary · “before checkout cutover” · 212.4 MB · 2.5 MB larger than A` */
 export function sideFacts(side: Side, against: Side | null): string {
   if (side.snapshotId === null) {
     const size = side.archiveBytes === null ? [] : [formatBytes(side.archiveBytes)];
     return ["Live cluster (temporary snapshot for this comparison)", ...size].join(", ");
   }
-  const source = (sourceWords as Record<string, string>)[side.source] ?? side.source;
   const facts = [
-    side.byName === "schedule" && side.source === "schedule" ? "Scheduled" : `${source} by ${side.byName}`,
+    side.byName === "schedule" && side.source === "schedule"
+      ? "Scheduled"
+      : `${sourceVerbs.get(side.source) ?? "Taken"} by ${side.byName}`,
   ];
-  if (side.note !== "") facts.push(side.note);
+  if (side.note !== "") facts.push(`“${side.note}”`);
   if (side.archiveBytes !== null) facts.push(formatBytes(side.archiveBytes));
   if (against !== null && against.archiveBytes !== null && side.archiveBytes !== null) {
     const change = side.archiveBytes - against.archiveBytes;
-    facts.push(change === 0 ? "same size as A" : `${formatBytesChange(change)} compared with A`);
+    facts.push(
+      change === 0
+        ? "same size as A"
+        : `${formatBytes(Math.abs(change))} ${change > 0 ? "larger" : "smaller"} than A`,
+    );
   }
-  return facts.join(", ");
+  return facts.join(" · ");
 }
 
 /** `2 h 29 min apart, raft index +4,307`, or the known part of it. */

@@ -18,7 +18,7 @@ import { FiveFacts } from "./five-facts.tsx";
 import { NotLoaded } from "./not-loaded.tsx";
 import { PhraseText } from "./phrase-text.tsx";
 import { TimelineAndPick } from "./timeline-and-pick.tsx";
-import { demoDatacenter, TryIt } from "./try-it.tsx";
+import { isDemoDatacenter, TryIt } from "./try-it.tsx";
 import { VerdictHead } from "./verdict-head.tsx";
 
 /** One verdict, five facts about protection, and a timeline that ends with the live state. */
@@ -49,7 +49,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
           ))}
           <SilenceButton scope={{ ...dc, clusterName: page.clusterName }} />
         </VerdictHead>
-        {demo !== null && dc.datacenter === demoDatacenter && <TryIt demo={demo} dc={dc} />}
+        {demo !== null && isDemoDatacenter(dc) && <TryIt demo={demo} dc={dc} />}
         <Approvals />
         <SilenceNotes scope={dc} />
         <ObjectiveNotes dc={dc} />

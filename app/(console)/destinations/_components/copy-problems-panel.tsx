@@ -22,7 +22,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
   return (
     <Panel>
       <PanelHeader
-        title="Copies to check"
+        title="Copies with problems"
         actions={
           <Button size="xs" variant="ghost" component={Link} href="/destinations/copies">
             All copies
@@ -35,7 +35,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
         </PanelBody>
       )}
       {troubles.length === 0 && <PanelBody className="t2">{quietWords(coverage)}</PanelBody>}
-      <ul className={`lines ${css.list}`} aria-label="Copies to check">
+      <ul className={`lines ${css.list}`} aria-label="Copies with problems">
         {troubles.map((one) => (
           <li key={`${one.destinationId}/${one.clusterName}/${one.datacenter}/${one.state}`}>
             <StateText state={copyState(one.state).name} word={copyState(one.state).word} />

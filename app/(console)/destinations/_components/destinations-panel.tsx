@@ -79,7 +79,7 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
   else if (problem !== null) lines.push({ text: problem });
   else if (older > 0 && enabled)
     lines.push({
-      text: `${countOf(older, "existing snapshot")} not copied.`,
+      text: `${countOf(older, "existing snapshot hasn't", "existing snapshots haven't")} been copied.`,
       act: "older",
       label: "Copy…",
     });

@@ -9,7 +9,6 @@ import { Time } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { lostWithWords } from "../_lib/copy-words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
 
 type Datacenter = Coverage["datacenters"][number];
@@ -22,7 +21,7 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
     <Panel>
       <PanelHeader
         title="Latest copies"
-        sub={<span className="from-768">the latest good snapshot in each destination</span>}
+        sub={<span className="from-768">shows the time of the latest good snapshot in each destination</span>}
       />
       <SortableTable
         label="If this host is lost"
@@ -60,7 +59,7 @@ const columnsOf = (destinations: readonly Destination[]): Column<Datacenter>[] =
     cell: (one: Datacenter) => <Copies datacenter={one} destination={destination} />,
   })),
   {
-    head: "Without off-host copy",
+    head: "Only on the Snapkeep host",
     id: "lost",
     cell: (one) => <Lost datacenter={one} />,
     sortBy: ({ onlyHere }) => onlyHere,
@@ -69,7 +68,7 @@ const columnsOf = (destinations: readonly Destination[]): Column<Datacenter>[] =
 ];
 
 const headOf = ({ name, lostWith }: Pick<Destination, "lostWith" | "name">): string =>
-  lostWith === null ? name : `${name}, ${lostWithWords[lostWith]}`;
+  lostWith === null ? name : `${name} (not off-host)`;
 
 /** Green only where the latest copy outlives this host. */
 function Copies({ datacenter, destination }: { datacenter: Datacenter; destination: Destination }) {

@@ -20,6 +20,6 @@ export function copyState(state: ListedCopyState): Shown {
 
 /** Behind the name of a destination that doesn't outlive this host. */
 export const lostWithWords = {
-  disk: "on the same disk",
+  disk: "on the same disk as the archives",
   host: "on the Snapkeep host",
 } as const satisfies Record<LostWith, string>;

@@ -34,7 +34,7 @@ export function DrillDetail({ id }: { id: string }) {
         items={[
           { label: "Restores", href: "/restores" },
           { label: "Drills", href: "/drills" },
-          row === undefined ? { label: id, mono: true } : { label: `Drill of ${datacenterOf(row)}` },
+          row === undefined ? { label: id, mono: true } : { label: `Drill for ${datacenterOf(row)}` },
         ]}
       />
       {row === undefined && query.isError && (

@@ -87,7 +87,7 @@ export function DrillPanel({ row }: { row: SnapshotDetail }) {
       {latest !== undefined && (
         <PanelFooter>
           <Link className="link" href={`/drills?snapshot=${row.id}`}>
-            All drills of this snapshot
+            All drills for this snapshot
           </Link>
         </PanelFooter>
       )}

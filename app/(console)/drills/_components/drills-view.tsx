@@ -18,7 +18,7 @@ export function DrillsView() {
   return (
     <>
       <Crumbs items={[{ label: "Restores", href: "/restores" }, { label: "Drills" }]} />
-      <PageHead title="Drills" sub="test restores into a temporary Consul server" />
+      <PageHead title="Drills" sub="A drill restores a snapshot into a temporary Consul server." />
       <RestoreTabs tab="drills" />
       {snapshot !== null && <OnlyOfSnapshot what="drills" snapshotId={snapshot} href="/drills" />}
       <ListFrame list={list} failed="Could not load drills" goesOn="This doesn't affect a running drill.">

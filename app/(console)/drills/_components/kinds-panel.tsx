@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
+import { exampleWords } from "#app/_ui/restores/example-words.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -32,7 +33,7 @@ export function KindsPanel({ report }: { report: DrillReport }) {
         <ul className={`${classes.examples} mono`} aria-label="Examples of differences">
           {report.examples.map((example) => (
             <li key={example}>
-              <bdi>{example}</bdi>
+              <bdi>{exampleWords(example)}</bdi>
             </li>
           ))}
         </ul>

@@ -76,10 +76,10 @@ describe("the version", () => {
 
   it("is shown beside the time if a drill could run", () => {
     expect(proofWords({ state: "passed", consulVersion: "1.8.7", ms: 246_000 })).toBe(
-      "Restore proven on Consul 1.8.7, in 4 min 6 s",
+      "Restored on Consul 1.8.7 in 4 min 6 s",
     );
     expect(proofWords({ state: "failed", consulVersion: null, ms: 84 })).toBe(
-      "Restore drill failed, in 84 ms",
+      "Restore drill failed after 84 ms",
     );
   });
 });

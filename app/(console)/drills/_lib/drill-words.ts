@@ -97,8 +97,9 @@ type Proof = {
   ms: number;
 };
 
-/** One line for a snapshot: `Restore proven on Consul 1.21.3, in 4 min 6 s`. */
+/** One line for a snapshot: `Restored on Consul 1.21.3 in 4 min 6 s`. */
 export function proofWords({ state, consulVersion, ms }: Proof): string {
   const where = consulVersion === null ? "" : ` on Consul ${consulVersion}`;
-  return `${verdicts[state]}${where}, in ${formatDuration(ms)}`;
+  const took = formatDuration(ms);
+  return state === "passed" ? `Restored${where} in ${took}` : `${verdicts[state]}${where} after ${took}`;
 }

@@ -155,7 +155,7 @@ function stateMeaning(row: Row): string {
       return `Comparing the archive with ${datacenter}. Nothing has been written yet.`;
     case "planned":
       if (countWrites(counts) > 0)
-        return "Nothing has been written yet. Anything that changes before you confirm is skipped.";
+        return "Nothing has been written yet. If an item changes in Consul before you confirm, Snapkeep skips it.";
       return counts.unchanged > 0
         ? `${datacenter} already has this data.`
         : "The selected items aren't missing, aren't in the snapshot, or were left out of the plan.";

@@ -35,7 +35,7 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
     lastMs === null ? "" : formatDuration(lastMs),
   ].filter((part) => part !== "");
   const mayLeaveOut = without?.allowed ?? false;
-  const description = `It saves the current data for a rollback${estimate.length === 0 ? "" : ` (about ${estimate.join(", ")})`}. If it fails, the restore doesn't start.`;
+  const description = `This snapshot preserves the current data${estimate.length === 0 ? "" : ` (about ${estimate.join(", ")})`}. If it can't be taken, nothing is sent to Consul.`;
   // A user who turned it off can always turn it on again.
   if (draft.safety && !mayLeaveOut)
     return (

@@ -3,14 +3,15 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
+import { exampleWords } from "#app/_ui/restores/example-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
-import { kindTitle } from "#core/engine/archive/names.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { kindWords } from "#core/engine/archive/names.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 
@@ -49,7 +50,7 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
         <ul className={classes.examples} aria-label="Examples of differences">
           {examples.map((name) => (
             <li key={name} className="mono">
-              {keyWords(name)}
+              {keyWords(exampleWords(name))}
             </li>
           ))}
         </ul>
@@ -92,12 +93,12 @@ const results: readonly Column<IdentityView>[] = [
 function Kinds({ comparison }: { comparison: IdentityView }) {
   const words = comparison.kinds
     .filter((kind) => kind.unexplained > 0)
-    .map((kind) => `${kindTitle(kind)} ${formatNumber(kind.unexplained)}`);
+    .map((kind) => {
+      const { one, many } = kindWords(kind.kind, kind.typeName);
+      return countOf(kind.unexplained, one, many);
+    });
   if (words.length === 0) return null;
   return (
-    <p className={`fs12 t2 ${classes.kinds}`}>
-      {countOf(comparison.unexplained, "record differs", "records differ")} from the snapshot, e.g.{" "}
-      {words.join(", ")}.
-    </p>
+    <p className={`fs12 t2 ${classes.kinds}`}>The differences from the snapshot include {allOf(words)}.</p>
   );
 }

@@ -134,7 +134,7 @@ function Keys({ impact }: { impact: Impact }) {
         {impactWords(impact)}
         {impact.replicated > 0 &&
           `, ${formatNumber(impact.replicated)} of which the primary datacenter will replicate again`}
-        {more > 0 && `. The comparison lists ${countOf(more, "more key")}.`}
+        {more > 0 && `. To see ${countOf(more, "more key")}, use Compare with now.`}
       </li>
     </LongList>
   );

@@ -34,7 +34,7 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     cell: (row) => (isPartial(row) ? <PartialRestoreSummary row={row} /> : <FullSummary row={row} />),
   },
   { head: "Reason", className: "t2", phone: "line", wraps: true, cell: ({ reason }) => reason },
-  { head: "By", className: "t2", cell: ({ byName }) => byName },
+  { head: "By", className: "t2", phone: "value", cell: ({ byName }) => byName },
 ];
 
 function FullSummary({ row }: { row: RestoreRow }) {

@@ -108,7 +108,7 @@ function Result({ row }: { row: Detail }) {
       <RemovedNote row={row} />
       <NoRollbackNote row={row} />
       <AuthMethodsPanel row={row} />
-      <NextSteps steps={row.nextSteps} />
+      <NextSteps steps={row.nextSteps} isUnproven={row.state === "unknown"} />
       {isMoving(row) && <Steps row={row} />}
       <Fold title="Details" look="section" mustOpen={needsReview(row)}>
         <div className={layout.grid}>

@@ -7,9 +7,8 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
-import { countOf } from "#core/kernel/words.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
 import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 import { emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
 import { returnToSafety } from "../actions.ts";
@@ -100,7 +99,14 @@ const waitWords = ({ preflight, problem }: RollbackCheck): string | null =>
 function summaryOf({ preflight, problem }: RollbackCheck): string {
   const total = preflight?.impact?.total;
   if (total === undefined) return problem === null ? "Checking the impact…" : "The impact is unknown.";
-  return `The rollback removes ${countOf(total.disappears, "record")}, reverts ${formatNumber(total.reverts)} and restores ${formatNumber(total.comesBack)}.`;
+  const effects = Object.entries({
+    removes: total.disappears,
+    reverts: total.reverts,
+    restores: total.comesBack,
+  })
+    .filter(([, count]) => count > 0)
+    .map(([verb, count]) => `${verb} ${countOf(count, "record")}`);
+  return `The rollback ${effects.length === 0 ? "changes no records" : allOf(effects)}.`;
 }
 
 function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) {

@@ -33,7 +33,7 @@ export function Rollback({ row }: { row: RestoreDetail }) {
       >
         Roll back…
       </GuardedButton>
-      <span className="fs12 t3">{row.whyNoReturn ?? "You can roll back within a day."}</span>
+      <span className="fs12 t3">{row.whyNoReturn ?? "Rollback is available for 24 hours."}</span>
       {rollbackId !== undefined && (
         <Link className="link" href={`/restores/${rollbackId}`}>
           Open the rollback

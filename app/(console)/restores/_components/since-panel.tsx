@@ -19,7 +19,7 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
   const first = row.samples[0];
   const last = row.samples.at(-1);
   if (first === undefined || last === undefined) return null;
-  const chart = checksChart(row.samples, appliedAt(row), times);
+  const chart = checksChart(row.samples, row.state === "unknown" ? null : appliedAt(row), times);
   const when = row.phase === "done" ? "after" : "since";
   return (
     <Panel>

@@ -4,6 +4,7 @@ import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { labelOutcome } from "../_lib/stored-text.ts";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
 import { verdictWords } from "../_lib/verdict-words.ts";
 import { CheckAgain } from "./check-again.tsx";
@@ -20,7 +21,9 @@ export function VerdictPanel({ row }: { row: RestoreDetail }) {
         state={state}
         title={title}
         meaning={meaning}
-        errorText={row.state === "succeeded" ? null : row.outcomeText}
+        errorText={
+          row.state === "succeeded" || row.outcomeText === null ? null : labelOutcome(row.outcomeText, row)
+        }
         actions={
           <>
             <CheckAgain row={row} />

@@ -94,7 +94,7 @@ export function impactWords({ total }: Impact): string {
   const changed = total.comesBack + total.reverts + total.disappears;
   return changed === 0
     ? "No changes. The live data already matches the snapshot."
-    : `${countOf(changed, "record")} will change in total`;
+    : `${countOf(changed, "record")} will change`;
 }
 
 /** Links to the comparison made by the preflight. If it has expired, the page offers a new one. */

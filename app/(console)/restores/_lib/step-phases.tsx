@@ -16,6 +16,7 @@ import { type Phase, type PhaseState, ProgressBar } from "#app/_ui/status/phases
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { RestoreDetail, RestoreStep, RestoreStepView } from "#core/restore/full/contract.ts";
+import { labelOutcome } from "./stored-text.ts";
 
 const icons: Record<RestoreStep, Icon> = {
   approval: IconUsers,
@@ -75,7 +76,7 @@ function toPhase(row: RestoreDetail, step: RestoreStepView, index: number, times
     when: running ? runningWhen(row, step, times) : whenOf(step, times),
     more: (
       <>
-        {step.text}
+        {labelOutcome(step.text, row)}
         {running && <StepBar row={row} step={step} now={times.now} />}
       </>
     ),

@@ -44,7 +44,9 @@ const say = (change: Partial<VerdictFacts>) => {
   const { title, meaning } = verdictWords({ ...base, ...change }, times);
   return `${title}. ${meaning}`;
 };
-const sample = (checksPassing: number) => ({ checksPassing, checksTotal: 9 }) as RestoreSample;
+const sample = (checksPassing: number, at = "2026-07-23T03:19:00Z") =>
+  ({ at, checksPassing, checksTotal: 9 }) as RestoreSample;
+const beforeAt = "2026-07-23T03:17:50Z";
 const approval = { state: "waiting" as const, at: null, mayApprove: false, whyNot: null, byName: null };
 
 const table: [Partial<VerdictFacts>, string][] = [
@@ -91,6 +93,14 @@ const table: [Partial<VerdictFacts>, string][] = [
   [
     { state: "succeeded", phase: "watching", samples: [sample(1), sample(7)] },
     "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. 2 of 9 service checks aren't passing. Snapkeep is monitoring dc1.",
+  ],
+  [
+    { state: "succeeded", phase: "watching", samples: [sample(6, beforeAt), sample(7)] },
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. 2 of 9 service checks aren't passing. Before the restore, 3 of 9 weren't passing. Snapkeep is monitoring dc1.",
+  ],
+  [
+    { state: "succeeded", phase: "watching", samples: [sample(9, beforeAt), sample(7)] },
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. 2 of 9 service checks aren't passing. Before the restore, all checks were passing. Snapkeep is monitoring dc1.",
   ],
   [
     { state: "succeeded", phase: "done", samples: [sample(7)] },
@@ -150,11 +160,11 @@ const table: [Partial<VerdictFacts>, string][] = [
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "snapshot" },
-    "dc1 seems to have the data from 00:02:11 UTC. A comparison found all data from the snapshot, plus data that looks newer. Consul's response was lost and there is no safety snapshot, so it is unknown whether that data was there before.",
+    "It is unknown whether dc1 was restored. A comparison found all data from the snapshot, plus data that looks newer. Consul's response was lost and there is no safety snapshot, so that data may have been there before.",
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "safety" },
-    "dc1 seems to have its previous data. The data matches the safety snapshot, but Consul may still apply the archive. Compare again before you roll back to the safety snapshot or restore again.",
+    "It is unknown whether dc1 was restored. At the last comparison, the data matched the safety snapshot, but Consul may still apply the archive. Compare again before you roll back to the safety snapshot or restore again.",
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "both" },

@@ -185,7 +185,21 @@ function checksWords(row: VerdictFacts): string[] {
     isWatched(row)
       ? `${checks} ${failing === 1 ? "isn't" : "aren't"} passing.`
       : `${checks} didn't pass when monitoring ended.`,
+    ...checksBeforeWords(row),
   ];
+}
+
+/** The first sample is taken before the archive is sent, unless it couldn't be saved. */
+function checksBeforeWords(row: VerdictFacts): string[] {
+  const [first] = row.samples;
+  if (first === undefined || !(first.at < (row.finishedAt ?? ""))) return [];
+  const { checksPassing, checksTotal } = first;
+  if (checksPassing === null || !checksTotal || row.samples.length === 1) return [];
+  const failing = checksTotal - checksPassing;
+  const before = `Before the ${wordsOf(row).noun}`;
+  if (failing === 0) return [`${before}, all checks were passing.`];
+  const share = `${formatNumber(failing)} of ${formatNumber(checksTotal)}`;
+  return [`${before}, ${share} ${failing === 1 ? "wasn't" : "weren't"} passing.`];
 }
 
 /** An outage stays in the summary after its end. */
@@ -237,6 +251,7 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
   const point = pointInTime(row.snapshotTakenAt, times);
   const back =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
+  const unknownTitle = `It is unknown whether ${dc} was ${wordsOf(row).done}`;
   switch (row.verdict) {
     case null:
       return {
@@ -255,17 +270,17 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
     }
     case "snapshot":
       return {
-        title: `${dc} seems to have the data from ${point}`,
-        meaning: `A comparison found all data from the snapshot, plus data that looks newer. Consul's response was lost and there is no safety snapshot, so it is unknown whether that data was there before.`,
+        title: unknownTitle,
+        meaning: `A comparison found all data from the snapshot, plus data that looks newer. Consul's response was lost and there is no safety snapshot, so that data may have been there before.`,
       };
     case "safety":
       return {
-        title: `${dc} seems to have its previous data`,
-        meaning: `The data matches the safety snapshot, but Consul may still apply the archive. Compare again before you ${back}.`,
+        title: unknownTitle,
+        meaning: `At the last comparison, the data matched the safety snapshot, but Consul may still apply the archive. Compare again before you ${back}.`,
       };
     case "both":
       return {
-        title: `It is unknown whether ${dc} was ${wordsOf(row).done}`,
+        title: unknownTitle,
         meaning: "The current data matches both the snapshot and the safety snapshot. No action is needed.",
       };
     default:

@@ -21,9 +21,9 @@ export function BadRunsPanel() {
   if (data === undefined) return null;
   const { count, badCount, bad } = data;
   return (
-    <Panel aria-label="Runs to check">
+    <Panel aria-label="Runs with problems">
       <PanelHeader
-        title="Runs to check"
+        title="Runs with problems"
         sub={
           count === 0
             ? "no runs yet"

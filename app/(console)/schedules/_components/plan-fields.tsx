@@ -1,5 +1,6 @@
 "use client";
 import { Switch } from "@mantine/core";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -14,7 +15,7 @@ const parts = [
 
 /** The parts of the plan for a new cluster, in the setup and after "Add cluster". */
 export function PlanFields({ plan }: { plan: Plan }) {
-  const { cluster, names, offers, error, isReady, isChosen, choose } = plan;
+  const { cluster, datacenters, offers, error, isReady, isChosen, choose } = plan;
   return (
     <>
       {offers === null && error === null && <SkeletonList rows={3} />}
@@ -29,10 +30,13 @@ export function PlanFields({ plan }: { plan: Plan }) {
             onChange={(event) => choose(part, event.currentTarget.checked)}
           />
         ))}
-      {names.length > 0 && (
-        <Note>When you finish, Snapkeep takes the first snapshot of {someOf(names)}.</Note>
+      {datacenters.length > 0 && (
+        <Note>
+          When you finish, Snapkeep takes the first snapshot of{" "}
+          {someOf(datacenters.map((dc) => datacenterLabel(dc)))}.
+        </Note>
       )}
-      {names.length === 0 && isReady && (
+      {datacenters.length === 0 && isReady && (
         <Note tone="warn" title={`No datacenters found in ${cluster.name} yet.`}>
           Snapkeep keeps checking. You can also finish without a first snapshot.
         </Note>

@@ -46,7 +46,7 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
     >
       <p>
         {goesOn
-          ? `The cluster schedule of ${clusterName} will apply instead.`
+          ? `The schedule for cluster ${clusterName} will apply instead.`
           : "Scheduled snapshots will stop."}{" "}
         This doesn't delete existing snapshots.
       </p>

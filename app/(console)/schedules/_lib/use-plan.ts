@@ -24,5 +24,5 @@ export function usePlan(cluster: ClusterView, onApplied: (first: Datacenter | un
   });
   const choose = (part: SettingsPart, isOn: boolean) => setSwitched({ ...switched, [part]: isOn });
   const isReady = offers !== null && !health.isPending;
-  return { cluster, names, offers, error, isReady, isChosen, choose, finish };
+  return { cluster, datacenters, offers, error, isReady, isChosen, choose, finish };
 }

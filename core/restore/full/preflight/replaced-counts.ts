@@ -26,6 +26,10 @@ export function describeReplaced(
   });
   const [removed, changed] = [total("removed"), total("changed")];
   const reverted = changed.count === 0 ? "" : `, and reverted ${changed.words}`;
-  const text = `The ${action} removed ${removed.words || "no keys, ACL records or config entries"}${reverted}.`;
+  const nothing = "no keys, ACL records or config entries";
+  const text =
+    removed.count === 0 && changed.count > 0
+      ? `The ${action} reverted ${changed.words}. It removed ${nothing}.`
+      : `The ${action} removed ${removed.words || nothing}${reverted}.`;
   return { count: removed.count, reverted: changed.count, text };
 }

@@ -46,7 +46,7 @@ export function createConclusion(deps: RunDeps) {
     if (outcome.state === "succeeded")
       await restoring.job.write(() => deps.repairs.check(row.id, tokenAfter));
     if (outcome.state === "unknown")
-      await steps.skipped("watch", `The state of ${row.datacenter} is unknown. Compare it first.`);
+      await steps.skipped("watch", "Snapkeep only monitors a restore after a comparison has confirmed it.");
     await endRestore(deps, restoring, outcome);
     const ended = await store.find(row.id);
     if (ended?.state === "succeeded")

@@ -23,8 +23,7 @@ export function createRestoreRun(deps: RunDeps) {
       return endRestore(deps, restoring, outcome);
     await saveResponse(restoring, outcome);
     await steps.log(outcome.text);
-    if (outcome.state === "succeeded")
-      await steps.done("applied", `PUT /v1/snapshot?dc=${row.datacenter} returned 200`);
+    if (outcome.state === "succeeded") await steps.done("applied", "");
     job.progress.phase = "comparing";
     const answered = await job.write(() => store.find(row.id));
     await conclusion.conclude({ ...restoring, row: answered ?? row });

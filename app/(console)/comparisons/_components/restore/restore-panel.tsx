@@ -15,9 +15,9 @@ export function RestorePanel({ comparison, onClose }: { comparison: Comparison; 
     clusterId === null || datacenter === null ? null : { clusterId, datacenter },
   );
   return (
-    <Panel aria-label="Restore what differs">
+    <Panel aria-label="Restore differences">
       <PanelHeader
-        title="Restore what differs"
+        title="Restore differences"
         sub="from A"
         actions={
           <Button size="xs" variant="ghost" autoFocus onClick={onClose}>

@@ -60,7 +60,8 @@ export const fleetColumns = (
   ...factNames.map(
     (name): Column<FleetRow> => ({
       id: name,
-      head: factLabels[name],
+      // A real restore counts as a test, too.
+      head: name === "drill" ? "Restore tested" : factLabels[name],
       afterHead: afterHead(name),
       className: css.factCell,
       sortBy: (row) => {

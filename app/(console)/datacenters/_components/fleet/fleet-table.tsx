@@ -143,7 +143,7 @@ type GapProps = { name: FactName; count: number; isOn: boolean; onClick: () => v
 
 function GapCount({ name, count, isOn, onClick }: GapProps) {
   if (count === 0) return null;
-  const label = `${formatNumber(count)} with a gap: ${factLabels[name]}`;
+  const label = `${formatNumber(count)} ${count === 1 ? "needs" : "need"} attention: ${factLabels[name]}`;
   return (
     <button
       type="button"

@@ -8,7 +8,7 @@ import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { Approvals } from "../approvals.tsx";
-import { demoDatacenter, TryIt } from "../try-it.tsx";
+import { isDemoDatacenter, TryIt } from "../try-it.tsx";
 import { VerdictHead } from "../verdict-head.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
 import { isShared } from "./alert-lines.ts";
@@ -19,7 +19,7 @@ type Props = { list: VerdictList; demo: string | null };
 /** One verdict for several datacenters, the shared alerts, and a table with everything else. */
 export function Fleet({ list, demo }: Props) {
   const { tone, headline, sentence } = list.summary;
-  const demoDc = list.datacenters.find(({ datacenter }) => datacenter === demoDatacenter);
+  const demoDc = list.datacenters.find(isDemoDatacenter);
   const shared = list.groups.filter(isShared);
   return (
     <>

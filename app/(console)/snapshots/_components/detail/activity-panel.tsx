@@ -101,7 +101,7 @@ function Event({ event, id }: { event: ActivityEvent; id: string }) {
         <b className={loud ? `med c-${tone}` : `med ${classes.done}`}>{words}</b>
         {about !== null && ` ${about}`} {event.outcome === "denied" ? "to" : "by"} {event.actorName}
         {address !== null && address !== "local" && ` from ${address}`}
-        {more !== null && `, ${more}`}
+        {more !== null && ` · ${more}`}
         {address !== null && (
           <>
             , request <span className="mono nowrap">{event.requestId}</span>

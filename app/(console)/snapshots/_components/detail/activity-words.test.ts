@@ -38,7 +38,7 @@ describe("an event in a snapshot's history", () => {
 
   it("shows the results of drills and the targets of partial restores", () => {
     const drill = { action: "snapshot.drill", target: `dc1, ${id}`, detail: "All of it." } as const;
-    expect(words(drill)).toBe("Drill passed | All of it.");
+    expect(words(drill)).toBe("Drill passed, | run | All of it.");
     expect(activityLine({ ...event, ...drill }, id).tone).toBe("good");
     expect(words({ ...drill, outcome: "failed" })).toBe("Drill failed");
     const part = { target: `part of ${id} into dc1 in prod-us`, detail: "3 of 3 restored." };

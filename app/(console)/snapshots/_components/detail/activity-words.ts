@@ -168,7 +168,7 @@ const kinds: Readonly<Record<string, Kind>> = {
     icon: IconArrowBackUp,
     done: "Partial restore planned",
     act: "Planning a partial restore",
-    about: intoOf,
+    about: (event) => intoOf(event)?.replace(/^into/, "for") ?? null,
     telling: true,
   },
   "recovery.apply": {
@@ -229,6 +229,7 @@ function doneWords(kind: Kind, event: ActivityEvent, about: string | null) {
   const tone = kind.proof === true ? ("good" as const) : ("idle" as const);
   const more = kind.telling === true ? event.detail : null;
   if (event.action === "restore.run") return { tone, more, words: `${kind.done} ${about}` };
+  if (event.action === "snapshot.drill") return { tone, more, about: "run", words: `${kind.done},` };
   if (event.action === "snapshot.pin" && event.detail === "unpinned")
     return { tone, more, words: "Unpinned" };
   return { tone, more, about, words: kind.done };

@@ -71,7 +71,8 @@ function Changes({ change }: { change: SnapshotChange }) {
   if (change.before === null)
     return <p className={classes.message}>This is the first snapshot of {datacenterLabel(change)}.</p>;
   const kinds = change.kinds.filter(({ added, changed, removed }) => added + changed + removed > 0);
-  if (kinds.length === 0) return <p className={classes.message}>No records were changed.</p>;
+  if (kinds.length === 0)
+    return <p className={classes.message}>No records changed since the previous snapshot.</p>;
   return (
     <>
       <DataTable

@@ -150,7 +150,7 @@ function Body({ row }: { row: SnapshotDetail }) {
           )}
           <Fold
             title="Technical details"
-            sub="checksums, raft, request"
+            sub="checksums, raft metadata and request details"
             mustOpen={!isKept(row) || row.state === "corrupt"}
           >
             <LoadWhenVisible waiting={<SkeletonList rows={3} height={32} />}>

@@ -119,7 +119,7 @@ function OptionFields({ options, onChange }: FieldsProps) {
 
 function staleHint(mode: Mode): string {
   const what =
-    "If the server's last contact with the leader is older than this, the snapshot is kept and marked Stale.";
+    "If the server's last contact with the leader is older than this, Snapkeep still saves the snapshot, but marks it as stale.";
   return mode === "consistent" ? `Stale mode only. ${what}` : what;
 }
 
