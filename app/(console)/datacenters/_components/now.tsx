@@ -32,7 +32,7 @@ const lossesWords = ({ recent, older }: LiveState["losses"]): string =>
   ].join(" and ");
 
 /** The stored result of the live check with its age, and Consul's health. */
-export function Now({ now, lossesHref }: { now: LiveState; lossesHref: string }) {
+export function Now({ now, lossesHref }: { now: LiveState; lossesHref: string | null }) {
   const { tone, title, detail, losses, checkedAt, keys, healthText, servers } = now;
   return (
     <Row>
@@ -48,7 +48,7 @@ export function Now({ now, lossesHref }: { now: LiveState; lossesHref: string })
       {(detail !== "" || losses.recent + losses.older > 0) && (
         <span className={css.below}>
           {detail}{" "}
-          {losses.recent + losses.older > 0 && (
+          {lossesHref !== null && losses.recent + losses.older > 0 && (
             <Link className="link" href={lossesHref}>
               Show {lossesWords(losses)}
             </Link>

@@ -67,7 +67,12 @@ export function Timeline({ page, list, view, onUrl }: Props) {
         )}
       </header>
       <ol className={css.rows} aria-busy={list.isPlaceholderData}>
-        {first?.key == null && <Now now={page.now} lossesHref={timelineHref(dc, { only: "losses" })} />}
+        {first?.key == null && (
+          <Now
+            now={page.now}
+            lossesHref={url.only === "losses" ? null : timelineHref(dc, { only: "losses" })}
+          />
+        )}
         <WrittenAt value={list.dataUpdatedAt}>
           {first?.key != null && <KeyNow found={first.key} onFind={find} />}
           <TimelineRows rows={pages.flatMap(({ rows }) => rows)} view={view} />

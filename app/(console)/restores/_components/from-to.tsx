@@ -51,7 +51,8 @@ function From({ review }: { review: ReviewState }) {
       <div className="t3 fs12">Snapshot</div>
       <div className={classes.name}>
         <b className="med">
-          {datacenterOf(snapshot)}, <span className="tn nowrap">{pointInTime(snapshot.takenAt, times)}</span>
+          {datacenterOf(review.snapshot ?? snapshot)},{" "}
+          <span className="tn nowrap">{pointInTime(snapshot.takenAt, times)}</span>
         </b>
         {isStateName(snapshot.state) && <StateText state={snapshot.state} />}
       </div>

@@ -39,6 +39,7 @@ const base: VerdictFacts = {
   finishedAt: "2026-07-23T03:18:00Z",
   openRepairs: null,
   samples: [],
+  canCheckAgain: true,
 };
 const say = (change: Partial<VerdictFacts>) => {
   const { title, meaning } = verdictWords({ ...base, ...change }, times);
@@ -165,6 +166,10 @@ const table: [Partial<VerdictFacts>, string][] = [
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "safety" },
     "It is unknown whether dc1 was restored. At the last comparison, the data matched the safety snapshot, but Consul may still apply the archive. Compare again before you roll back to the safety snapshot or restore again.",
+  ],
+  [
+    { state: "unknown", phase: "done", bytesSent: 5, verdict: "safety", canCheckAgain: false },
+    "It is unknown whether dc1 was restored. At the last comparison, the data matched the safety snapshot. A new comparison can no longer show the result.",
   ],
   [
     { state: "unknown", phase: "done", bytesSent: 5, verdict: "both" },

@@ -30,6 +30,7 @@ export type VerdictFacts = Pick<
   | "returnOf"
   | "openRepairs"
   | "samples"
+  | "canCheckAgain"
 >;
 type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: string };
 
@@ -256,7 +257,7 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
     case null:
       return {
         title: `The state of ${dc} is unknown`,
-        meaning: `Part of the archive was sent to Consul, and Snapkeep hasn't been able to check ${dc} since. Assume that its data was replaced, and compare again as soon as it has a leader.`,
+        meaning: `Part of the archive was sent to Consul, and Snapkeep hasn't been able to check ${dc} since. Assume that its data was replaced${row.canCheckAgain ? ", and compare again as soon as it has a leader" : ""}.`,
       };
     case "neither": {
       const mismatch =
@@ -276,7 +277,9 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
     case "safety":
       return {
         title: unknownTitle,
-        meaning: `At the last comparison, the data matched the safety snapshot, but Consul may still apply the archive. Compare again before you ${back}.`,
+        meaning: row.canCheckAgain
+          ? `At the last comparison, the data matched the safety snapshot, but Consul may still apply the archive. Compare again before you ${back}.`
+          : "At the last comparison, the data matched the safety snapshot. A new comparison can no longer show the result.",
       };
     case "both":
       return {
