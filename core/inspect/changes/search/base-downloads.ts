@@ -1,4 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -6,6 +8,7 @@ import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { type IndexDeps, openIndex } from "../losses/inventory.ts";
 
 export type DownloadDeps = IndexDeps & {
+  snapshots: Pick<SnapshotService, "get">;
   /** A download has ended, so comparisons that lacked an index are worth another try. */
   onDownloadEnd: () => void;
   clock: Clock;
@@ -17,8 +20,8 @@ const patienceMs = 10 * minuteMs;
 
 /**
  * After the loss of Snapkeep's host, the snapshot that the next one is compared with is only in a destination. Without
- * its index, nothing that was deleted in between would become a loss. So Snapkeep tries once to create that index, in
- * the background. The archive is downloaded for it, unless another job has already done that.
+ * its index, nothing that was deleted in between would become a loss. Each such snapshot gets one download, in the
+ * background.
  * @param resume continues the search of a datacenter that has waited
  */
 export function createBaseDownloads(
@@ -26,7 +29,7 @@ export function createBaseDownloads(
   stopping: AbortSignal,
   resume: (dc: Datacenter) => Promise<unknown>,
 ) {
-  const { contents, clock, log } = deps;
+  const { contents, snapshots, clock, log } = deps;
   const downloads = new Map<string, Download>();
   let resumed: Promise<unknown> = Promise.resolve();
 
@@ -51,11 +54,16 @@ export function createBaseDownloads(
 
   return {
     lacksIndex,
-    /** Starts to create the index if this snapshot has none. @returns whether the search has to wait for it */
+    /** Creates the index if this snapshot has none. @returns whether the search has to wait for a download */
     async isAwaited(dc: Datacenter, snapshotId: string): Promise<boolean> {
       const started = downloads.get(keyOf(dc));
       if (started?.snapshotId === snapshotId) return clock.monotonicMs() < started.untilMs;
       if (!(await lacksIndex(snapshotId))) return false;
+      if (!isRemoteOnly(await snapshots.get(snapshotId))) {
+        // The copy job downloads a datacenter's latest archive, too, but creates no index.
+        if ((await openIndex(deps, snapshotId, stopping)) !== null) deps.onDownloadEnd();
+        return false;
+      }
       const download = { snapshotId, untilMs: clock.monotonicMs() + patienceMs };
       downloads.set(keyOf(dc), download);
       void run(dc, download);
