@@ -51,7 +51,7 @@ test("a channel is added, tested, shown with its error, and removed", async ({ p
     const test = channels.getByRole("button", { name: "Test on call" });
     received.length = 0;
     await test.click();
-    await expect(page.getByText("Test notification delivered.")).toBeVisible();
+    await expect(page.getByText("Test notification delivered.", { exact: true })).toBeVisible();
     expect(received.join()).toContain("Test notification for on call, sent by ops-primary.");
     await expectGoodLooks(page, "alerts with a channel", everyWidth);
     await page.setViewportSize({ width: 1440, height: 900 });
