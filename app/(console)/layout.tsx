@@ -1,7 +1,7 @@
 import { QueryClient } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
-import type { NamedCluster } from "#app/_client/datacenter-label.ts";
+import type { KnownClusters } from "#app/_client/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
 import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
@@ -21,14 +21,14 @@ import { VersionProvider } from "./_shell/version.tsx";
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
   const viewer = await requireViewer();
   const nonce = await requestNonce();
-  const clusters = await loadClusters();
+  const knownClusters = await loadClusters();
   return (
     <Providers nonce={nonce} nowMs={Date.now()} timeZone={await requestZone()}>
       <EarlyActsScript nonce={nonce} />
       <ViewerProvider viewer={viewer} rights={rightsOf(viewer)}>
         <Prefetch queries={[datacentersQuery, worstVerdictsQuery, snapshotStatusQuery, newestRestoresQuery]}>
           <VersionProvider version={fullVersion}>
-            <Shell clusters={clusters}>{children}</Shell>
+            <Shell {...knownClusters}>{children}</Shell>
           </VersionProvider>
         </Prefetch>
       </ViewerProvider>
@@ -40,11 +40,11 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
  * Labels need the clusters before the first render, or a button would say `dc1` for `production/dc1`. The list of
  * datacenters can come later, because it waits for Consul. This one only needs the database.
  */
-async function loadClusters(): Promise<NamedCluster[]> {
+async function loadClusters(): Promise<KnownClusters> {
   const client = new QueryClient();
   await loadQuery(client, clustersQuery);
-  const clusters = client.getQueryData(clustersQuery.queryKey)?.clusters ?? [];
-  return clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name }));
+  const { clusters = [], hasOthers = false } = client.getQueryData(clustersQuery.queryKey) ?? {};
+  return { clusters: clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })), hasOthers };
 }
 
 /** The administrator has every permission, so that list is complete. */

@@ -12,12 +12,14 @@ function labelStore(): LabelStore {
   return (requests as { getStore: () => LabelStore | undefined } | undefined)?.getStore() ?? inThisBrowser;
 }
 
-export type NamedCluster = { clusterId: string; clusterName: string };
+type NamedCluster = { clusterId: string; clusterName: string };
+/** The clusters that the user can see, and whether there are others. */
+export type KnownClusters = { clusters: readonly NamedCluster[]; hasOthers: boolean };
 
-/** Call it with rows of all clusters that the user can see, before any label is rendered. */
-export function noteClusters(clusters: readonly NamedCluster[]): void {
-  labelStore().labelOf = labelsAmong(clusters);
+/** Call it before any label is rendered. */
+export function noteClusters({ clusters, hasOthers }: KnownClusters): void {
+  labelStore().labelOf = labelsAmong(clusters, hasOthers);
 }
 
-/** `production/dc1` if the user can see more than one cluster, and otherwise `dc1`. */
+/** `production/dc1` if there is more than one cluster, and otherwise `dc1`. */
 export const datacenterLabel: LabelOf = (dc) => labelStore().labelOf?.(dc) ?? dc.datacenter;

@@ -10,9 +10,10 @@ export type LabelOf = (dc: Labelled) => string;
  * A stored row has its cluster's name at that time, so the current name wins. A removed cluster is always named: its
  * `dc1` must not pass for the `dc1` of the only cluster that is left.
  *
- * @param clusters rows of all clusters that the reader can see, such as their datacenters. A cluster can repeat.
+ * @param clusters rows of all clusters, such as their datacenters. A cluster can repeat.
+ * @param hasOthers whether there are further clusters, which the reader isn't allowed to see
  */
-export function labelsAmong(clusters: readonly Cluster[]): LabelOf {
+export function labelsAmong(clusters: readonly Cluster[], hasOthers = false): LabelOf {
   const names = new Map<string, string | undefined>();
   for (const { clusterId, clusterName } of clusters)
     if (clusterId !== null) names.set(clusterId, clusterName);
@@ -21,7 +22,7 @@ export function labelsAmong(clusters: readonly Cluster[]): LabelOf {
     const name = names.get(clusterId ?? "") || clusterName;
     const isListed = clusterId ? names.has(clusterId) : currentNames.has(clusterName);
     const clusterCount = names.size + (isListed ? 0 : 1);
-    return name && clusterCount > 1 ? `${name}/${datacenter}` : datacenter;
+    return name && (hasOthers || clusterCount > 1) ? `${name}/${datacenter}` : datacenter;
   };
 }
 

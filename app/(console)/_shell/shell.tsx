@@ -5,7 +5,7 @@ import { type ReactNode, useEffect } from "react";
 import { Awake } from "#app/_client/awake.ts";
 import { followChanges, reloadMissedChanges } from "#app/_client/changes.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { type NamedCluster, noteClusters } from "#app/_client/datacenter-label.ts";
+import { type KnownClusters, noteClusters } from "#app/_client/datacenter-label.ts";
 import { AfterUpgrade } from "./after-upgrade.tsx";
 import { BottomTabs } from "./bottom-tabs.tsx";
 import { JobWatcher } from "./job-watcher.tsx";
@@ -18,14 +18,17 @@ import { TopBar } from "./top-bar.tsx";
 import { useReturnToLink } from "./use-return-to-link.ts";
 
 /** Must be rendered before all components that show a datacenter. */
-function DatacenterLabels({ clusters }: { clusters: readonly NamedCluster[] }): null {
+function DatacenterLabels({ clusters, hasOthers }: KnownClusters): null {
   const { data } = useQuery(datacentersQuery);
-  noteClusters(data === undefined ? clusters : [...data.datacenters, ...data.unreached]);
+  noteClusters({
+    clusters: data === undefined ? clusters : [...data.datacenters, ...data.unreached],
+    hasOthers,
+  });
   return null;
 }
 
 /** The sidebar, the top bar, the scrolling page, and the tabs on phones. */
-export function Shell({ clusters, children }: { clusters: readonly NamedCluster[]; children: ReactNode }) {
+export function Shell({ children, ...knownClusters }: KnownClusters & { children: ReactNode }) {
   const client = useQueryClient();
   const path = usePathname();
   useEffect(() => followChanges(client), [client]);
@@ -34,7 +37,7 @@ export function Shell({ clusters, children }: { clusters: readonly NamedCluster[
   useReturnToLink();
   return (
     <>
-      <DatacenterLabels clusters={clusters} />
+      <DatacenterLabels {...knownClusters} />
       <a href="#page" className={css.skip}>
         Skip to content
       </a>

@@ -65,7 +65,7 @@ export function createSituations(deps: SituationDeps) {
     const list = await deps.health.datacenters();
     const seen = list.datacenters.filter((one) => touches(reach, one));
     const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
-    return { list, seen, unreached, labelOf: labelsAmong([...seen, ...unreached]) };
+    return { list, seen, unreached, labelOf: labelsAmong([...list.datacenters, ...list.unreached]) };
   }
 
   async function read(viewer: Rights | null, only?: Datacenter) {

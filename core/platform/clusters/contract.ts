@@ -239,7 +239,11 @@ export const agentAnswer = z.object({
 });
 export type AgentAnswer = z.infer<typeof agentAnswer>;
 
-export const clusterList = z.object({ clusters: z.array(clusterView) });
+export const clusterList = z.object({
+  clusters: z.array(clusterView),
+  /** Whether there are clusters that the caller's roles don't cover. Datacenters then need their cluster's name. */
+  hasOthers: z.boolean(),
+});
 /** A cluster that has never responded, so that its datacenters are unknown. Often its address is wrong. */
 export const unreachedCluster = z.object({
   clusterId: z.string(),

@@ -46,11 +46,11 @@ export function createClusterOperations(deps: {
       audit: "none",
       auditAction: "cluster.list",
       target: () => all,
-      run: async (context) => ({
-        clusters: (await clusters.list()).filter(({ id }) =>
-          touches(context.reach, { clusterId: id, datacenter: null }),
-        ),
-      }),
+      async run({ reach }) {
+        const allClusters = await clusters.list();
+        const visible = allClusters.filter(({ id }) => touches(reach, { clusterId: id, datacenter: null }));
+        return { clusters: visible, hasOthers: visible.length < allClusters.length };
+      },
     }),
     "clusters.servers": operation({
       api: [
