@@ -136,7 +136,12 @@ test("the pages of clusters, destinations and channels say that a weaker setting
   });
   const dialog = page.getByRole("dialog");
   for (const [path, name, turnedOff, text] of [
-    ["/clusters", "watched", "Check for deletions between snapshots", "stop checking for deletions"],
+    [
+      "/clusters",
+      "watched",
+      "Check for deletions between snapshots",
+      "stop checking for deletions between snapshots",
+    ],
     ["/destinations", "shelf", "Enabled", "disable the destination shelf"],
     ["/alerts", "night shift", "Enabled", "disable the channel night shift"],
     ["/alerts", "night shift", null, "remove the channel night shift"],

@@ -19,6 +19,10 @@ it.each([
   expect(labelsAmong(clusters)({ ...cluster, datacenter: "dc1" })).toBe(label);
 });
 
+it("names the cluster for a user who can't see the others", () => {
+  expect(labelsAmong([prod], true)({ ...prod, datacenter: "dc1" })).toBe("prod/dc1");
+});
+
 it("puts the label into a stored text", () => {
   expect(withLabel("dc1 in prod from s-1", { ...prod, datacenter: "dc1" }, "prod/dc1")).toBe(
     "prod/dc1 from s-1",

@@ -71,8 +71,6 @@ export async function expectToFit(page: Page, name: string, size: typeof phone):
         .filter(
           (one) => one.scrollHeight > one.clientHeight + 8 && getComputedStyle(one).overflowY === "visible",
         )
-        // The history gives each snapshot one line, so a long text is in its tooltip.
-        .filter((one) => one.closest('table[aria-label="Snapshots"] [title]') === null)
         .map((one) => (one.textContent ?? "").slice(0, 80)),
     );
   await expect.poll(squeezed, { message: `${where} has parts that overlap the next one` }).toEqual([]);
@@ -91,8 +89,9 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
             one.scrollWidth > one.clientWidth + 1 &&
             getComputedStyle(one).overflowX !== "visible",
         )
-        // The history gives each snapshot one line, so a long text is in its tooltip.
+        // The history and the audit log give each row one line, so a long text is in its tooltip.
         .filter((one) => one.closest('table[aria-label="Snapshots"] [title]') === null)
+        .filter((one) => !one.matches('table[aria-label="Audit log entries"] td:has(> [title])'))
         .map((one) => (one.textContent ?? "").slice(0, 80))
         .filter((text) => text !== ""),
     );

@@ -155,7 +155,7 @@ describe("the row of the environment's cluster", () => {
     }
     await first.stop();
     const second = await startRuntime({ consulAddress: "", dataFolder: first.dataFolder });
-    expect(await second.execute("clusters.list", {})).toEqual({ clusters: [] });
+    expect(await second.execute("clusters.list", {})).toEqual({ clusters: [], hasOthers: false });
     await second.remove();
   });
 

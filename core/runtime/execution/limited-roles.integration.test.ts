@@ -49,6 +49,7 @@ describe("lists", () => {
     expect(new Set(snapshots.rows.map((row) => row.clusterId))).toEqual(new Set([clusterId]));
     expect([snapshots.total, snapshots.storedCount, summary.storedCount]).toEqual([2, 2, 2]);
     expect(clusters.clusters.map(({ id }) => id)).toEqual([clusterId]);
+    expect(clusters.hasOthers).toBe(true);
     expect(restores.rows.map(({ id }) => id)).toEqual([world.own.restoreId]);
     const all = await snapkeep.execute("snapshots.list", {}, administrator);
     expect(all.total).toBe(4);

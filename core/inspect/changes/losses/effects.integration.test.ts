@@ -55,7 +55,7 @@ describe("a channel", () => {
     expect(await usual()).toMatchObject([
       {
         type: "alarm.resolved",
-        detail: expect.stringMatching(/^The names exist again.*13:00 UTC has the old values/),
+        detail: expect.stringMatching(/^The names exist again.*13:00 UTC snapshot has the old values/),
       },
     ]);
   });
