@@ -202,7 +202,7 @@ it("finds the server's archive folder, and never replaces a file that has archiv
   rmSync(path.join(disk, `${second.id}.snap`));
   expect(await backup(data, [target])).toMatchObject({
     code: 2,
-    errors: expect.stringContaining("has none"),
+    errors: expect.stringContaining("contains none"),
   });
   expect(readFileSync(target).equals(complete)).toBe(true);
 });

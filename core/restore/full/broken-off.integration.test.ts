@@ -266,7 +266,7 @@ describe("the steps token and watch", () => {
       return found.phase === "done" ? found : null;
     });
     expect(stepsOf(after).filter((step) => step.startsWith("watch"))).toEqual(["watch done"]);
-    expect(textOf(after, "watch")).toMatch(/^\d+ s: checks .*, leader \S+\.$/);
+    expect(textOf(after, "watch")).toMatch(/^\d+ s: \d+ of \d+ checks passing, .*, leader \S+\.$/);
   });
 
   it("say that no token works any more", async () => {
