@@ -56,9 +56,7 @@ function SizePanel({ lanes, span, matching }: { lanes: Lane[]; span: Span; match
         <h2 className="fs12 med">Archive size</h2>
         {lanes.length > 1 && (
           <span>
-            {matching > lanes.length
-              ? `${lanes.length} of ${matching} datacenters`
-              : "each datacenter has its own scale"}
+            {matching > lanes.length ? `${lanes.length} of ${matching} datacenters` : "one scale per line"}
           </span>
         )}
         {!asTable && (
