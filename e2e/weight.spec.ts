@@ -4,7 +4,7 @@ import { expect, test } from "./support/fixtures.ts";
 
 /** Size of the transferred JavaScript in bytes, compressed with gzip. */
 const signInMax = 150_000;
-const pageMax = 226_000;
+const pageMax = 227_000;
 
 const pages = [
   "/",

@@ -99,14 +99,15 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
 }
 
 /**
- * Server-rendered fieldsets are disabled until their code is loaded (`LazyContent`). Below the window and in a closed
+ * Server-rendered fieldsets are disabled until their code is loaded (`LazyContent`). Below the window, in its last 24 px and in a closed
  * `Fold`, they stay that way.
  */
 export async function untilComplete(page: Page): Promise<void> {
   await page.waitForFunction(() =>
     [...document.querySelectorAll("fieldset:disabled > *")].every(
       (one) =>
-        one.closest("details:not([open])") !== null || one.getBoundingClientRect().top >= window.innerHeight,
+        one.closest("details:not([open])") !== null ||
+        one.getBoundingClientRect().top >= window.innerHeight - 24,
     ),
   );
 }

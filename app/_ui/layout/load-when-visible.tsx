@@ -18,9 +18,13 @@ export function LoadWhenVisible({ id, waiting, children }: Props) {
     if (current === null) return;
     // The browser looked for the link's target before it was rendered.
     if (id !== undefined && window.location.hash === `#${id}`) current.scrollIntoView({ block: "center" });
-    const watcher = new IntersectionObserver((entries) => {
-      if (entries.some((entry) => entry.isIntersecting)) setSeen(true);
-    });
+    const watcher = new IntersectionObserver(
+      (entries) => {
+        if (entries.some((entry) => entry.isIntersecting)) setSeen(true);
+      },
+      // A panel's top border at the edge of the window isn't worth its code.
+      { rootMargin: "0px 0px -24px" },
+    );
     watcher.observe(current);
     return () => watcher.disconnect();
   }, [id]);

@@ -15,10 +15,10 @@ import { useChecks } from "../_lib/use-checks.ts";
 import { ActionButton } from "./action-button.tsx";
 import { Approvals } from "./approvals.tsx";
 import { FiveFacts } from "./five-facts.tsx";
+import { LateTryIt } from "./late-try-it.tsx";
 import { NotLoaded } from "./not-loaded.tsx";
 import { PhraseText } from "./phrase-text.tsx";
 import { TimelineAndPick } from "./timeline-and-pick.tsx";
-import { isDemoDatacenter, TryIt } from "./try-it.tsx";
 import { VerdictHead } from "./verdict-head.tsx";
 
 /** One verdict, five facts about protection, and a timeline that ends with the live state. */
@@ -49,7 +49,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
           ))}
           <SilenceButton scope={{ ...dc, clusterName: page.clusterName }} />
         </VerdictHead>
-        {demo !== null && isDemoDatacenter(dc) && <TryIt demo={demo} dc={dc} />}
+        <LateTryIt demo={demo} datacenters={[dc]} />
         <Approvals />
         <SilenceNotes scope={dc} />
         <ObjectiveNotes dc={dc} />

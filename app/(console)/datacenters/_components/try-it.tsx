@@ -7,13 +7,9 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import { datacenterHref, environmentClusterId } from "#core/platform/clusters/names.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { openUpload } from "../../snapshots/index.ts";
 import css from "./try-it.module.css";
-
-/** The datacenter in which the demo tells its story. */
-export const isDemoDatacenter = ({ clusterId, datacenter }: Datacenter): boolean =>
-  clusterId === environmentClusterId && datacenter === "dc1";
 
 /**
  * Things to try in the demo. Once closed, it stays closed in this browser.

@@ -8,7 +8,7 @@ import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { Approvals } from "../approvals.tsx";
-import { isDemoDatacenter, TryIt } from "../try-it.tsx";
+import { LateTryIt } from "../late-try-it.tsx";
 import { VerdictHead } from "../verdict-head.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
 import { isShared } from "./alert-lines.ts";
@@ -19,7 +19,6 @@ type Props = { list: VerdictList; demo: string | null };
 /** One verdict for several datacenters, the shared alerts, and a table with everything else. */
 export function Fleet({ list, demo }: Props) {
   const { tone, headline, sentence } = list.summary;
-  const demoDc = list.datacenters.find(isDemoDatacenter);
   const shared = list.groups.filter(isShared);
   return (
     <>
@@ -30,7 +29,7 @@ export function Fleet({ list, demo }: Props) {
           </Button>
         )}
       </VerdictHead>
-      {demo !== null && demoDc !== undefined && <TryIt demo={demo} dc={demoDc} />}
+      <LateTryIt demo={demo} datacenters={list.datacenters} />
       <Approvals />
       {shared.length > 0 && <AlertGroups groups={shared} />}
       {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} groups={list.groups} />}
