@@ -150,7 +150,7 @@ function Body({ row }: { row: SnapshotDetail }) {
           )}
           <Fold
             title="Technical details"
-            sub="checksums, raft metadata and request details"
+            sub="checksums and raft metadata"
             mustOpen={!isKept(row) || row.state === "corrupt"}
           >
             <LoadWhenVisible waiting={<SkeletonList rows={3} height={32} />}>
