@@ -175,7 +175,7 @@ describe("a report over a quarter", () => {
     const { rolesHeld, people: users } = await jsonReport();
     const time = expect.stringMatching(/Z$/);
     expect(rolesHeld).toEqual([
-      { name: "ops", kind: "person", role: "restorer: prod/dc1", from: time, until: time },
+      { name: "ops", kind: "person", role: "restorer: dc1 in prod", from: time, until: time },
       { name: "ci", kind: "token", role: "operator: all clusters", from: time, until: time },
     ]);
     expect(users).toEqual([]);

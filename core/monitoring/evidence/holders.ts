@@ -8,7 +8,6 @@ import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { Evidence } from "./contract.ts";
 import { type History, withUnrecorded } from "./held-roles.ts";
-import { labelOf } from "./labels.ts";
 
 export type RoleChange = { at: Date; targetId: string | null; changesJson: string | null };
 
@@ -42,7 +41,7 @@ export async function holdersOf(
   const scopeText = ({ clusterId, datacenter }: Grant): string => {
     if (clusterId === null) return "all clusters";
     const name = clusters.get(clusterId) ?? clusterId;
-    return datacenter === null ? name : labelOf({ clusterName: name, datacenter });
+    return datacenter === null ? name : `${datacenter} in ${name}`;
   };
   const rolesOf = (grants: readonly Grant[]): string[] =>
     grants
