@@ -258,7 +258,7 @@ describe("nothing is replaced", () => {
     await fixture.proxy.clear();
     expect((await fixture.preflight()).target.withoutSafety).toEqual({
       allowed: true,
-      why: `The safety snapshot of ${row.id} failed.`,
+      why: `The safety snapshot of restore ${row.id} failed.`,
     });
     const without = await fixture.restore({ ...input, withoutSafetyReason: "The last one failed." });
     expect(without).toMatchObject({ state: "succeeded", safetySnapshot: null });

@@ -17,7 +17,7 @@ it.each<[string, string | null, { origin?: object; isRestored?: true }]>([
   ["has missed a start", "an older one", { origin: { count: 0 } }],
   ["is another file", "a copy of another", { origin: { marks: ["other"] } }],
   ["was moved by a command", null, { origin: { marks: [], kind: isOnPostgresql ? "sqlite" : "postgresql" } }],
-  ["has an unreadable origin", "can't read", { origin: { marks: null } }],
+  ["has an unreadable origin", "can't tell", { origin: { marks: null } }],
 ])(
   "if the database %s, the reason to keep earlier snapshots is: %s",
   async (_, reason, { origin, isRestored = false }) => {
