@@ -46,7 +46,6 @@ function readRestore(label: string, entry: Shown, preposition: string): Parts {
 }
 
 function selectionPart(stored: string): SentencePart {
-  if (stored === "what differs") return words("the differences");
   return /^(?:all keys|every missing \S+)$/.test(stored) ? words(stored) : code(stored.replace(/\/\*$/, "/"));
 }
 
