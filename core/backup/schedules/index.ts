@@ -2,5 +2,5 @@ export { createScheduleClock } from "./clock.ts";
 export { objectiveOf } from "./objective.ts";
 export { createObjectives } from "./objectives-in-force.ts";
 export { createScheduleOperations } from "./operations.ts";
-export { createScheduleService, type ScheduleService } from "./service.ts";
+export { createScheduleService } from "./service.ts";
 export { createScheduleStore } from "./store.ts";
