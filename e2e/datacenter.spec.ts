@@ -92,7 +92,7 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
     "payments/routes/",
   );
   await expectGoodLooks(page, "a datacenter with a loss", everyWidth);
-  await parts.now.getByRole("link", { name: /^Show \d loss/ }).click();
+  await parts.now.getByRole("link", { name: "Show all losses" }).click();
   await expect(parts.timeline).toContainText(/\d open loss/);
   await parts.timeline.getByRole("button", { name: "24 h" }).click();
   await press(parts.verdict.getByRole("button", { name: "Restore 30 keys…" }));
@@ -169,7 +169,7 @@ test("after all keys were deleted and a snapshot was taken, the page is red and 
   const empty = await takeCompared(page, "empty");
   await page.setViewportSize(phone);
   await page.goto("/restores/new");
-  await expect(parts.headline).toContainText("dc1 lost 930 keys, mostly in shop/items/");
+  await expect(parts.headline).toContainText("dc1 lost 930 keys (mostly in shop/items/)");
   await expect(parts.glyph).toHaveAttribute("data-tone", "bad");
   const everything = parts.picked.getByRole("link", { name: "Restore everything…" });
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);

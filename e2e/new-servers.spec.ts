@@ -113,7 +113,7 @@ test("repairs that a restore has left open are two actions on its page", async (
   await expect(result).toContainText("was restored");
   expect(await result.textContent()).toMatch(/, but 4 nodes have old addresses$/);
   expect(await web()).toEqual([oldAddress]);
-  await expect(page.getByText("Snapshots of dc1 fail.")).toBeVisible();
+  await expect(page.getByText("Snapshots of dc1 are failing.")).toBeVisible();
   await expectGoodLooks(page, "a restore with open repairs");
   await page.setViewportSize({ width: 1440, height: 900 });
   const restore = page.url();
@@ -122,7 +122,7 @@ test("repairs that a restore has left open are two actions on its page", async (
 
   await page.goto(restore);
   await page.getByRole("button", { name: "Use the previous token again" }).click();
-  await expect(page.getByText("Snapshots of dc1 fail.")).toBeHidden();
+  await expect(page.getByText("Snapshots of dc1 are failing.")).toBeHidden();
   await page.getByRole("button", { name: "Repair nodes…" }).click();
   const dialog = page.getByRole("dialog");
   await expect(dialog.getByRole("row")).toHaveText([

@@ -189,7 +189,7 @@ test("an ended session keeps unsaved text, and continues after a sign-in in anot
   const elsewhere = await tab.context().newPage();
   await elsewhere.goto("/");
   await signOut(elsewhere);
-  const notice = tab.getByRole("link", { name: "Sign in in a new tab" });
+  const notice = tab.getByRole("link", { name: "Use a new tab to sign in" });
   await expect(notice).toBeVisible();
   await expect(name).toHaveValue("payments-eu");
 

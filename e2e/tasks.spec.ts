@@ -85,7 +85,7 @@ test("a question about backups is answered within three clicks of the overview",
     await set("/retention", { clusterId, datacenter: "dc1", last: 1 });
     await askSchedules();
     const next = page.getByRole("region", { name: "Expires next" }).getByRole("listitem").first();
-    await expect(next).toContainText(/dc1 .*older than the latest snapshot/);
+    await expect(next).toContainText(/dc1 .*Retention keeps only the latest snapshot/);
     await next.getByRole("button", { name: /^Keep the snapshot of dc1/ }).click();
     await expect(page.getByText(/^Pinned dc1/)).toBeVisible();
   });

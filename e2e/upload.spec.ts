@@ -85,6 +85,6 @@ test("an upload that ends with its session says so, and its page stays", async (
   await expect(page.getByRole("dialog").getByRole("alert")).toContainText(
     /Your session has expired.*Nothing was stored/,
   );
-  await expect(page.getByText("Sign in in a new tab")).toBeVisible();
+  await expect(page.getByText("Use a new tab to sign in")).toBeVisible();
   await expect(page).toHaveURL(/\/snapshots$/);
 });

@@ -20,7 +20,7 @@ export function SessionEnd(): null {
       title: "You need to sign in again. Your input on this page is kept.",
       message: (
         <a className="link" href="/sign-in" target="_blank" rel="noreferrer">
-          Sign in in a new tab, then continue here
+          Use a new tab to sign in, then continue here
         </a>
       ),
     });

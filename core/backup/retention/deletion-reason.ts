@@ -1,3 +1,4 @@
+import { countOf } from "#core/kernel/words.ts";
 import { createZone } from "#core/kernel/zone.ts";
 import { ruleNames } from "./names.ts";
 import { type Candidate, type Periodic, periodOf, type Rules } from "./plan.ts";
@@ -11,7 +12,7 @@ const units: Record<Periodic, string> = {
 };
 
 /**
- * Explains why no rule keeps a snapshot: `older than the latest 48 hourly snapshots, and another snapshot covers that day`.
+ * Explains why no rule keeps a snapshot: `Retention keeps the latest 48 hourly snapshots, and a different one for that day`.
  * @param good the times of past and future good snapshots of its datacenter.
  */
 export function deletionReason(
@@ -29,15 +30,19 @@ export function deletionReason(
   const active = ruleNames.filter((rule): rule is Periodic => rule !== "last" && rules[rule] > 0);
   const counted = active.findLast(isLast);
   const yields = active.find((rule) => !isLast(rule));
-  const older =
+  const latest =
     counted !== undefined
-      ? `older than the latest ${some(rules[counted], `${counted} snapshot`)}`
+      ? `the latest ${some(rules[counted], `${counted} snapshot`)}`
       : rules.last > 0
-        ? `older than the latest ${some(rules.last, "snapshot")}`
+        ? `the latest ${some(rules.last, "snapshot")}`
         : null;
-  const notLast = yields === undefined ? null : `another snapshot covers that ${units[yields]}`;
-  const words = [older, notLast].filter((part) => part !== null).join(", and ");
-  return words === "" ? `older than ${rules.leastDays} ${rules.leastDays === 1 ? "day" : "days"}` : words;
+  if (yields !== undefined) {
+    const kept = latest === null ? "a different snapshot" : `${latest}, and a different one`;
+    return `Retention keeps ${kept} for that ${units[yields]}`;
+  }
+  return latest === null
+    ? `Retention keeps snapshots for ${countOf(rules.leastDays, "day")}`
+    : `Retention keeps only ${latest}`;
 }
 
 /** `48 hourly snapshots`, or `hourly snapshot` for a single one. */

@@ -196,7 +196,7 @@ it("shows what it deletes next and why, and what stops it", async () => {
       {
         snapshotId: oldest,
         at: `${new Date(nowMs).toISOString().slice(0, 10)}T18:00:00.000Z`,
-        why: "older than the latest 6 snapshots",
+        why: "Retention keeps only the latest 6 snapshots",
         held: null,
       },
     ],

@@ -206,7 +206,7 @@ const wiped = { pick: "complete", latest: offered, complete: offered, reason: ""
 it.each<[number, string, { isReached?: boolean; page?: object }, string]>([
   [0, "there is a good snapshot", {}, "The latest good snapshot of dc1 is"],
   [0, "an earlier one is better for a restore", { page: { toRestore: wiped } }, "complete: s-0"],
-  [2, "no snapshot is good", { page: { lastGood: null } }, "has taken no good snapshot"],
+  [2, "no snapshot is good", { page: { lastGood: null } }, "hasn't taken a good snapshot"],
   [2, "the cluster has never responded", { isReached: false }, "hasn't found a datacenter"],
 ])("download latest ends with %i if %s", async (code, _, { isReached = true, page }, words) => {
   await serveDatacenters(isReached);

@@ -91,7 +91,7 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
 }
 
 async function announce(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {
-  if (latest === null) throw new UsageError(`Snapkeep has taken no good snapshot of ${name}. ${otherwise}`);
+  if (latest === null) throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${otherwise}`);
   await complain(
     io,
     `The latest good snapshot of ${name} is ${visible(latest.id)}, from ${formatTime(latest.takenAt)}.`,

@@ -147,7 +147,7 @@ describe("a datacenter", () => {
     [
       "with only imported ones",
       { lastGood: null, importedAt: ago(0) },
-      ["critical no-snapshot: Snapkeep has taken no good snapshot of dc1 in prod."],
+      ["critical no-snapshot: Snapkeep hasn't taken a good snapshot of dc1 in prod."],
     ],
     [
       "that was connected an hour ago",

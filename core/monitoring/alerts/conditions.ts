@@ -54,9 +54,9 @@ export const conditions = {
         importedAt === undefined
           ? {
               title: `${name} has no good snapshot.`,
-              detail: "Until Snapkeep takes one, you can only restore from an uploaded or imported snapshot.",
+              detail: "For now, you can only restore from an uploaded or imported snapshot.",
             }
-          : { title: `Snapkeep has taken no good snapshot of ${name}.`, detail: importedText(importedAt) };
+          : { title: `Snapkeep hasn't taken a good snapshot of ${name}.`, detail: importedText(importedAt) };
       return { severity: isNew ? "notice" : "critical", ...words, action: wayOut(facts) };
     }),
   },

@@ -15,7 +15,7 @@ export function lossPhrase({ parts, folder }: NonNullable<Loss["original"]>): Ph
   const otherKeys = keys.slice(1).reduce((sum, { count }) => sum + count, 0);
   if (name === "" || otherKeys >= largest.count)
     return say(lossWords(keys), folder ? say(" in ", named(folder)) : "", restWords(others));
-  if (otherKeys > 0) return say(`${lossWords(parts)}, mostly in `, named(name));
+  if (otherKeys > 0) return say(`${lossWords(parts)} (mostly in `, named(name), ")");
   return say(
     largest.count === largest.of ? "" : `${lossWords([largest])} in `,
     named(name),

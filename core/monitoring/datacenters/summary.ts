@@ -1,4 +1,4 @@
-import { formatCount, someOf } from "#core/kernel/words.ts";
+import { allOf, formatCount, someOf } from "#core/kernel/words.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { type DatacenterVerdict, type Tone, tones, type VerdictList, verdictKinds } from "./contract.ts";
 import { sentences } from "./phrase.ts";
@@ -23,15 +23,21 @@ const predicates: Record<Tone, readonly [one: string, more: string]> = {
   good: ["is protected", "are protected"],
 };
 
+const predicateOf = (tone: Tone, counts: Counts): string => predicates[tone][counts[tone] === 1 ? 0 : 1];
+
+function othersWords(others: readonly Tone[], counts: Counts): string {
+  const [first] = others;
+  if (first === undefined) return "";
+  const shares = others.map((tone) => `${formatCount(counts[tone])} ${predicateOf(tone, counts)}`);
+  if (others.length > 1) return `Of the others, ${allOf(shares)}.`;
+  return `The other ${counts[first] === 1 ? `datacenter ${predicateOf(first, counts)}` : shares[0]}.`;
+}
+
 /** One headline for several datacenters: how many have the worst tone. The sentence counts the others. */
 export function summaryOf(counts: Counts, unreached: readonly UnreachedCluster[]): VerdictList["summary"] {
   const [worst, ...others] = tones.toReversed().filter((tone) => counts[tone] > 0);
   const total = tones.reduce((sum, tone) => sum + counts[tone], 0);
-  const predicate = (tone: Tone) => predicates[tone][counts[tone] === 1 ? 0 : 1];
-  const rest = others.map((tone, at) => {
-    const lead = tone === "good" ? "The remaining" : "Another";
-    return `${at === 0 || tone === "good" ? `${lead} ` : ""}${formatCount(counts[tone])} ${predicate(tone)}.`;
-  });
+  const rest = othersWords(others, counts);
   const never =
     unreached.length === 0
       ? null
@@ -42,10 +48,10 @@ export function summaryOf(counts: Counts, unreached: readonly UnreachedCluster[]
       headline: never ?? "No datacenters yet",
       sentence: "",
     };
-  const headline = `${shareWords(counts[worst], total)} ${predicate(worst)}`;
-  if (never === null) return { tone: worst, headline, sentence: sentences(...rest) };
+  const headline = `${shareWords(counts[worst], total)} ${predicateOf(worst, counts)}`;
+  if (never === null) return { tone: worst, headline, sentence: rest };
   const [first, second] = worst === "bad" ? [headline, never] : [never, headline];
-  return { tone: "bad", headline: first, sentence: sentences(`${second}.`, ...rest) };
+  return { tone: "bad", headline: first, sentence: sentences(`${second}.`, rest) };
 }
 
 function shareWords(count: number, total: number): string {

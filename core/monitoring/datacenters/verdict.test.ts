@@ -125,7 +125,7 @@ it("is the first one that applies, and only the last is green", () => {
     "warning: The latest restore drill of dc1 failed",
     "warning: dc1 lost payments/routes/ and 1 ACL policy",
     "bad: dc1 has had no good snapshot since 02:32 UTC",
-    "bad: Snapkeep has taken no good snapshot of dc1",
+    "bad: Snapkeep hasn't taken a good snapshot of dc1",
     "bad: dc1 lost 180 of 180 keys",
     "bad: dc1 has no leader",
     "bad: dc1 is unreachable",
@@ -202,7 +202,7 @@ it("offers the plan of a loss, and after it a full restore if nodes are lost", (
     "Restore 30 keys…",
     "Restore everything…",
   ]);
-  expect(of(keys, { ...keys, count: 2 }).headline).toBe("dc1 lost 32 keys, mostly in payments/routes/");
+  expect(of(keys, { ...keys, count: 2 }).headline).toBe("dc1 lost 32 keys (mostly in payments/routes/)");
   expect(of({ ...keys, of: 40 }).headline).toBe("dc1 lost 30 keys in payments/routes/");
 });
 
@@ -234,7 +234,7 @@ it("names a rejected ACL token, and is never green with one", () => {
   const all = [denied, { ...denied, lastGood: null }, { ...denied, nowMs: Date.parse(at("05:00")) }];
   expect(all.map(verdictOf).map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
     "warning: dc1 is backed up, but Consul rejected the ACL token of cluster prod",
-    "bad: Snapkeep has taken no good snapshot of dc1: Consul rejected the ACL token of cluster prod",
+    "bad: Snapkeep hasn't taken a good snapshot of dc1: Consul rejected the ACL token of cluster prod",
     "bad: dc1 has had no good snapshot since 02:32 UTC: Consul rejected the ACL token of cluster prod",
   ]);
 });
@@ -252,10 +252,10 @@ it("sums up several datacenters by the worst of them", () => {
     Object.values(summaryOf(countTones(all), unreached)).join(" | ");
   expect(sum([good, good])).toBe("good | Both datacenters are protected | ");
   expect(sum([good, lost, good])).toBe(
-    "warning | 1 of 3 datacenters has warnings | The remaining 2 are protected.",
+    "warning | 1 of 3 datacenters has warnings | The other 2 are protected.",
   );
   expect(sum([good, lost, none, none])).toBe(
-    "bad | 2 of 4 datacenters are in trouble | Another 1 has warnings. The remaining 1 is protected.",
+    "bad | 2 of 4 datacenters are in trouble | Of the others, 1 has warnings and 1 is protected.",
   );
   expect(sum([good], typo)).toBe("bad | Snapkeep has never connected to typo | 1 datacenter is protected.");
 });

@@ -26,7 +26,7 @@ export const checkCluster = { kind: "link", label: "Check cluster…", href: "/c
 function unsavedText(all: Situation): string {
   if (all.laterCopy !== undefined)
     return `The latest snapshot is a copy from ${time(all.laterCopy.takenAt, all)}. Snapkeep doesn't know whether it is consistent.`;
-  if (all.lastGood === null) return "Snapkeep has taken no good snapshot of it.";
+  if (all.lastGood === null) return "Snapkeep hasn't taken a good snapshot of it.";
   return `The latest good snapshot is from ${time(all.lastGood.takenAt, all)}.`;
 }
 
@@ -83,8 +83,8 @@ const none: Rule = (all) => {
     tone: "bad",
     label: "No good snapshot",
     actions: [take],
-    headline: say(`Snapkeep has taken no good snapshot of ${all.name}`),
-    sentence: "Until it takes one, you can only restore from an uploaded or imported snapshot.",
+    headline: say(`Snapkeep hasn't taken a good snapshot of ${all.name}`),
+    sentence: "For now, you can only restore from an uploaded or imported snapshot.",
   };
   return withDenial(found, all);
 };

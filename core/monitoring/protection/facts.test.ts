@@ -64,7 +64,7 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
   ],
   ["a destination has no copy", {}, { latestOffHost: null }, ["No off-host copy"]],
   ["retention is disabled", { retention: retention({ enabled: false }) }, {}, ["Retention is off"]],
-  ["the proof is too old", {}, { nowMs: nowMs + 1, ...copied(0) }, ["No restore proven for over 35 days"]],
+  ["the proof is too old", {}, { nowMs: nowMs + 1, ...copied(0) }, ["No successful restore test in 35 days"]],
   [
     "the channel is disabled",
     { channels: [channel({ enabled: false })] },

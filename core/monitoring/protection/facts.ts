@@ -137,11 +137,11 @@ function drillFact(_: Protection, { lastProven, lastGood, nowMs }: State): FactC
     lastGood === null
       ? linkTo("/drills", "snapshot.read")("Restore drills")
       : ({ kind: "drill", label: "Run drill", snapshotId: lastGood.id, permission: "drill.run" } as const);
-  if (lastProven === null) return { title: "No restore proven yet", short: "Never", action };
+  if (lastProven === null) return { title: "No successful restore test yet", short: "Never", action };
   const at = new Date(lastProven.at);
   return nowMs - at.getTime() <= proofDaysMost * dayMs
     ? { title: "Restore proven", short: "", at }
-    : { title: `No restore proven for over ${proofDaysMost} days`, short: "", at, action };
+    : { title: `No successful restore test in ${proofDaysMost} days`, short: "", at, action };
 }
 
 /** The alerts of a datacenter in trouble. Different channels can get them. */

@@ -267,7 +267,7 @@ describe("restored records", () => {
     });
     expect(line(found, "sessions")).toMatchObject({
       result: "warning",
-      title: "1 session is restored with a full TTL",
+      title: "1 session will be restored with a full TTL",
       detail: expect.stringMatching(/^1 key stays locked/),
     });
     expect(line(found, "nodes")).toMatchObject({

@@ -29,7 +29,7 @@ export function AddUserDialog({ provider, opened, onClose }: Props) {
       verb="Add user"
       failed="Could not add the user."
       fields={fields}
-      hint="You get a one-time password in the next step."
+      hint="You'll get a one-time password in the next step."
       onAct={() => create.mutate({ name, grants: toGrants(grants), breakGlass })}
       onClose={onClose}
       result={made && <PasswordShown made={made} onClose={onClose} />}

@@ -49,7 +49,7 @@ export function actWords(act: UserAction, user: UserView): ActWords {
         title: `Reset password for ${name}`,
         lines: [
           `Their password stops working.${sessionsEnd(user)}`,
-          "You get a one-time password to send them. They choose a new password when they sign in.",
+          "You'll get a one-time password to send them. They choose a new password when they sign in.",
         ],
         confirm: "Reset password",
         danger: true,

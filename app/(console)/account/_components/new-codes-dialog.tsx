@@ -19,7 +19,7 @@ export function NewCodesDialog({ name, opened, onClose }: Props) {
       onClose={onClose}
       result={make.data && <RecoveryCodes codes={make.data.recoveryCodes} name={name} onClose={onClose} />}
     >
-      <p>Your current codes stop working. You get ten new codes in the next step.</p>
+      <p>Your current codes stop working. You'll get ten new codes in the next step.</p>
     </ConfirmPasswordDialog>
   );
 }

@@ -39,7 +39,7 @@ export function reviewWords(
     changedIn !== undefined && groups.some(({ isPreselected }) => isPreselected)
       ? "This change may include other teams' writes. Deselect anything you want to keep as it is."
       : "Unselected items aren't changed.";
-  return `${first} You review a plan first, and can undo the restore.`;
+  return `${first} You can review the plan first, and undo the restore later.`;
 }
 
 const focusWords = {

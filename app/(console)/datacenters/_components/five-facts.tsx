@@ -59,14 +59,14 @@ export function FiveFacts({ row }: { row: DatacenterRow }) {
                     fact.state === "gap" ? dialog.open(fact) : unmark.mutate({ clusterId, fact: fact.name })
                   }
                 >
-                  {fact.state === "gap" ? "Not needed…" : "Mark as needed"}
+                  {fact.state === "gap" ? "Not needed…" : "Require this safeguard"}
                 </Button>
               )}
             </div>
           </li>
         ))}
       </ul>
-      {unmark.isError && <ErrorNote title="Could not mark it as needed." error={unmark.error} />}
+      {unmark.isError && <ErrorNote title="Could not require the safeguard again." error={unmark.error} />}
       {test.isError && (
         <ErrorNote title="The destination was saved, but its test failed." error={test.error} />
       )}

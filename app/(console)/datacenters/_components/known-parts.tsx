@@ -51,7 +51,7 @@ export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose
       {note !== "" && <p className={split.note}>{note}</p>}
       {comesBack.length > 0 && (
         <div className={css.way}>
-          <p>Restores only the selected items. You review a plan first, and can undo the restore.</p>
+          <p>Restores only the selected items. You can review the plan first, and undo the restore later.</p>
           <GuardedButton
             permission="restore.run"
             scopes={[dc]}

@@ -23,8 +23,8 @@ export function NotNeededDialog({ fact, row: { clusterId, clusterName }, ...comm
       onAct={() => mark.mutate({ clusterId, fact: fact.name, reason })}
     >
       <p className="t2">
-        Datacenters in the cluster {clusterName} then count as protected without it. Use this for a lab, or if
-        another tool does the job. Alerts aren't affected.
+        Datacenters in cluster {clusterName} will count as protected without this safeguard. Use this for a
+        test cluster, or if another tool covers it. Alerts aren't affected.
       </p>
       <ReasonField value={reason} onChange={setReason} />
     </ActionDialog>

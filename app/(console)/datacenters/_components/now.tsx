@@ -25,12 +25,6 @@ function Row({ children }: { children: ReactNode }) {
   );
 }
 
-const lossesWords = ({ recent, older }: LiveState["losses"]): string =>
-  [
-    ...(recent > 0 ? [countOf(recent, "loss", "losses")] : []),
-    ...(older > 0 ? [countOf(older, "older loss", "older losses")] : []),
-  ].join(" and ");
-
 /** The stored result of the live check with its age, and Consul's health. */
 export function Now({ now, lossesHref }: { now: LiveState; lossesHref: string | null }) {
   const { tone, title, detail, losses, checkedAt, keys, healthText, servers } = now;
@@ -50,7 +44,7 @@ export function Now({ now, lossesHref }: { now: LiveState; lossesHref: string | 
           {detail}{" "}
           {lossesHref !== null && losses.recent + losses.older > 0 && (
             <Link className="link" href={lossesHref}>
-              Show {lossesWords(losses)}
+              Show {losses.recent > 0 ? "all" : "older"} losses
             </Link>
           )}
         </span>

@@ -36,7 +36,7 @@ export function DatabaseDialog({ destination, ...common }: Props) {
       act={choice}
       verb={isDeleting ? "Delete backups" : "Save"}
       failed="Could not save the choice."
-      blocked={answer === null ? "Choose an answer" : null}
+      blocked={answer === null ? "Select an option" : null}
       onAct={choice.mutate}
     >
       <p>

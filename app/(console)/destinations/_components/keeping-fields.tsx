@@ -34,7 +34,7 @@ export function KeepingFields({ id, value, onChange, isChanged }: Props) {
       </Input.Wrapper>
       {rules === null ? (
         <WholeNumber
-          label="Keep after the snapshot is deleted for"
+          label="Keep copies of deleted snapshots for"
           description="Gives you time to notice an accidental deletion."
           value={outliveDays}
           min={0}

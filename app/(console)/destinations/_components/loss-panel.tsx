@@ -21,7 +21,7 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
     <Panel>
       <PanelHeader
         title="Latest copies"
-        sub={<span className="from-768">shows the time of the latest good snapshot in each destination</span>}
+        sub={<span className="from-768">latest good snapshot per destination</span>}
       />
       <SortableTable
         label="If this host is lost"

@@ -93,7 +93,7 @@ export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
         <p className="fs12 t3">
           {row.counts.delete === 0 && !row.warnings.some(({ name }) => name === "deleted_items")
             ? "This plan deletes nothing."
-            : "Snapkeep saves whatever this plan deletes."}{" "}
+            : "Snapkeep keeps a copy of everything that this plan deletes."}{" "}
           You can undo the restore afterwards. Locks are only restored if you select them by name.
         </p>
       </div>

@@ -52,7 +52,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
         </GuardedButton>
         <div className={classes.wide}>
           <OwnToken value={token} onChange={setToken} purpose="this plan" />
-          <p className="fs12 t3 from-768">You see what would change before anything is written.</p>
+          <p className="fs12 t3 from-768">You can review the changes before anything is written.</p>
           {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
         </div>
       </div>

@@ -55,7 +55,7 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
                 aria-label={`Leave out ${tokenLabel(accessorId, description)}`}
                 reason={
                   withoutTokens(selections, [accessorId]).length === 0
-                    ? "This token is all that the plan restores"
+                    ? "This token is the only item in the plan"
                     : null
                 }
                 loading={plan.isPending || plan.isSuccess}

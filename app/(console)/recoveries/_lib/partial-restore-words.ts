@@ -158,7 +158,7 @@ function stateMeaning(row: Row): string {
         return "Nothing has been written yet. If an item changes in Consul before you confirm, Snapkeep skips it.";
       return counts.unchanged > 0
         ? `${datacenter} already has this data.`
-        : "The selected items aren't missing, aren't in the snapshot, or were left out of the plan.";
+        : "The selected items already exist, aren't in the snapshot, or were left out of the plan.";
     case "applying":
       return "Anything that changed since the plan was created is skipped. You can close this page.";
     case "applied":

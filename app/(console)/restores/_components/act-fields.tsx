@@ -35,7 +35,7 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
     lastMs === null ? "" : formatDuration(lastMs),
   ].filter((part) => part !== "");
   const mayLeaveOut = without?.allowed ?? false;
-  const description = `This snapshot preserves the current data${estimate.length === 0 ? "" : ` (about ${estimate.join(", ")})`}. If it can't be taken, nothing is sent to Consul.`;
+  const description = `The safety snapshot backs up the current data${estimate.length === 0 ? "" : ` (about ${estimate.join(", ")})`}. If it fails, Snapkeep stops without changing anything.`;
   // A user who turned it off can always turn it on again.
   if (draft.safety && !mayLeaveOut)
     return (

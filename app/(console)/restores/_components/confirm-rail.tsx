@@ -65,8 +65,8 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         )}
         {preflight?.impact && (
           <p className="fs12 t2">
-            Anything written since the preflight (<Ago at={preflight.impact.readAt} suffix=" ago" />) is lost,
-            too.
+            Anything written since the preflight (<Ago at={preflight.impact.readAt} suffix=" ago" />) will
+            also be lost.
           </p>
         )}
         {start.isError && (

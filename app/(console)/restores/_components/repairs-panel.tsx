@@ -54,7 +54,7 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
     <>
       <Note
         tone="bad"
-        title={`Snapshots of ${datacenterLabel(row)} fail.`}
+        title={`Snapshots of ${datacenterLabel(row)} are failing.`}
         action={whyNot === null ? button : undefined}
       >
         Consul rejects the cluster's saved ACL token.{" "}

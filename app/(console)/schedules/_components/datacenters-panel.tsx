@@ -200,7 +200,7 @@ function Kept({ dc }: { dc: ScheduledDatacenter }) {
       <small>
         {kept.isOn ? (
           <>
-            {formatBytes(kept.keptBytes)} since <Time at={kept.oldestAt} as="short" />
+            {formatBytes(kept.keptBytes)}, oldest from <Time at={kept.oldestAt} as="short" />
           </>
         ) : (
           "retention is off"

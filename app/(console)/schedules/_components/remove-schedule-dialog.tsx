@@ -69,7 +69,7 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
               label="Remove the rules"
               description={
                 ofCluster?.enabled
-                  ? `The cluster rules of ${clusterName} will apply instead, and may delete more snapshots.`
+                  ? `The rules for cluster ${clusterName} will apply instead, and may delete more snapshots.`
                   : "Snapshots are no longer deleted automatically."
               }
             />

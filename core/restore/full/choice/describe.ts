@@ -14,10 +14,11 @@ export function describeChoice(choice: Choice): SnapshotChoice {
   );
   const days = Math.floor(Math.min(...lacks.map(({ forMs }) => forMs)) / dayMs);
   // New records hide missing ones in the counts.
+  const missing = lacks.every(({ left }) => left === 0) ? what : `at least ${what}`;
   const reason =
     pick === "complete"
-      ? `The latest snapshot lacks at least ${what}, so it may be from after an accident.`
-      : `The latest snapshot lacks at least ${what}, which had been missing for ${countOf(days, "day")}.`;
+      ? `The latest snapshot is missing ${missing}. It may have been taken after an accidental deletion.`
+      : `The latest snapshot is missing ${missing}, which had already been gone for ${countOf(days, "day")}.`;
   return { pick, latest, complete: toOffered(complete), reason };
 }
 

@@ -8,7 +8,7 @@ import type { SnapshotFacts } from "./snapshot-facts.ts";
 /** Sessions are restored with their full TTL. */
 export function sessionsLine({ sessions, lockedKeys }: SnapshotFacts): CheckResult {
   if (sessions === 0) return pass("sessions", "The snapshot has no sessions");
-  return warning("sessions", `${countOf(sessions, "session is", "sessions are")} restored with a full TTL`, {
+  return warning("sessions", `${countOf(sessions, "session")} will be restored with a full TTL`, {
     reason: "sessions",
     detail:
       lockedKeys === 0
@@ -39,7 +39,7 @@ export function ageLine({ ageMs, newerAt, ...since }: Since & { ageMs: number })
       : pass(
           "age",
           "Nothing is reverted or removed",
-          `${countOf(changes.comesBack, "deleted record comes", "deleted records come")} back`,
+          `${countOf(changes.comesBack, "deleted record")} will be restored`,
         );
   return warning("age", `The snapshot is ${duration(ageMs)} older than the live data`, {
     reason: "older",

@@ -31,7 +31,7 @@ export function loadLine(faults: readonly LoadFault[], targetVersion: string | n
       accept: "The target's Consul can load these records",
     });
   }
-  return pass("records", "No records are known to crash Consul");
+  return pass("records", "Snapkeep found no records that would crash Consul");
 }
 
 /**

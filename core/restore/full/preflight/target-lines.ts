@@ -59,7 +59,7 @@ export function serversLine(healthy: number | null, total: number | null): Check
       accept: "I have checked that the servers are healthy",
     });
   if (healthy === total)
-    return pass("servers", `All servers are healthy`, `${healthy} of ${total} according to autopilot`);
+    return pass("servers", `All servers are healthy`, `Autopilot reports ${healthy} of ${total} as healthy`);
   return warning("servers", `${formatCount(total - healthy)} of ${countOf(total, "server")} unhealthy`, {
     reason: "unhealthy",
     // How many more servers can fail according to autopilot if every server votes.

@@ -149,7 +149,7 @@ function administratorsLine({ administrators, tokens, targetVersion, primary }: 
     return pass(
       "administrators",
       "The snapshot contains a management token",
-      `${countOf(able.length, "management token")} of ${countOf(tokens, "token")} in the snapshot`,
+      `${able.length} of ${countOf(tokens, "token")} ${able.length === 1 ? "is a management token" : "are management tokens"}`,
     );
   if (primary !== null && primary.acls !== "none")
     return pass("administrators", `Management tokens come from ${primary.datacenter}`);

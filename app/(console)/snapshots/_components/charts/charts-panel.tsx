@@ -56,7 +56,9 @@ function SizePanel({ lanes, span, matching }: { lanes: Lane[]; span: Span; match
         <h2 className="fs12 med">Archive size</h2>
         {lanes.length > 1 && (
           <span>
-            {matching > lanes.length ? `${lanes.length} of ${matching} datacenters` : "one scale per line"}
+            {matching > lanes.length
+              ? `${lanes.length} of ${matching} datacenters`
+              : "each line has its own scale"}
           </span>
         )}
         {!asTable && (

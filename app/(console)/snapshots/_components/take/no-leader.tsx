@@ -123,7 +123,7 @@ function Footer({ row, server, pending, onTake }: FooterProps) {
           title={can.allowed ? undefined : can.reason}
           onClick={() => onTake("consistent")}
         >
-          Try consistent again
+          Retry in consistent mode
         </Button>
       }
     >
