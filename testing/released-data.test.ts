@@ -3,7 +3,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { storedObjectives } from "#core/backup/schedules/objectives-in-force.ts";
 import { storedCounts } from "#core/inspect/changes/count-store.ts";
+import { storedLesson, storedRestored } from "#core/inspect/changes/losses/ages-store.ts";
 import { storedMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
 import { storedCheck } from "#core/inspect/changes/losses/search-store.ts";
 import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/store.ts";
@@ -19,6 +21,7 @@ import { parseGrants } from "#core/platform/access/grants.ts";
 import { parseTexts } from "#core/platform/clusters/view.ts";
 import { storedLines } from "#core/restore/full/preflight/line.ts";
 import { acceptedOf } from "#core/restore/full/run/outcome-words.ts";
+import { removedOf } from "#core/restore/full/run/removed.ts";
 import { parsePlanItem } from "#core/restore/partial/plan-files/plan-item.ts";
 import { storedResult } from "#core/restore/partial/plan-files/results.ts";
 import { parseFacts, parseSelections, toFactsJson } from "#core/restore/partial/rows.ts";
@@ -67,11 +70,18 @@ function released(source: string): string[] {
 
 it.each<[string, (text: string) => unknown]>([
   ["Setting.alerts.silences", storedSilences.read],
+  ["Setting.schedules.objectives", storedObjectives.read],
   ["Alarm.actionJson", storedAction.read],
   [
     "Alarm.toldJson",
     (toldJson) =>
-      Object.fromEntries(Object.entries(latestMessagesOf({ toldJson })).map(([id, { at }]) => [id, at])),
+      Object.fromEntries(
+        Object.entries(latestMessagesOf({ toldJson })).map(([id, message]) => [
+          id,
+          // Versions before 1.2 stored only the time.
+          typeof JSON.parse(toldJson)[id] === "string" ? message.at : message,
+        ]),
+      ),
   ],
   ["Channel.onlyJson", chosenAlerts],
   ["Delivery.messageJson", (messageJson) => readMessage({ messageJson })],
@@ -82,8 +92,17 @@ it.each<[string, (text: string) => unknown]>([
   ["SnapshotChange.mostlyInJson", toPaths],
   ["SnapshotChange.removedFromJson", toPaths],
   ["SnapshotChange.countsJson", storedCounts.read],
+  ["SnapshotAges.agesJson", (text) => storedLesson.read(text).ages],
+  [
+    "SnapshotAges.restoredJson",
+    (text) => {
+      const restored = storedRestored.read(text);
+      return { ...restored, names: restored.names.toString("base64") };
+    },
+  ],
   ["Removal.lostJson", storedLostCounts.read],
   ["Loss.partsJson", storedParts.read],
+  ["Loss.originalPartsJson", storedParts.read],
   ["Loss.fallsJson", storedLostCounts.read],
   ["Loss.countsJson", storedCounts.read],
   ["Loss.missingJson", (text) => JSON.parse(toMissingJson(storedMissing.read(text)))],
@@ -99,6 +118,15 @@ it.each<[string, (text: string) => unknown]>([
   const values = texts.map((text) => read(text));
   expect(unreadable.splice(0)).toEqual([]);
   expect(values).toMatchObject(texts.map((text) => JSON.parse(text)));
+});
+
+it("the restores of 1.2.0 keep the numbers of removed and reverted records", () => {
+  const removed = released("Restore.verdictJson").map((verdictJson) =>
+    removedOf({ verdictJson, returnOf: null }),
+  );
+  expect(unreadable.splice(0)).toEqual([]);
+  expect(removed).toContainEqual(expect.objectContaining({ count: 5, reverted: 1, wasEmpty: false }));
+  expect(removed).toContainEqual(expect.objectContaining({ count: 1, reverted: 1, wasEmpty: true }));
 });
 
 it("the losses of 1.0.0 can be read for their upgrade", () => {

@@ -22,7 +22,7 @@ const inForce = z.object({
 type InForce = z.infer<typeof inForce>;
 /** By `keyOf`, for the datacenters whose objective follows a schedule. */
 type AllInForce = Record<string, InForce>;
-const stored = storedJson("the RPOs that follow schedules", z.record(z.string(), inForce));
+export const storedObjectives = storedJson("the RPOs that follow schedules", z.record(z.string(), inForce));
 
 type Deps = { db: Database; store: Pick<ScheduleStore, "list" | "hasSnapshot">; clock: Clock; log: Logger };
 
@@ -80,7 +80,7 @@ export function createObjectives({ db, store, clock, log }: Deps) {
   ): Promise<DatacenterHealth[]> => {
     const schedules = groupBy(await store.list(), ({ clusterId }) => clusterId);
     const before = (await readSetting(db.prisma, settingKey)) ?? "{}";
-    const objectives = stored.readOr(before, {});
+    const objectives = storedObjectives.readOr(before, {});
     const byId = new Map(clusters.map((cluster) => [cluster.id, cluster]));
     const withObjectives: DatacenterHealth[] = [];
     for (const dc of datacenters) {

@@ -18,6 +18,7 @@ it.each([
   ["0dff15c", 6, firstKey],
   ["606792a", 8, rotatedKey],
   ["9f8b722", 9, rotatedKey],
+  ["0dbe5e9", 11, rotatedKey],
 ])("the data folder of the release %s is rotated, and still verifies", async (release, secrets, oldKey) => {
   const folder = makeTempFolder("snapkeep-released-");
   onTestFinished(() => removeTempFolder(folder));

@@ -15,8 +15,8 @@ const lesson = z.union([
   byGroup.transform((ages): Lesson => ({ ages })),
   z.partialRecord(z.enum(lessonParts), byGroup),
 ]);
-const storedLesson = storedJson("the ages of deleted records", lesson);
-const storedRestored = storedJson("the names of restored records", restoredNames);
+export const storedLesson = storedJson("the ages of deleted records", lesson);
+export const storedRestored = storedJson("the names of restored records", restoredNames);
 
 /** A month of snapshots every ten minutes. */
 const historyMax = 5_000;
