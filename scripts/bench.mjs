@@ -1,7 +1,6 @@
-// npm run bench: measures the figures of docs/benchmarks.md on this host, each against a named alternative.
-// --runs N           rounds per figure (5)
-// --only a,b         of usual, tenfold, take, save, verify, download, upload, restore, preflight, recover, memory, inspect, compare,
-// keys, answers, audit, history, take-over, schedules, copies, crowd, pages, losses, live, fleet
+// npm run bench: measures the figures of the manual on this host. docs/benchmarks.md says which part feeds which page.
+// --only a,b         of usual, tenfold, gigabyte, crowd, memory, keys, audit, take-over, losses, live, fleet (all)
+// --runs N           rounds per figure (5, but 1 for tenfold and gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
 // --quick            a tenth of the sizes: only for work on the benchmark itself
@@ -14,34 +13,20 @@ import { parseArgs } from "node:util";
 import { findConsul } from "../testing/consul-binary.mjs";
 import { findProgram } from "../testing/programs/find-program.mjs";
 import { measureAudit } from "./bench/audit-figures.mjs";
+import { measureChanges } from "./bench/change-figures.mjs";
 import { isThere } from "./bench/commands.mjs";
-import { measureCopies } from "./bench/copy-figures.mjs";
 import { measureCrowd } from "./bench/crowd-figures.mjs";
-import { measureAnswers, measureCompare, measureInspect, measureKeys } from "./bench/engine-figures.mjs";
-import {
-  measureDownload,
-  measurePreflight,
-  measureRestore,
-  measureSave,
-  measureTake,
-  measureUpload,
-  measureVerify,
-} from "./bench/figures.mjs";
 import { measureFleet } from "./bench/fleet/figures.mjs";
-import { measureHistory } from "./bench/history-figures.mjs";
 import { measureLive } from "./bench/live-figures.mjs";
 import { measureLosses } from "./bench/loss-figures.mjs";
-import { measureManyKeys, measureMemory, toMemoryRows } from "./bench/memory.mjs";
-import { measurePages } from "./bench/page-figures.mjs";
-import { measurePartialRestore } from "./bench/partial-restore-figures.mjs";
-import { measureSchedules } from "./bench/schedule-figures.mjs";
+import { measureManyKeys, measureMemory, toMemoryFigures } from "./bench/memory.mjs";
+import { measureRestores } from "./bench/restore-figures.mjs";
 import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
-import { measureUsual } from "./bench/usual-figures.mjs";
 import { appFolder, ensureBuilt } from "./build.mjs";
 import { checkNode } from "./lib/bootstrap.mjs";
-import { bundle, bundleInto } from "./lib/bundle.mjs";
+import { bundle } from "./lib/bundle.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
 import { TestSandbox } from "./lib/test-sandbox.mjs";
@@ -52,61 +37,40 @@ const findPostgresql = async () => (await findProgram("postgresql", { fetch: tru
 const names = [
   "usual",
   "tenfold",
-  "take",
-  "save",
-  "verify",
-  "download",
-  "upload",
-  "restore",
-  "preflight",
-  "recover",
-  "memory",
-  "inspect",
-  "compare",
-  "keys",
-  "answers",
-  "audit",
-  "history",
-  "take-over",
-  "schedules",
-  "copies",
+  "gigabyte",
   "crowd",
-  "pages",
+  "memory",
+  "keys",
+  "audit",
+  "take-over",
   "losses",
   "live",
   "fleet",
 ];
 
+/** The states whose snapshots and restores are timed. A round of the larger ones takes minutes. */
+const timedStates = [
+  { name: "usual", kind: "usual", rounds: 5 },
+  { name: "tenfold", kind: "usual", rounds: 1 },
+  { name: "gigabyte", kind: "text", rounds: 1 },
+];
+
 /**
- * `usualKeys` are small.
- * The other states have 500 kB per key. Times are measured with text, which gzip reduces to a third, and memory with random data,
- * which can't be compressed. `diskBytes` is the maximum for Consul and Snapkeep together.
+ * The keys of `usual` and `tenfold` are small, and the others have 500 kB each. Times are measured with text, which gzip
+ * reduces to a third, and memory with random data, which can't be compressed. `diskBytes` is the maximum for Consul and
+ * Snapkeep together.
  */
 const sizes = {
   full: {
-    usualKeys: { usual: 30_000, tenfold: 300_000 },
-    small: 200,
-    figures: 2_100,
-    large: 4_200,
-    recovered: 10_000,
+    keys: { usual: 30_000, tenfold: 300_000, gigabyte: 2_100, small: 200, large: 4_200 },
     auditEntries: 1_000_000,
-    snapshots: 100_000,
-    schedules: 1_000,
-    copied: 1_000,
     liveKeys: [10_000, 100_000, 1_000_000],
     fleetDays: 365,
     diskBytes: 24e9,
   },
   quick: {
-    usualKeys: { usual: 3_000, tenfold: 30_000 },
-    small: 60,
-    figures: 200,
-    large: 400,
-    recovered: 1_000,
+    keys: { usual: 3_000, tenfold: 30_000, gigabyte: 200, small: 60, large: 400 },
     auditEntries: 50_000,
-    snapshots: 10_000,
-    schedules: 100,
-    copied: 100,
     liveKeys: [10_000, 100_000],
     fleetDays: 36,
     diskBytes: 4e9,
@@ -116,7 +80,7 @@ const sizes = {
 function readArguments() {
   const { values } = parseArgs({
     options: {
-      runs: { type: "string", default: "5" },
+      runs: { type: "string" },
       only: { type: "string", default: names.join(",") },
       databases: { type: "string", default: "sqlite,postgresql" },
       days: { type: "string" },
@@ -124,8 +88,9 @@ function readArguments() {
       "no-build": { type: "boolean", default: false },
     },
   });
-  const runs = Number(values.runs);
-  if (!Number.isInteger(runs) || runs < 1) throw new Trouble(`--runs ${values.runs} is no number of rounds.`);
+  const runs = values.runs === undefined ? undefined : Number(values.runs);
+  if (runs !== undefined && (!Number.isInteger(runs) || runs < 1))
+    throw new Trouble(`--runs ${values.runs} is no number of rounds.`);
   const only = values.only.split(",").map((name) => name.trim());
   const unknown = only.find((name) => !names.includes(name));
   if (unknown !== undefined)
@@ -140,19 +105,14 @@ function readArguments() {
     fleet,
     size,
     build: !values["no-build"],
-    wanted: (...some) => some.some((one) => only.includes(one)),
+    wanted: (name) => only.includes(name),
   };
 }
 
 async function checkMachine(size) {
   checkNode();
-  for (const [command, args] of [
-    ["curl", ["--version"]],
-    ["gzip", ["--version"]],
-  ]) {
-    if (!(await isThere(command, args)))
-      throw new Trouble(`The bench compares with ${command}, which isn't here.`);
-  }
+  if (!(await isThere("curl", ["--version"])))
+    throw new Trouble("The bench needs curl, which isn't installed.");
   const { bavail, bsize } = statfsSync(os.tmpdir());
   const gigabytes = (bytes) => (bytes / 1e9).toFixed(0);
   if (bavail * bsize >= size.diskBytes) return;
@@ -165,9 +125,10 @@ async function checkMachine(size) {
 const environmentOf = (sandbox) => ({ ...sandbox.environment(), GOGC: undefined });
 
 /** Opens a stage, runs `work` on it, and removes it. */
-async function onStage(sandbox, options, title, work) {
+async function onStage(sandbox, options, step, work) {
+  step.detail(`starting a Consul with ${options.keys} keys`);
   const environment = { ...environmentOf(sandbox), NODE_ENV: undefined };
-  const stage = await withStep(title, () => openStage({ ...options, folder: sandbox.folder, environment }));
+  const stage = await openStage({ ...options, folder: sandbox.folder, environment });
   try {
     return await work(stage);
   } finally {
@@ -175,184 +136,79 @@ async function onStage(sandbox, options, title, work) {
   }
 }
 
-async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) {
-  const program = (name) => path.join(sandbox.folder, `${name}.mjs`);
-  const [verifier, engine, manyKeys] = ["verify", "engine", "many-keys"].map(program);
-  const programs = {
-    verify: "scripts/bench/verify.ts",
-    engine: "scripts/bench/engine.ts",
-    "many-keys": "scripts/bench/many-keys.ts",
+/** By name: a function that measures one part of the benchmark, and returns its figures. */
+function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
+  const { folder } = sandbox;
+  const environment = environmentOf(sandbox);
+  const runs = chosenRuns ?? 5;
+  const onNoise = (name, keys, step, work) => onStage(sandbox, { name, kind: "noise", keys }, step, work);
+  const timedParts = timedStates.map(({ name, kind, rounds }) => {
+    const kit = {
+      label: name,
+      hasLargeValues: kind === "text",
+      runs: chosenRuns ?? rounds,
+      consulBinary,
+      folder,
+    };
+    const options = { name, kind, keys: size.keys[name] };
+    return [
+      name,
+      (step) => onStage(sandbox, options, step, (stage) => measureRestores({ ...kit, stage }, step)),
+    ];
+  });
+  return {
+    ...Object.fromEntries(timedParts),
+    crowd: (step) => onNoise("crowd", size.keys.small, step, (stage) => measureCrowd({ stage }, step)),
+    async memory(step) {
+      const measure = (name) =>
+        onNoise(name, size.keys[name], step, (stage) => measureMemory({ stage }, step));
+      return toMemoryFigures(await measure("small"), await measure("large"));
+    },
+    async keys(step) {
+      const file = path.join(folder, "many-keys.snap");
+      return [
+        ...(await measureChanges({ runs, folder, file }, step)),
+        ...(await onNoise("keys", 0, step, (stage) => measureManyKeys({ stage, file }))),
+      ];
+    },
+    audit: () => measureAudit({ entries: size.auditEntries, environment }),
+    "take-over": async () => measureTakeOver({ runs, folder, environment, programs: await findPostgresql() }),
+    losses: measureLosses,
+    live: () => measureLive({ runs, sizes: size.liveKeys, environment }),
+    async fleet(step) {
+      const programs = fleet.databases.includes("postgresql") ? await findPostgresql() : null;
+      const fleetEnvironment = { ...environment, CONSUL_BIN: consulBinary, NODE_ENV: undefined };
+      return measureFleet({ ...fleet, programs, folder, environment: fleetEnvironment }, step);
+    },
   };
-  // The folder has no packages next to it.
-  await bundleInto(sandbox.folder, programs);
+}
+
+/** Each figure is printed immediately, and a failed part doesn't affect the others. */
+async function measureAll(options, sandbox, consulBinary) {
+  const parts = createParts(options, sandbox, consulBinary);
   const figures = [];
-  /** @type {{ small: any, large: any }} */
-  const memory = { small: null, large: null };
   const failures = [];
-  /** Each figure is printed immediately, and a failed one doesn't affect the others. */
-  const add = async (name, work) => {
+  for (const name of names.filter(options.wanted)) {
     try {
-      const found = await withStep(name, work);
-      for (const { cells } of found) say(`  ${cells.filter((cell) => cell !== "").join(", ")}`);
-      figures.push(...found);
+      const measured = await withStep(`Measuring ${name}`, parts[name]);
+      for (const { cells } of measured) say(`  ${cells.filter((cell) => cell !== "").join(", ")}`);
+      figures.push(...measured);
     } catch (error) {
       if (!(error instanceof Trouble)) throw error;
       say(`  ${error.message}`);
       failures.push(name);
     }
-  };
-
-  for (const [label, keys] of Object.entries(size.usualKeys)) {
-    if (!wanted(label)) continue;
-    const kit = { label, runs, consulBinary, folder: sandbox.folder };
-    await onStage(
-      sandbox,
-      { name: label, kind: "usual", keys },
-      `A Consul with ${keys} small keys`,
-      (stage) => add("Restoring deleted data", (step) => measureUsual({ ...kit, stage }, step)),
-    );
   }
-  if (wanted("memory")) {
-    const options = { name: "small", kind: "noise", keys: size.small };
-    await onStage(sandbox, options, "A Consul with the small state", async (stage) => {
-      memory.small = await withStep("Memory, small archive", (step) =>
-        measureMemory({ stage, verifier }, step),
-      );
-    });
-  }
-  if (wanted("crowd")) {
-    const options = { name: "crowd", kind: "noise", keys: size.small };
-    await onStage(sandbox, options, "A Consul for the crowd", (stage) =>
-      add("Many at once", (step) => measureCrowd({ stage }, step)),
-    );
-  }
-  if (wanted("pages")) {
-    const options = { name: "pages", kind: "text", keys: size.small };
-    await onStage(sandbox, options, "A Consul for the pages", async (stage) => {
-      const { row } = await stage.take();
-      await add("Opening pages", () => measurePages({ stage, id: row.id, runs }));
-    });
-  }
-  if (wanted("audit")) {
-    const options = {
-      entries: size.auditEntries,
-      folder: sandbox.folder,
-      environment: environmentOf(sandbox),
-    };
-    await add("The audit log", (step) => measureAudit(options, step));
-  }
-  if (wanted("history")) {
-    const postgresql = { POSTGRESQL_BIN: await findPostgresql() };
-    const environment = { ...environmentOf(sandbox), ...postgresql };
-    const options = { snapshots: size.snapshots, folder: sandbox.folder, environment };
-    await add("A long history", () => measureHistory(options));
-  }
-  if (wanted("fleet")) {
-    const environment = { ...environmentOf(sandbox), CONSUL_BIN: consulBinary, NODE_ENV: undefined };
-    const options = {
-      ...fleet,
-      programs: fleet.databases.includes("postgresql") ? await findPostgresql() : null,
-      folder: sandbox.folder,
-      environment,
-    };
-    await add("A year of a fleet", (step) => measureFleet(options, step));
-  }
-  if (wanted("take-over")) {
-    const programs = await findPostgresql();
-    const options = { runs, folder: sandbox.folder, environment: environmentOf(sandbox), programs };
-    await add("Taking over", () => measureTakeOver(options));
-  }
-  if (wanted("schedules")) {
-    const options = { ...size, environment: environmentOf(sandbox) };
-    await add("A thousand schedules", () => measureSchedules(options));
-  }
-  if (wanted("losses")) await add("Losses in made-up clusters", measureLosses);
-  if (wanted("live"))
-    await add("The live check", () =>
-      measureLive({ runs, sizes: size.liveKeys, environment: environmentOf(sandbox) }),
-    );
-  if (wanted("copies")) {
-    const options = { runs, megabytes: size.copied, environment: environmentOf(sandbox) };
-    await add("Copies in a bucket", () => measureCopies(options));
-  }
-  if (wanted("keys")) {
-    const file = path.join(sandbox.folder, "many-keys.snap");
-    await add("A million keys", (step) => measureKeys({ runs, engine, manyKeys, file }, step));
-    const options = { name: "keys", kind: "noise", keys: size.small };
-    await onStage(sandbox, options, "A Consul beside them", (stage) =>
-      add("Taking them in", () => measureManyKeys({ stage, file })),
-    );
-  }
-  if (wanted("take", "save", "verify", "upload", "restore", "preflight", "inspect", "compare", "answers")) {
-    const options = { name: "figures", kind: "text", keys: size.figures };
-    await onStage(sandbox, options, "A Consul with the state for the figures", async (stage) => {
-      const kit = { stage, runs, wanted, verifier, consulBinary, folder: sandbox.folder };
-      if (wanted("take")) await add("Taking", (step) => measureTake(kit, step));
-      if (wanted("save")) await add("Saving through Snapkeep", (step) => measureSave(kit, step));
-      const { row } = await stage.take();
-      const file = stage.archiveFile(row.id);
-      say(`  ${row.stateBytes} bytes of state, ${row.archiveBytes} of archive`);
-      if (wanted("verify")) await add("Verifying", (step) => measureVerify({ ...kit, file }, step));
-      if (wanted("inspect"))
-        await add("Inspecting", (step) => measureInspect({ ...kit, engine, file }, step));
-      if (wanted("compare", "answers")) {
-        const other = (await stage.take()).row.id;
-        const otherFile = stage.archiveFile(other);
-        if (wanted("compare"))
-          await add("Comparing", (step) => measureCompare({ ...kit, engine, file, otherFile }, step));
-        if (wanted("answers"))
-          await add("Answering meanwhile", (step) => measureAnswers({ stage, a: row.id, b: other }, step));
-      }
-      if (wanted("preflight")) {
-        const other = (await stage.take()).row.id;
-        await add("Looking before a restore", (step) =>
-          measurePreflight({ stage, a: row.id, b: other, runs }, step),
-        );
-      }
-      if (wanted("restore")) await add("Restoring", (step) => measureRestore({ ...kit, id: row.id }, step));
-      if (wanted("upload")) await add("Uploading", (step) => measureUpload({ ...kit, id: row.id }, step));
-    });
-  }
-  if (wanted("recover")) {
-    const environment = environmentOf(sandbox);
-    await add("Partial restore", () => measurePartialRestore({ runs, keys: size.recovered, environment }));
-  }
-  if (wanted("memory", "download")) {
-    const options = { name: "large", kind: "noise", keys: size.large };
-    await onStage(sandbox, options, "A Consul with the large state", async (stage) => {
-      if (wanted("memory"))
-        memory.large = await withStep("Memory, large archive", (step) =>
-          measureMemory({ stage, verifier }, step),
-        );
-      const id = memory.large?.id ?? (await stage.take()).row.id;
-      if (wanted("download")) await add("Downloading", (step) => measureDownload({ stage, id, runs }, step));
-    });
-  }
-  return { figures, memory, failures };
+  return { figures, failures };
 }
 
-function printResult({ figures, memory, failures }) {
+function printResult({ figures, failures }) {
   if (failures.length > 0) say(`\nNot measured: ${failures.join(", ")}`);
-  if (figures.length > 0) {
-    say();
-    const head = ["what", "Snapkeep", "rival", "ratio of times", "target", ""];
-    for (const line of toTable(
-      head,
-      figures.map(({ cells }) => cells),
-    ))
-      say(line);
-    say();
-    for (const { name, note } of figures.filter((one) => one.note !== "")) say(`${name}: ${note}`);
-  }
-  if (memory.small === null && memory.large === null) return;
-  const sizeOf = (one) => (one === null ? "" : `${(one.archiveBytes / 1e6).toFixed(0)} MB archive`);
-  const head = ["peak of memory", sizeOf(memory.small), sizeOf(memory.large), "ratio", "target", ""];
-  say();
-  for (const line of toTable(
-    head,
-    toMemoryRows(memory.small, memory.large).map(({ cells }) => cells),
-  ))
-    say(line);
+  if (figures.length === 0) return;
+  const head = ["what", "Snapkeep", "compared with", "ratio", "target", ""];
+  const rows = figures.map(({ cells }) => cells);
+  for (const line of ["", ...toTable(head, rows), ""]) say(line);
+  for (const { name, note } of figures) if (note !== "") say(`${name}: ${note}`);
 }
 
 await runMain(async () => {

@@ -1,6 +1,5 @@
 import { spawn } from "node:child_process";
-import { inRepo } from "../lib/paths.mjs";
-import { run, start } from "../lib/run.mjs";
+import { run } from "../lib/run.mjs";
 import { Trouble } from "../lib/trouble.mjs";
 
 /** Runs a command and measures it from outside. */
@@ -12,23 +11,8 @@ export async function timed(command, args, options = {}) {
   return { ms, output };
 }
 
-/**
- * Runs curl and uses its own times, which exclude the start of the process. Fails for statuses from 400 on.
- * @returns {Promise<{ ms: number, firstByteMs: number }>}
- */
-export async function curl(...args) {
-  const format = "%{time_total} %{time_starttransfer} %{http_code}";
-  const { output } = await timed("curl", [
-    "--silent",
-    "--show-error",
-    "--fail",
-    "--write-out",
-    format,
-    ...args,
-  ]);
-  const [total, first] = output.trim().split("\n").at(-1).split(" ").map(Number);
-  return { ms: total * 1_000, firstByteMs: first * 1_000 };
-}
+/** Fails for statuses from 400 on. */
+export const curl = (...args) => timed("curl", ["--silent", "--show-error", "--fail", ...args]);
 
 /** Flushes the page cache, so that earlier writes don't slow down the next run. */
 export async function settleDisk() {
@@ -42,14 +26,4 @@ export function isThere(command, args) {
     child.once("error", () => resolve(false));
     child.once("exit", () => resolve(true));
   });
-}
-
-/** Starts a minimal node:http server that sends `file` for every request. */
-export async function startBareServer(file) {
-  const server = start(process.execPath, [inRepo("scripts/bench/bare-server.mjs"), file], { ipc: true });
-  const { port } = await new Promise((resolve, reject) => {
-    server.child.once("message", resolve);
-    void server.ended.then(({ output }) => reject(new Trouble(`The bare server ended.\n${output}`)));
-  });
-  return { url: `http://127.0.0.1:${port}/`, stop: () => server.stop() };
 }

@@ -11,9 +11,9 @@ import { inParallel, seedBigValues } from "../../testing/consul/consul-seed.ts";
 import { startConsulServer } from "../../testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul, fetchArchive } from "../../testing/consul-http.ts";
 import { seedBytes } from "../../testing/data/seed-bytes.ts";
-import { seedUsualState } from "./usual-state.ts";
+import { keysPerFolder, seedUsualState } from "./usual-state.ts";
 
-const [kind = "text", keyCount = "200"] = process.argv.slice(2);
+const [kind = "usual", keyCount = "200"] = process.argv.slice(2);
 const valueBytes = 500_000;
 
 /** Seeds incompressible values, so that the archive is as large as the state. */
@@ -28,7 +28,11 @@ async function seed(client: ConsulTarget): Promise<void> {
   const keys = Number(keyCount);
   if (kind === "usual") await seedUsualState(client, keys);
   else if (kind === "noise") await seedNoise(client, keys);
-  else await seedBigValues({ client, keys, valueBytes });
+  else {
+    await seedBigValues({ client, keys, valueBytes });
+    // The bench deletes and restores this folder.
+    await seedUsualState(client, keysPerFolder);
+  }
 }
 
 /** Loading the snapshot of an earlier run is faster than writing each record again. */

@@ -36,10 +36,12 @@ export async function measureCrowd({ stage }, step) {
     await Promise.race([sleep(askEveryMs), all]);
   }
   await all;
+  // The indexes of the new snapshots count toward the peak.
+  await stage.finishBackgroundWork();
   const peak = await peakBytes(stage);
   const seconds = ((performance.now() - startedAt) / 1_000).toFixed(0);
   const p99 = waits.sort((a, b) => a - b)[Math.floor(waits.length * 0.99)] ?? 0;
-  const name = `${takes} takes and ${downloads} downloads at once`;
+  const name = `${takes} snapshots and ${downloads} downloads at once`;
   const size = `Archives of ${(row.archiveBytes / 1e6).toFixed(0)} MB; all of it took ${seconds} s.`;
   const figure = (what, ours, target, isMet) => ({
     name: what,

@@ -1,6 +1,6 @@
 /**
  * Preloaded (`node --import`) into the measured server, which is otherwise the program of `npm start`. Runs operations
- * for the benchmark as the user of the given cookie, and records when Consul's data started and ended.
+ * for the benchmark as the user of the given cookie.
  */
 import { subscribe } from "node:diagnostics_channel";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -12,14 +12,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 const lookEveryMs = { streaming: 200, ending: 50 };
 const underWay = new Set(["taking", "uploading", "running", "interrupted", "planning", "applying"]);
 
-const consul = { firstByteAt: 0, lastByteAt: 0 };
-/** @param {any} message */
-const isSnapshot = ({ request }) => request.method === "GET" && request.path.startsWith("/v1/snapshot");
-subscribe("undici:request:headers", (message) => {
-  if (isSnapshot(message)) consul.firstByteAt = performance.now();
-});
-subscribe("undici:request:trailers", (message) => {
-  if (isSnapshot(message)) consul.lastByteAt = performance.now();
+let hasConsulFinished = false;
+subscribe("undici:request:trailers", (/** @type {any} */ { request }) => {
+  if (request.method === "GET" && request.path.startsWith("/v1/snapshot")) hasConsulFinished = true;
 });
 
 const runtime = () => globalThis[Symbol.for("snapkeep.runtime")];
@@ -32,22 +27,14 @@ async function execute({ cookie, name, input, caller = null }) {
 
 /** Starts a long operation and waits for its end. The interval of the checks is configurable, to simulate pages. */
 async function runToEnd({ cookie, name, input, read, everyMs }) {
-  Object.assign(consul, { firstByteAt: 0, lastByteAt: 0 });
+  hasConsulFinished = false;
   const startedAt = performance.now();
   const caller = await callerOf(cookie);
   const { id } = await execute({ cookie, name, input, caller });
   for (;;) {
     const row = await execute({ cookie, name: read, input: { id }, caller });
-    if (!underWay.has(row.state)) {
-      const endedAt = performance.now();
-      return {
-        row,
-        ms: endedAt - startedAt,
-        firstByteMs: consul.firstByteAt - startedAt,
-        afterLastByteMs: endedAt - consul.lastByteAt,
-      };
-    }
-    await sleep(everyMs ?? (consul.lastByteAt > 0 ? lookEveryMs.ending : lookEveryMs.streaming));
+    if (!underWay.has(row.state)) return { row, ms: performance.now() - startedAt };
+    await sleep(everyMs ?? (hasConsulFinished ? lookEveryMs.ending : lookEveryMs.streaming));
   }
 }
 

@@ -1,10 +1,10 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { Trouble } from "../lib/trouble.mjs";
 import { curl } from "./commands.mjs";
-import { upload, verifyFile } from "./figures.mjs";
 
-export const memoryTargetBytes = 200_000_000;
+const memoryTargetBytes = 200_000_000;
 /** "The same": a peak is known no better than this, since the garbage collector chooses its own time. */
-export const memorySpread = 1.15;
+const memorySpread = 1.15;
 
 /** The process's peak memory since `forgetPeak`. Only Linux can reset it; elsewhere, it covers the whole process. */
 export async function peakBytes(stage) {
@@ -17,13 +17,24 @@ export function forgetPeak(stage) {
   if (process.platform === "linux") writeFileSync(`/proc/${stage.pid}/clear_refs`, "5");
 }
 
+/** Uploads an archive like a browser. Resolves with the snapshot's ID after it is verified and stored. */
+async function upload(stage, file) {
+  const { url, id } = await stage.uploadTarget(file);
+  const headers = [`Cookie: ${stage.cookie}`, `Origin: ${stage.url}`].flatMap((line) => ["--header", line]);
+  await curl("--output", "/dev/null", "--upload-file", file, ...headers, url);
+  if (!existsSync(stage.archiveFile(id))) throw new Trouble("The upload was not stored.");
+  return id;
+}
+
 /** Measures the peak memory of each operation with the archive of this stage's Consul. Also returns its size. */
-export async function measureMemory({ stage, verifier }, step) {
+export async function measureMemory({ stage }, step) {
   const peaks = {};
   const during = async (name, work) => {
     step.detail(name);
     forgetPeak(stage);
     const value = await work();
+    // The index of a new snapshot counts toward the operation that created it.
+    await stage.finishBackgroundWork();
     peaks[name] = await peakBytes(stage);
     return value;
   };
@@ -35,15 +46,12 @@ export async function measureMemory({ stage, verifier }, step) {
   );
   await stage.remove((await stage.newest()).id);
   const file = stage.archiveFile(row.id);
-  const uploaded = await during("upload", () => upload(stage, file));
-  await stage.remove(uploaded.id);
+  await stage.remove(await during("upload", () => upload(stage, file)));
   await during("download", async () =>
     curl("--output", "/dev/null", "--header", `Cookie: ${stage.cookie}`, await stage.downloadUrl(row.id)),
   );
   await during("restore", () => stage.restore(row.id));
-  step.detail("verify");
-  peaks.verify = (await verifyFile(verifier, file)).peakBytes;
-  return { id: row.id, archiveBytes: row.archiveBytes, peaks };
+  return { archiveBytes: row.archiveBytes, peaks };
 }
 
 /** Measures the server's peak memory while it receives an archive with a million small keys. */
@@ -59,22 +67,20 @@ export async function measureManyKeys({ stage, file }) {
 
 const megabytes = (bytes) => `${(bytes / 1_000_000).toFixed(0)} MB`;
 
-/** One line per operation with the peak for both sizes, or for the measured one. */
-export function toMemoryRows(small, large) {
-  return ["idle", "take", "save", "verify", "upload", "download", "restore"].map((name) => {
-    const peaks = [small, large].filter((one) => one !== null).map((one) => one.peaks[name]);
-    const ratio = peaks.length === 2 ? peaks[1] / peaks[0] : null;
-    const isMet = Math.max(...peaks) < memoryTargetBytes && (ratio ?? 1) <= memorySpread;
+/** One line per operation. Its peak must not depend on the size of the archive. */
+export function toMemoryFigures(small, large) {
+  return Object.keys(small.peaks).map((operation) => {
+    const name = `memory: ${operation}`;
+    const ratio = large.peaks[operation] / small.peaks[operation];
+    const peakBytes = Math.max(small.peaks[operation], large.peaks[operation]);
+    const describe = ({ peaks, archiveBytes }) =>
+      `${megabytes(peaks[operation])} with a ${megabytes(archiveBytes)} archive`;
+    const target = `< ${megabytes(memoryTargetBytes)}, ≤ ${memorySpread}`;
+    const verdict = peakBytes < memoryTargetBytes && ratio <= memorySpread ? "pass" : "miss";
     return {
-      cells: [
-        name,
-        small === null ? "" : megabytes(small.peaks[name]),
-        large === null ? "" : megabytes(large.peaks[name]),
-        ratio === null ? "" : ratio.toFixed(2),
-        `< ${megabytes(memoryTargetBytes)}, ≤ ${memorySpread}`,
-        isMet ? "pass" : "miss",
-      ],
-      isMet,
+      name,
+      cells: [name, describe(large), describe(small), ratio.toFixed(2), target, verdict],
+      note: "",
     };
   });
 }

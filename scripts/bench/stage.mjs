@@ -6,7 +6,6 @@ import { nextFreePort } from "../lib/port.mjs";
 import { start } from "../lib/run.mjs";
 import { lastLines } from "../lib/text.mjs";
 import { Trouble } from "../lib/trouble.mjs";
-import { settleDisk } from "./commands.mjs";
 
 const host = "127.0.0.1";
 /** Doesn't collide with the ports of the console and the demo. */
@@ -144,27 +143,6 @@ export class Stage {
     return done;
   }
 
-  /** Two snapshots compared, from the click to the list of differences. */
-  async compare(a, b) {
-    const input = { a: { snapshotId: a }, b: { snapshotId: b } };
-    const done = await this.ask("runToEnd", { name: "comparisons.start", read: "comparisons.get", input });
-    if (done.row.state !== "ready") throw new Trouble(`The comparison failed: ${done.row.failureText}`);
-    return done;
-  }
-
-  /**
-   * Runs a restore after a preflight. `ms` only covers sending the archive and applying it in Consul, and `allMs`
-   * also the safety snapshot and the comparison.
-   */
-  async restore(snapshotId) {
-    const { row } = await this.preflight(snapshotId);
-    // The data written by the preflight must not slow down the restore.
-    await settleDisk();
-    const done = await this.restoreAfter(snapshotId, row);
-    await this.finishBackgroundWork();
-    return done;
-  }
-
   /** Creates the indexes and summaries now that would otherwise slow down the rival's turn. */
   finishBackgroundWork() {
     return this.ask("job", { job: "summarize" });
@@ -189,7 +167,9 @@ export class Stage {
     return { comparedMs: compared.ms };
   }
 
-  async restoreAfter(snapshotId, preflight) {
+  /** Runs a preflight and a full restore. `sentMs` only covers sending the archive and applying it in Consul. */
+  async restore(snapshotId) {
+    const { row: preflight } = await this.preflight(snapshotId);
     const input = {
       snapshotId,
       clusterId: this.#clusterId,
@@ -202,8 +182,7 @@ export class Stage {
     const ask = { name: "restores.start", read: "restores.get", input, everyMs: 200 };
     const done = await this.ask("runToEnd", ask);
     if (done.row.state !== "succeeded") throw new Trouble(`The restore failed: ${done.row.outcomeText}`);
-    const sent = done.row.steps.find(({ step }) => step === "sent");
-    return { ...done, ms: sent.tookMs, allMs: done.ms };
+    return { sentMs: done.row.steps.find(({ step }) => step === "sent").tookMs };
   }
 
   async downloadUrl(id) {

@@ -4,6 +4,7 @@ import { type ConsulTarget, callConsul } from "../../testing/consul-http.ts";
 
 /** Consul's limit for one transaction. */
 const operationsMax = 64;
+export const keysPerFolder = 100;
 const hex = (number: number, length: number) => hash("sha256", String(number)).slice(0, length);
 const nodeOf = (instance: number) => Math.floor(instance / 20);
 /** Nothing connects to these addresses. */
@@ -71,6 +72,6 @@ function setKey(key: number) {
     endpoint: `app-${key % 500}.service.consul:8080`,
     revision: hex(key, 64),
   };
-  const Key = `config/app-${Math.floor(key / 100)}/setting-${key % 100}`;
+  const Key = `config/app-${Math.floor(key / keysPerFolder)}/setting-${key % keysPerFolder}`;
   return { KV: { Verb: "set", Key, Value: btoa(JSON.stringify(value)) } };
 }

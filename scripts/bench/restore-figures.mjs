@@ -1,0 +1,138 @@
+import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Trouble } from "../lib/trouble.mjs";
+import { settleDisk, timed } from "./commands.mjs";
+import { peakBytes } from "./memory.mjs";
+import { formatSeconds, toFigure } from "./statistics.mjs";
+
+const lostFolder = "config/app-0/";
+const memoryTargetBytes = 250e6;
+const snapshotTargets = { usual: 1, tenfold: 1.3 };
+
+/**
+ * Runs every side once per round, and reverses the order each time, so that no side has an advantage.
+ * @returns one list of results per side
+ */
+async function alternate(runs, sides, step) {
+  /** @type {Record<string, any[]>} */
+  const results = Object.fromEntries(sides.map(([name]) => [name, []]));
+  for (let round = 0; round < runs; round++) {
+    for (const [name, run] of round % 2 === 0 ? sides : sides.toReversed()) {
+      step.detail(`round ${round + 1} of ${runs}, ${name}`);
+      await settleDisk();
+      results[name].push(await run());
+    }
+  }
+  return results;
+}
+
+/**
+ * A datacenter loses a folder or everything, and gets it back from Snapkeep or from Consul's own commands. With large
+ * values, only a snapshot and the full restore over existing data are measured, because each side takes minutes.
+ */
+export async function measureRestores({ stage, label, hasLargeValues, runs, folder, consulBinary }, step) {
+  const { row } = await stage.take();
+  const env = { CONSUL_HTTP_ADDR: stage.consul.address };
+  const command = (...args) => timed(consulBinary, ["snapshot", ...args], { env });
+  const onlyRestore = () => command("restore", stage.archiveFile(row.id));
+  const deleteFolder = () => isAnswered(stage, `kv/${lostFolder}?recurse`, { method: "DELETE" });
+  const body = Buffer.from(stage.consul.emptyArchive, "base64");
+  const deleteAll = () => isAnswered(stage, "snapshot", { method: "PUT", body });
+  const saveAndRestore = async () => {
+    const { ms: saveMs } = await command("save", path.join(folder, "before.snap"));
+    return { saveMs, restoreMs: (await onlyRestore()).ms };
+  };
+  const restore = () => stage.restore(row.id);
+  const sides = Object.entries({
+    full: () => afterLoss(stage, deleteFolder, restore),
+    consul: () => afterLoss(stage, deleteFolder, saveAndRestore),
+    ...(!hasLargeValues && {
+      empty: () => afterLoss(stage, deleteAll, restore),
+      consulEmpty: () => afterLoss(stage, deleteAll, onlyRestore),
+      partial: () => afterLoss(stage, deleteFolder, () => stage.restoreDifferences(row.id)),
+    }),
+    take: () => takeAndIndex(stage),
+  });
+  await stage.finishBackgroundWork();
+  const results = await alternate(runs, sides, step);
+  const of = (side, name = "ms") => results[side].map((result) => result[name]);
+  const comparisons = hasLargeValues ? toLargeComparisons(of) : toComparisons(of, snapshotTargets[label]);
+  const time = (name, allMs) => ({ name, cells: [name, formatSeconds(allMs), "", "", "", ""], note: "" });
+  return [
+    ...comparisons.map((comparison) => toFigure({ ...comparison, name: `${label}: ${comparison.name}` })),
+    time(`${label}: index after the snapshot`, of("take", "indexMs")),
+    time(`${label}: background work after a full restore`, of("full", "backgroundMs")),
+    toMemoryFigure(label, await peakBytes(stage)),
+  ];
+}
+
+const againstSave = (of) => ({ against: "consul snapshot save", rival: of("consul", "saveMs") });
+const againstBoth = (of, name) => ({ against: "save and restore", rival: of("consul", name) });
+
+function toComparisons(of, snapshotTarget) {
+  const restore = (name) => ({ against: "consul snapshot restore", rival: of("consulEmpty", name) });
+  const both = (name) => againstBoth(of, name);
+  return [
+    { name: "empty servers, data is back", ours: of("empty", "backMs"), ...restore("backMs"), target: 1.5 },
+    { name: "empty servers, result checked", ours: of("empty"), ...restore("ms"), target: 2.5 },
+    { name: "full restore, data is back", ours: of("full", "backMs"), ...both("backMs"), target: 1.8 },
+    { name: "full restore, result checked", ours: of("full"), ...both("ms"), target: 2.8 },
+    { name: "restore what differs", ours: of("partial"), ...both("ms") },
+    { name: "comparison with the live data", ours: of("partial", "comparedMs"), ...againstSave(of) },
+    { name: "snapshot", ours: of("take"), ...againstSave(of), target: snapshotTarget },
+  ];
+}
+
+function toLargeComparisons(of) {
+  const restore = { against: "consul snapshot restore", rival: of("consul", "restoreMs") };
+  return [
+    { name: "full restore, data is back", ours: of("full", "backMs"), ...againstBoth(of, "backMs") },
+    { name: "full restore, result checked", ours: of("full"), ...againstBoth(of, "ms") },
+    { name: "only sending the archive", ours: of("full", "sentMs"), ...restore },
+    { name: "snapshot", ours: of("take"), ...againstSave(of), target: 0.75 },
+  ];
+}
+
+function toMemoryFigure(label, bytes) {
+  const name = `${label}: memory`;
+  const verdict = bytes <= memoryTargetBytes ? "pass" : "miss";
+  const cells = [name, `${Math.round(bytes / 1e6)} MB`, "", "", `≤ ${memoryTargetBytes / 1e6} MB`, verdict];
+  return { name, cells, note: "" };
+}
+
+/** A snapshot ends without its index. The first request for its contents waits until the index is stored. */
+async function takeAndIndex(stage) {
+  const { row, ms } = await stage.take();
+  const endedAt = performance.now();
+  await stage.execute("contents.summary", { id: row.id });
+  const indexMs = performance.now() - endedAt;
+  await stage.finishBackgroundWork();
+  return { ms, indexMs };
+}
+
+/** Deletes data, and measures when Consul serves it again and when `bringBack` ends. */
+async function afterLoss(stage, lose, bringBack) {
+  if (!(await lose())) throw new Trouble("Consul didn't delete the data.");
+  const startedAt = performance.now();
+  let endedAt = 0;
+  const untilBack = async () => {
+    for (;;) {
+      const isLastTry = endedAt > 0;
+      if (await isAnswered(stage, `kv/${lostFolder}setting-0`)) return performance.now() - startedAt;
+      if (isLastTry) throw new Trouble("The deleted folder didn't come back.");
+      await sleep(40);
+    }
+  };
+  const work = bringBack().finally(() => {
+    endedAt = performance.now();
+  });
+  const [result, backMs] = await Promise.all([work, untilBack()]);
+  await stage.finishBackgroundWork();
+  return { ...result, backMs, ms: endedAt - startedAt, backgroundMs: performance.now() - endedAt };
+}
+
+async function isAnswered({ consul }, route, request = {}) {
+  const response = await fetch(`${consul.address}/v1/${route}`, request);
+  await response.arrayBuffer();
+  return response.ok;
+}
