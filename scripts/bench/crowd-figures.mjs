@@ -3,14 +3,15 @@ import { curl } from "./commands.mjs";
 import { forgetPeak, peakBytes } from "./memory.mjs";
 
 const takes = 20;
-const downloads = 50;
-/** With 50 downloads, this stays below the rate limit per address. */
+/** One user's limit, in core/kernel/limits.ts. */
+const downloads = 10;
+/** This stays below the rate limit per address. */
 const askEveryMs = 60;
 /** An open page requests the progress of its snapshot this often. */
 const pageAsksEveryMs = 1_000;
 
 /**
- * Runs 20 snapshots and 50 downloads at once, and measures the peak memory and the response time of a simple request.
+ * Runs 20 snapshots and 10 downloads at once, and measures the peak memory and the response time of a simple request.
  */
 export async function measureCrowd({ stage }, step) {
   const { row } = await stage.take();
@@ -28,6 +29,8 @@ export async function measureCrowd({ stage }, step) {
     ...Array.from({ length: takes }, () => counted(stage.take(pageAsksEveryMs))),
     ...urls.map((url) => counted(curl("--output", "/dev/null", "--header", `Cookie: ${stage.cookie}`, url))),
   ]);
+  // A failure during a request below is thrown after that request.
+  all.catch(() => undefined);
   const waits = [];
   while (left > 0) {
     const askedAt = performance.now();
