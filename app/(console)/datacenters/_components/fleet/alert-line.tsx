@@ -1,12 +1,16 @@
 "use client";
 
+import { Button } from "@mantine/core";
 import { shortTitle } from "#app/_client/alert-queries.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
 import { topicHref } from "#core/kernel/manual.ts";
+import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./alert-groups.module.css";
 import type { Line } from "./alert-lines.ts";
 
@@ -29,6 +33,26 @@ export function AlertLine({ line }: { line: Line }) {
         </span>
         <ConditionAct alert={line} />
         <SilenceButton alerts={alerts} />
+      </div>
+    </li>
+  );
+}
+
+/** A datacenter's problem while no alert describes it. */
+export function VerdictLine({ row }: { row: FleetRow }) {
+  const severity = row.verdict.isInTrouble ? "critical" : "warning";
+  return (
+    <li className={css.line}>
+      <StateIcon state={severity} size={14} label={severity} />
+      <p>
+        <b>
+          <LocalTimes text={`${row.verdict.headline}.`} />
+        </b>
+      </p>
+      <div className={css.actions}>
+        <Button size="xs" component={Link} href={datacenterHref(row)}>
+          Show details
+        </Button>
       </div>
     </li>
   );

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import type { AlertGroup } from "#core/monitoring/datacenters/contract.ts";
-import { isShared, linesByDatacenter } from "./alert-lines.ts";
+import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
+import { isShared, type Line, lacksLine, linesByDatacenter } from "./alert-lines.ts";
 
 const action = { kind: "link", label: "Open", href: "/" } as const;
 const alertOf = (datacenter: string | null) =>
@@ -39,3 +39,18 @@ it.each<[string, AlertGroup, boolean, string[]]>([
     lines.map((line) => `${line.datacenter}: ${line.detail} ${line.action?.label ?? ""}`.trim()),
   ).toEqual(inRows);
 });
+
+it.each([
+  ["loss", false, [], true],
+  ["removal", true, ["size"], true],
+  ["removal", true, ["removal"], false],
+  ["unreachable", true, [], true],
+  ["unreachable", true, ["unreachable"], false],
+  ["gap", false, [], false],
+])(
+  "a row of the kind %s (in trouble: %s) with the alerts %j lacks a line: %s",
+  (kind, isInTrouble, conditions, lacks) => {
+    const lines = conditions.map((condition) => ({ condition }) as Line);
+    expect(lacksLine({ kind, isInTrouble } as FleetRow["verdict"], lines)).toBe(lacks);
+  },
+);

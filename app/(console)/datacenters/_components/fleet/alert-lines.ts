@@ -1,7 +1,7 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import type { AlertGroup } from "#core/monitoring/datacenters/contract.ts";
+import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 
 /** What the overview says about one cause. `alerts` are those that its button silences. */
 export type Line = AlertView & { alerts: readonly AlertView[] };
@@ -34,3 +34,9 @@ export const linesByDatacenter = (groups: readonly AlertGroup[]): ReadonlyMap<st
     groups.flatMap((group) => (isShared(group) ? ownLines(group) : [lineOf(group)])),
     keyOf,
   );
+
+/** Whether a row's problem has no line. Its alert waits for a second check, or is silenced. */
+export function lacksLine({ kind, isInTrouble }: FleetRow["verdict"], lines: readonly Line[]): boolean {
+  const isLoss = (name: string) => name === "loss" || name === "removal";
+  return isLoss(kind) ? !lines.some(({ condition }) => isLoss(condition)) : isInTrouble && lines.length === 0;
+}

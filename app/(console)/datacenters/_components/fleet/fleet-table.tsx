@@ -12,8 +12,8 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
-import { AlertLine } from "./alert-line.tsx";
-import { linesByDatacenter } from "./alert-lines.ts";
+import { AlertLine, VerdictLine } from "./alert-line.tsx";
+import { lacksLine, linesByDatacenter } from "./alert-lines.ts";
 import { fleetColumns } from "./columns.tsx";
 import { fleetParams, hasGap, hasStanding, type Standing, standings } from "./filters.ts";
 import css from "./fleet-table.module.css";
@@ -60,8 +60,10 @@ export function FleetTable({
   const alertsBelow = useMemo(() => {
     const lines = linesByDatacenter(groups);
     return (row: FleetRow) => {
-      const own = lines.get(keyOf(row))?.map((line) => <AlertLine key={line.id} line={line} />);
-      return own === undefined ? null : <ul className={css.alerts}>{own}</ul>;
+      const own = lines.get(keyOf(row)) ?? [];
+      const items = own.map((line) => <AlertLine key={line.id} line={line} />);
+      if (lacksLine(row.verdict, own)) items.unshift(<VerdictLine key="verdict" row={row} />);
+      return items.length === 0 ? null : <ul className={css.alerts}>{items}</ul>;
     };
   }, [groups]);
   const clusters = [...new Map(all.map((row) => [row.clusterId, row.clusterName]))]
