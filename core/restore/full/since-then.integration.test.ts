@@ -150,3 +150,10 @@ describe("a restore that is compared again", () => {
     expect(await refusal(checkAgain(first.id))).toBe(`conflict: ${words}`);
   });
 });
+
+it("stops monitoring a restore when its cluster is removed", async () => {
+  const { id } = await restore();
+  await snapkeep.execute("clusters.remove", { id: clusterId });
+  await expect.poll(async () => (await fixture.read(id)).phase, { timeout: 30_000 }).toBe("done");
+  expect((await fixture.read(id)).steps.at(-1)?.text).toMatch(/ The cluster was removed from Snapkeep\.$/);
+});

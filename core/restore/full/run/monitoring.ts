@@ -22,6 +22,8 @@ export function createMonitoring(deps: RunDeps, recordSample: Look) {
     const count = createCheckCounter(clock);
     const last = await watch({
       look: async () => {
+        if (row.clusterId !== null && !(await clusters.exists(row.clusterId)))
+          watching.abort(conflict("The cluster was removed from Snapkeep."));
         if (await isOtherConsul(clusters, row)) watching.abort(conflict(`${otherConsulText}.`));
         const sample = await recordSample(row, secrets.tokenAfter, count);
         if (sample.problem === null) await deps.repairs.check(row.id, secrets.tokenAfter);
