@@ -43,8 +43,13 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
 async function loadClusters(): Promise<KnownClusters> {
   const client = new QueryClient();
   await loadQuery(client, clustersQuery);
-  const { clusters = [], hasOthers = false } = client.getQueryData(clustersQuery.queryKey) ?? {};
-  return { clusters: clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })), hasOthers };
+  const {
+    clusters = [],
+    hasOthers = false,
+    removed = [],
+  } = client.getQueryData(clustersQuery.queryKey) ?? {};
+  const toNamed = ({ id, name }: { id: string; name: string }) => ({ clusterId: id, clusterName: name });
+  return { clusters: clusters.map(toNamed), hasOthers, removed: removed.map(toNamed) };
 }
 
 /** The administrator has every permission, so that list is complete. */

@@ -1,6 +1,6 @@
 import { type LabelOf, labelsAmong } from "#core/kernel/datacenter-label.ts";
 
-type LabelStore = { labelOf?: LabelOf };
+type LabelStore = { labelOf?: LabelOf; lastNames?: Map<string | null | undefined, string> };
 const inThisBrowser: LabelStore = {};
 
 /**
@@ -13,12 +13,18 @@ function labelStore(): LabelStore {
 }
 
 type NamedCluster = { clusterId: string; clusterName: string };
-/** The clusters that the user can see, and whether there are others. */
-export type KnownClusters = { clusters: readonly NamedCluster[]; hasOthers: boolean };
+/** The clusters that the user can see, whether there are others, and those removed before the page was loaded. */
+export type KnownClusters = { clusters: readonly NamedCluster[]; hasOthers: boolean; removed: readonly NamedCluster[] };
 
 /** Call it before any label is rendered. */
-export function noteClusters({ clusters, hasOthers }: KnownClusters): void {
-  labelStore().labelOf = labelsAmong(clusters, hasOthers);
+export function noteClusters({ clusters, hasOthers, removed }: KnownClusters): void {
+  const store = labelStore();
+  // A cluster that is removed while the page is open keeps its last name, too.
+  store.lastNames ??= new Map(removed.map(({ clusterId, clusterName }) => [clusterId, clusterName]));
+  const { lastNames } = store;
+  for (const { clusterId, clusterName } of clusters) lastNames.set(clusterId, clusterName);
+  const labelOf = labelsAmong(clusters, hasOthers);
+  store.labelOf = (dc) => labelOf({ ...dc, clusterName: lastNames.get(dc.clusterId) ?? dc.clusterName ?? "" });
 }
 
 /** `production/dc1` if there is more than one cluster, and otherwise `dc1`. */

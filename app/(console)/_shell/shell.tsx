@@ -18,11 +18,11 @@ import { TopBar } from "./top-bar.tsx";
 import { useReturnToLink } from "./use-return-to-link.ts";
 
 /** Must be rendered before all components that show a datacenter. */
-function DatacenterLabels({ clusters, hasOthers }: KnownClusters): null {
+function DatacenterLabels({ clusters, ...rest }: KnownClusters): null {
   const { data } = useQuery(datacentersQuery);
   noteClusters({
     clusters: data === undefined ? clusters : [...data.datacenters, ...data.unreached],
-    hasOthers,
+    ...rest,
   });
   return null;
 }

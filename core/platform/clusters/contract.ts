@@ -243,6 +243,8 @@ export const clusterList = z.object({
   clusters: z.array(clusterView),
   /** Whether there are clusters that the caller's roles don't cover. Datacenters then need their cluster's name. */
   hasOthers: z.boolean(),
+  /** The last names of removed clusters. Their snapshots and restores can have earlier names. */
+  removed: z.array(z.object({ id: z.string(), name: z.string() })),
 });
 /** A cluster that has never responded, so that its datacenters are unknown. Often its address is wrong. */
 export const unreachedCluster = z.object({

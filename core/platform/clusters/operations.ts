@@ -48,8 +48,13 @@ export function createClusterOperations(deps: {
       target: () => all,
       async run({ reach }) {
         const allClusters = await clusters.list();
-        const visible = allClusters.filter(({ id }) => touches(reach, { clusterId: id, datacenter: null }));
-        return { clusters: visible, hasOthers: visible.length < allClusters.length };
+        const isVisible = ({ id }: { id: string }) => touches(reach, { clusterId: id, datacenter: null });
+        const visible = allClusters.filter(isVisible);
+        const currentIds = new Set(allClusters.map(({ id }) => id));
+        const removed = (await clusters.formerNames())
+          .filter(({ id }) => !currentIds.has(id))
+          .filter(isVisible);
+        return { clusters: visible, hasOthers: visible.length < allClusters.length, removed };
       },
     }),
     "clusters.servers": operation({

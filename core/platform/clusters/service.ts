@@ -98,6 +98,8 @@ export function createClusterService(deps: {
       return view(await row(id));
     },
 
+    formerNames: store.formerNames,
+
     exists: async (id: string): Promise<boolean> => (await store.find(id)) !== null,
 
     /** Finds a cluster by its ID, current name or former name, or returns null. */

@@ -25,6 +25,8 @@ export function createClusterStore(db: Database) {
       const former = await db.prisma.formerCluster.findUnique({ where: { name } });
       return former === null || (await this.find(former.id)) !== null ? null : former.id;
     },
+    /** Includes the former names of renamed clusters. A removed cluster only has its last name. */
+    formerNames: () => db.prisma.formerCluster.findMany(),
     /** The ID of a cluster that was renamed from this name. */
     async renamedFrom(name: string): Promise<string | null> {
       const former = await db.prisma.formerCluster.findUnique({ where: { name } });
