@@ -2,11 +2,12 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { snapshotLabel } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
 import { judgeValues, keyLabel } from "#core/inspect/contents/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { type Caller, ticketOwnerId } from "#core/kernel/operation.ts";
 import type { Datacenter, Scope } from "#core/kernel/permission.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   type Comparison,
   comparison,
@@ -27,8 +28,14 @@ export function createComparisonOperations(deps: {
   comparisons: ComparisonService;
   snapshots: SnapshotService;
   tickets: TicketService;
+  clusters: Pick<ClusterService, "get">;
 }) {
-  const { comparisons, snapshots, tickets } = deps;
+  const { comparisons, snapshots, tickets, clusters } = deps;
+  async function wordsOf(side: Side): Promise<string> {
+    if ("snapshotId" in side) return side.snapshotId;
+    const cluster = await clusters.get(side.clusterId).catch(nullIfNotFound);
+    return liveLabel(side.datacenter, cluster?.name ?? "");
+  }
   const targetOf = (id: string) => comparisonTarget(comparisons.get(id));
   const scopeOf = (side: Side) =>
     "snapshotId" in side ? snapshots.scopeOf(side.snapshotId) : Promise.resolve(toScope(side));
@@ -54,7 +61,7 @@ export function createComparisonOperations(deps: {
         const [first, second = null] = [input.a, input.b].flatMap((side) =>
           "snapshotId" in side ? [side.snapshotId] : [],
         );
-        const label = `${wordsOf(input.a)} and ${wordsOf(input.b)}`;
+        const label = `${await wordsOf(input.a)} and ${await wordsOf(input.b)}`;
         const scopes = [await scopeOf(input.a), await scopeOf(input.b)];
         return { kind: "snapshot", id: first ?? null, label, snapshotId: second, scopes };
       },
@@ -162,14 +169,14 @@ function mayTake(caller: Caller, scope: Scope): void {
   if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
 }
 
-function nameOf(side: { snapshotId: string | null; datacenter: string | null }): string {
+/** An audit entry has only one cluster, but the sides can be in two. */
+const liveLabel = (datacenter: string | null, clusterName: string): string =>
+  `${datacenter}${clusterName ? ` in ${clusterName}` : ""} (live)`;
+
+function nameOf(side: Comparison["a"]): string {
   return side.snapshotId === null
-    ? `${side.datacenter} (live)`
+    ? liveLabel(side.datacenter, side.clusterName)
     : snapshotLabel(side.datacenter, side.snapshotId);
 }
 
 const toScope = ({ clusterId, datacenter }: Scope): Scope => ({ clusterId, datacenter });
-
-function wordsOf(side: Side): string {
-  return "snapshotId" in side ? side.snapshotId : `${side.datacenter} (live)`;
-}

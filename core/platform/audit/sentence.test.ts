@@ -54,6 +54,9 @@ const amongTwo = { ...alone, labelOf: labelsAmong([prod, { clusterId: "c-2", clu
 
 // biome-ignore format: a table
 it.each<[string, string, Partial<Shown>, string]>([
+  ["snapshot.compare", "s-1 and dc1 in lab (live)", amongTwo, "ada compared s-1 and lab/dc1 (live)"],
+  ["snapshot.compare", "s-1 and dc1 in production (live)", alone, "ada compared s-1 and dc1 (live)"],
+  ["snapshot.compare", "s-1 and dc1 (live)", amongTwo, "ada compared s-1 and dc1 (live)"],
   ["recovery.apply", routes, { detail: "30 of 30 restored." }, "ada restored 30 keys from payments/routes/ in dc1 in prod"],
   ["recovery.apply", routes, { detail: "28 of 30 restored. 2 skipped." }, "ada restored 28 of 30 keys from payments/routes/ in dc1 in prod"],
   ["recovery.apply", routes, { detail: "Everything already matched." }, "ada restored nothing from payments/routes/ in dc1 in prod"],

@@ -35,6 +35,12 @@ function readSnapshot(label: string, entry: Shown): Parts {
   return [words("snapshot "), code(id), ...of];
 }
 
+/** `s-7f3k and dc1 in prod (live)`. The live side can be in another cluster than the entry. */
+function readComparison(label: string, entry: Shown): Parts {
+  const labelled = (stored: string) => datacenterText(stored, { ...entry, cluster: null });
+  return [name(label.replace(/(?<=^| and )\S+ in .+?(?= \(live\))/g, labelled))];
+}
+
 /** A safety snapshot has the target of its restore, which ends like this. */
 export const restoreSuffix = / from s-\S+(?: \(rollback of \S+\))?$/;
 
@@ -104,7 +110,7 @@ export const targetWords: Readonly<Record<string, Target>> = {
   },
   channel: named("notification channel"),
   cluster: named("cluster"),
-  comparison: plain("two snapshots"),
+  comparison: { unknown: "two snapshots", read: readComparison },
   // After a restart, the target of a snapshot is `dc1, s-7f3k`.
   datacenter: {
     unknown: "a datacenter",
