@@ -1,7 +1,8 @@
 import { type LossKind, lossKinds, lossWords } from "#core/inspect/changes/names.ts";
 import type { RemovedRecords } from "../contract.ts";
 
-type Replaced<Kind = LossKind> = { kind: Kind; removed: number; changed: number };
+/** `added` is missing if it wasn't counted. */
+type Replaced<Kind = LossKind> = { kind: Kind; removed: number; changed: number; added?: number | undefined };
 export type RemovedCounts = Omit<RemovedRecords, "wasEmpty">;
 
 /** Agents register their nodes and services again, and the next steps name the workloads that don't. */
@@ -12,24 +13,31 @@ export const replacedIn = (kinds: readonly Replaced<string>[]): Replaced[] =>
   countedKinds.flatMap((kind) =>
     kinds
       .filter((counts) => counts.kind === kind)
-      .map(({ removed, changed }) => ({ kind, removed, changed })),
+      .map(({ removed, changed, added }) => ({ kind, removed, changed, added })),
   );
+
+/** With a comma before the last clause, because the clauses can contain "and". */
+const listed = (clauses: readonly string[]): string =>
+  clauses.map((clause, at) => (at > 0 && at === clauses.length - 1 ? `and ${clause}` : clause)).join(", ");
 
 /** The text has no names, so notification channels can get it. */
 export function describeReplaced(
   replaced: readonly Replaced[],
   action: "restore" | "rollback" = "restore",
 ): RemovedCounts {
-  const total = (how: "removed" | "changed") => ({
-    count: replaced.reduce((sum, counts) => sum + counts[how], 0),
-    words: lossWords(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] }))),
+  const total = (how: "removed" | "changed" | "added") => ({
+    count: replaced.reduce((sum, counts) => sum + (counts[how] ?? 0), 0),
+    words: lossWords(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] ?? 0 }))),
   });
-  const [removed, changed] = [total("removed"), total("changed")];
-  const reverted = changed.count === 0 ? "" : `, and reverted ${changed.words}`;
+  const [removed, changed, added] = [total("removed"), total("changed"), total("added")];
+  const others = [
+    ...(changed.count === 0 ? [] : [`reverted ${changed.words}`]),
+    ...(added.count === 0 ? [] : [`added ${added.words}`]),
+  ];
   const nothing = "no keys, ACL records or config entries";
   const text =
-    removed.count === 0 && changed.count > 0
-      ? `The ${action} reverted ${changed.words}. It removed ${nothing}.`
-      : `The ${action} removed ${removed.words || nothing}${reverted}.`;
+    removed.count === 0 && others.length > 0
+      ? `The ${action} ${listed(others)}. It removed ${nothing}.`
+      : `The ${action} ${listed([`removed ${removed.words || nothing}`, ...others])}.`;
   return { count: removed.count, reverted: changed.count, text };
 }

@@ -20,7 +20,14 @@ const stored = storedJson(
   z.object({
     wasEmpty: z.boolean().optional(),
     replaced: z
-      .array(z.object({ kind: z.enum(lossKinds), removed: z.number(), changed: z.number() }))
+      .array(
+        z.object({
+          kind: z.enum(lossKinds),
+          removed: z.number(),
+          changed: z.number(),
+          added: z.number().optional(),
+        }),
+      )
       .optional(),
   }),
 );
@@ -69,7 +76,13 @@ async function countInArchives([safety, restored]: Sides, signal: AbortSignal) {
 async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
   const [before, after] = [await contents.indexOf(safety), await contents.indexOf(restored)];
   const kinds = countedKinds.filter((kind) => before.count(kind) > 0);
-  return Promise.all(kinds.map(async (kind) => ({ kind, ...(await compareRecords(kind, before, after)) })));
+  return Promise.all(
+    kinds.map(async (kind) => {
+      // Most added records are of other types, so a count of them would be too low.
+      const { removed, changed } = await compareRecords(kind, before, after);
+      return { kind, removed, changed };
+    }),
+  );
 }
 
 /** null: they weren't counted. */
