@@ -94,7 +94,8 @@ test("a folder deleted after the latest snapshot is in the headline, and one key
   await expectGoodLooks(page, "a datacenter with a loss", everyWidth);
   await parts.now.getByRole("link", { name: "Show all losses" }).click();
   await expect(parts.timeline).toContainText(/\d open loss/);
-  await parts.timeline.getByRole("button", { name: "24 h" }).click();
+  await parts.now.getByRole("link", { name: "Back to the full timeline" }).click();
+  await expect(parts.timeline).toContainText("in the last 24 h");
   await press(parts.verdict.getByRole("button", { name: "Restore 30 keys…" }));
   await expect(page.getByRole("main")).toContainText(beforeAccident);
   await applyPlan(page, "30 keys");

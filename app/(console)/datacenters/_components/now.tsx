@@ -25,9 +25,13 @@ function Row({ children }: { children: ReactNode }) {
   );
 }
 
+/** `href` leads to the losses, or from them to the full timeline. */
+type NowProps = { now: LiveState; href: string; isOnlyLosses: boolean };
+
 /** The stored result of the live check with its age, and Consul's health. */
-export function Now({ now, lossesHref }: { now: LiveState; lossesHref: string | null }) {
+export function Now({ now, href, isOnlyLosses }: NowProps) {
   const { tone, title, detail, losses, checkedAt, keys, healthText, servers } = now;
+  const hasLink = isOnlyLosses || losses.recent + losses.older > 0;
   return (
     <Row>
       <span className={css.text}>
@@ -39,12 +43,14 @@ export function Now({ now, lossesHref }: { now: LiveState; lossesHref: string | 
         )}
       </span>
       <span className={css.end}>{keys !== null && countOf(keys, "key")}</span>
-      {(detail !== "" || losses.recent + losses.older > 0) && (
+      {(detail !== "" || hasLink) && (
         <span className={css.below}>
           {detail}{" "}
-          {lossesHref !== null && losses.recent + losses.older > 0 && (
-            <Link className="link" href={lossesHref}>
-              Show {losses.recent > 0 ? "all" : "older"} losses
+          {hasLink && (
+            <Link className="link" href={href}>
+              {isOnlyLosses
+                ? "Back to the full timeline"
+                : `Show ${losses.recent > 0 ? "all" : "older"} losses`}
             </Link>
           )}
         </span>

@@ -70,7 +70,8 @@ export function Timeline({ page, list, view, onUrl }: Props) {
         {first?.key == null && (
           <Now
             now={page.now}
-            lossesHref={url.only === "losses" ? null : timelineHref(dc, { only: "losses" })}
+            isOnlyLosses={url.only === "losses"}
+            href={timelineHref(dc, { since: url.since, only: url.only === "losses" ? null : "losses" })}
           />
         )}
         <WrittenAt value={list.dataUpdatedAt}>
