@@ -39,14 +39,15 @@ export function RunningJobs() {
   );
 }
 
-/** On phones, only the progress fits next to the title: `9 min left` instead of `Watching dc1, 9 min left`. */
+/** On phones, only the progress fits next to the title: `9 min left` instead of `Monitoring dc1, 9 min left`. Without a progress, it is the verb. */
 function Short({ text }: { text: string }) {
-  const [head, tail] = text.split(", ", 2);
-  if (tail === undefined) return text;
+  const [, verb, subject, progress] = /^(Rolling back|\w+ing)( .+?)(?:, (.+))?$/.exec(text) ?? [];
+  if (verb === undefined) return text;
   return (
     <>
-      <span className="from-768">{head}, </span>
-      {tail}
+      {progress === undefined && verb}
+      <span className="from-768">{progress === undefined ? subject : `${verb}${subject}, `}</span>
+      {progress}
     </>
   );
 }

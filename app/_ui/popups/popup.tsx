@@ -58,6 +58,12 @@ export function Popup({
   useEffect(() => {
     if (popup.current?.matches(":popover-open") === true) opening();
   }, []);
+  useEffect(() => {
+    if (!opened) return;
+    const follow = () => position(popup.current, anchor.current, placement);
+    addEventListener("resize", follow);
+    return () => removeEventListener("resize", follow);
+  }, [opened, anchor, placement]);
   const onBeforeToggle = (event: ToggleEvent<HTMLDivElement>) => {
     if (event.target !== event.currentTarget || event.newState !== "open") return;
     // Render the content before measuring the popup.
@@ -92,8 +98,14 @@ export function Popup({
   );
 }
 
-/** Places the popup below the button, or above it if there is no room, and inside the window. */
 function settle(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
+  if (popup === null) return;
+  position(popup, anchor, placement);
+  (popup.querySelector<HTMLElement>("[data-autofocus]") ?? items(popup)[0] ?? popup).focus();
+}
+
+/** Places the popup below the button, or above it if there is no room, and inside the window. */
+function position(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
   if (popup === null || anchor === null) return;
   const at = anchor.getBoundingClientRect();
   // At least as wide as the button, which can be a wide field.
@@ -108,7 +120,6 @@ function settle(popup: HTMLElement | null, anchor: HTMLElement | null, placement
       : below + height > window.innerHeight - edgePx && above >= edgePx;
   popup.style.left = `${Math.max(edgePx, Math.min(left, window.innerWidth - width - edgePx))}px`;
   popup.style.top = `${Math.max(edgePx, Math.min(up ? above : below, window.innerHeight - height - edgePx))}px`;
-  (popup.querySelector<HTMLElement>("[data-autofocus]") ?? items(popup)[0] ?? popup).focus();
 }
 
 /** The enabled items, for the arrow keys. */

@@ -23,5 +23,5 @@ export const timelineRowsMax = 200;
 /** How many names a group of the picked snapshot lists. */
 export const groupNamesMax = 100;
 
-/** How many datacenters in trouble the navigation lists. */
-export const troubleListed = 6;
+/** How many datacenters in trouble the navigation lists. More would push its links out of a 720 px window. */
+export const troubleListed = 4;

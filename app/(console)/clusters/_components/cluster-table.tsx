@@ -13,7 +13,7 @@ import { type ClusterAct, ClusterMenu } from "./cluster-menu.tsx";
 
 type Act = (act: ClusterAct) => void;
 
-type Row = ClusterView & { health: readonly DatacenterHealth[] };
+type Row = ClusterView & { health: readonly DatacenterHealth[]; isLoading: boolean };
 
 const versionOf = ({ health }: Row): string | null =>
   health.find((each) => each.consulVersion !== null)?.consulVersion ?? null;
@@ -22,7 +22,12 @@ const textOf = ({ name, addresses, health }: Row): string =>
 
 const columns: readonly Column<Row>[] = [
   { head: "Cluster", cell: (row) => <ClusterName cluster={row} />, sortBy: ({ name }) => name },
-  { head: "Datacenters", phone: "line", cell: ({ health }) => <Datacenters health={health} /> },
+  {
+    head: "Datacenters",
+    phone: "line",
+    cell: ({ health, isLoading }) =>
+      isLoading ? <span className="t3">Loading…</span> : <Datacenters health={health} />,
+  },
   {
     head: "Addresses",
     className: "mono",
@@ -42,9 +47,10 @@ const columns: readonly Column<Row>[] = [
 
 /** The clusters with their settings. Secrets are only shown as set or not. */
 export function ClusterTable({ clusters, onAct }: { clusters: readonly ClusterView[]; onAct: Act }) {
-  const { data } = useQuery(datacentersQuery);
+  const { data, isPending } = useQuery(datacentersQuery);
   const rows = clusters.map((cluster) => ({
     ...cluster,
+    isLoading: isPending,
     health: data?.datacenters.filter((each) => each.clusterId === cluster.id) ?? [],
   }));
   return (
@@ -54,7 +60,9 @@ export function ClusterTable({ clusters, onAct }: { clusters: readonly ClusterVi
       rows={rows}
       rowKey={({ id }) => id}
       filter={{ label: "Filter clusters", text: textOf }}
-      actions={({ health, ...cluster }) => <ClusterMenu cluster={cluster} health={health} onAct={onAct} />}
+      actions={({ health, isLoading: _, ...cluster }) => (
+        <ClusterMenu cluster={cluster} health={health} onAct={onAct} />
+      )}
     />
   );
 }
