@@ -155,7 +155,11 @@ describe("the row of the environment's cluster", () => {
     }
     await first.stop();
     const second = await startRuntime({ consulAddress: "", dataFolder: first.dataFolder });
-    expect(await second.execute("clusters.list", {})).toEqual({ clusters: [], hasOthers: false });
+    expect(await second.execute("clusters.list", {})).toEqual({
+      clusters: [],
+      hasOthers: false,
+      removed: [{ id: "c-environment", name: "default" }],
+    });
     await second.remove();
   });
 
