@@ -60,6 +60,8 @@ const columns: readonly Column<Row>[] = [
   { head: "Restore drills", cell: ({ dc }) => dc && <DrillScheduleCell dc={dc} /> },
 ];
 
+const columnsBeforeFirstRun = columns.filter(({ head }) => head !== "Last 30 runs");
+
 /** The schedule and the latest runs of each datacenter. */
 export function DatacentersPanel({ list: { schedules, places: datacenters } }: { list: ScheduleList }) {
   const rows: Row[] = [
@@ -76,7 +78,7 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
       <SortableTable
         label="Schedules"
         density="tall"
-        columns={columns}
+        columns={datacenters.some(({ lastRun }) => lastRun !== null) ? columns : columnsBeforeFirstRun}
         rows={rows}
         rowKey={({ dc, schedule }) => (dc === null ? schedule.id : keyOf(dc))}
         filter={{ label: "Filter datacenters", text: textOf }}
