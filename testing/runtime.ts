@@ -59,6 +59,8 @@ export interface TestRuntimeOptions {
   archiveChecksEveryMs?: number;
   liveChecksEveryMs?: number;
   backupsEveryMs?: number;
+  /** As in production, the snapshots of users and tokens get their index later. Default: at once, like scheduled ones. */
+  postponesIndexes?: boolean;
 }
 
 export type TestRuntime = Awaited<ReturnType<typeof startRuntime>>;
@@ -127,6 +129,8 @@ export async function startRuntime(options: TestRuntimeOptions) {
     backupsEveryMs: options.backupsEveryMs ?? 24 * 3_600_000,
     // Only on request, because other tests count the requests to Consul.
     liveChecksEveryMs: options.liveChecksEveryMs ?? 24 * 3_600_000,
+    // Only on request, because a round in the background would read archives while other tests damage or pause them.
+    indexesAtOnce: options.postponesIndexes !== true,
     ...(options.clock === undefined ? {} : { clock: options.clock }),
     ...(options.aroundStore === undefined ? {} : { aroundStore: options.aroundStore }),
     ...(options.drillScheduleEveryMs === undefined

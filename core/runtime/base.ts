@@ -20,7 +20,7 @@ import { createEvents } from "./events.ts";
 import { keyOfServer } from "./keyring/master-key.ts";
 import { createRecords } from "./services/records.ts";
 
-/** Tests can change these intervals. */
+/** Tests can change when background work happens. */
 export type TestIntervals = {
   /** How often drill schedules are checked. */
   drillScheduleEveryMs?: number;
@@ -32,6 +32,8 @@ export type TestIntervals = {
   backupsEveryMs?: number;
   /** How often to look for live checks and second looks that are due. */
   liveChecksEveryMs?: number;
+  /** A user's snapshot gets its index in the same pass, like a scheduled one, and not at a later round. */
+  indexesAtOnce?: boolean;
 };
 
 export type RuntimeOptions = TestIntervals & {

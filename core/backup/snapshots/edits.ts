@@ -7,6 +7,7 @@ import type { MountCheck } from "./checking/mount-check.ts";
 import { keptStates } from "./contract.ts";
 import type { RecordChanges } from "./history/rows.ts";
 import { pinnedUntil, type SnapshotRecord, type SnapshotStore } from "./store.ts";
+import type { EarlyCounts } from "./taking/early-counts.ts";
 
 type DrillColumns = Required<
   Pick<SnapshotRecord, "drillId" | "drillState" | "drilledAt" | "drillMs" | "drillConsulVersion">
@@ -17,6 +18,7 @@ export function createEdits(deps: {
   store: SnapshotStore;
   deletion: Pick<Deletion, "removeLocalArchive" | "removeSnapshot">;
   mountCheck: MountCheck;
+  earlyCounts: EarlyCounts;
   clock: SeenClock;
   row: (id: string) => Promise<SnapshotRecord>;
 }) {
@@ -81,7 +83,9 @@ export function createEdits(deps: {
       store.updateIf(id, [...keptStates], { restoredBy, restoredAt }, tx),
 
     /** Saves the changes since the previous good snapshot. */
-    setRecordChanges: (id: string, changes: RecordChanges, tx: Tx) =>
-      store.updateIf(id, [...keptStates], { recordChangesJson: JSON.stringify(changes) }, tx),
+    setRecordChanges(id: string, changes: RecordChanges, tx: Tx) {
+      deps.earlyCounts.forget(id);
+      return store.updateIf(id, [...keptStates], { recordChangesJson: JSON.stringify(changes) }, tx);
+    },
   };
 }

@@ -38,16 +38,6 @@ export const asLocal = { awayAt: null };
 export const snapshotSources = ["manual", "upload", "api", "schedule", "safety"] as const;
 export type SnapshotSource = (typeof snapshotSources)[number];
 
-/** How the note of a snapshot with restored data begins. The ID of the restore follows. */
-export const afterRestoreNote = "after restore ";
-export const isTakenByRestore = ({
-  source,
-  note,
-}: {
-  source: SnapshotSource;
-  note: string | null;
-}): boolean => source === "safety" || note?.startsWith(afterRestoreNote) === true;
-
 export const snapshotModes = ["consistent", "stale", "file"] as const;
 export type SnapshotMode = (typeof snapshotModes)[number];
 

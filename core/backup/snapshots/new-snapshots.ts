@@ -27,6 +27,7 @@ import {
   type TransferJob,
   type TransferProgress,
 } from "./storing/transfer-progress.ts";
+import type { EarlyCounts } from "./taking/early-counts.ts";
 import { runTake, type TakeDeps } from "./taking/take.ts";
 import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./taking/temporary.ts";
 import { runUpload, type UploadContext } from "./uploading/upload.ts";
@@ -50,6 +51,8 @@ export function createNewSnapshots(deps: {
   fingerprintKey: string;
   takesAtOnce: number;
   isUnreachable: TakeDeps["isUnreachable"];
+  earlyCounts: EarlyCounts;
+  indexesAtOnce?: boolean | undefined;
 }) {
   const { store, archives, outcomes, jobs, mountCheck, clusters, audit, clock, log, fingerprintKey } = deps;
   const turns = createJobQueue(deps.takesAtOnce);
@@ -71,6 +74,21 @@ export function createNewSnapshots(deps: {
     } as const;
   }
 
+  /**
+   * Someone waits for every snapshot that Snapkeep doesn't take on its own. It gets an outline, and its index later.
+   * @returns undefined: the index is written while the archive is verified
+   */
+  function outlineReceiver(
+    id: string,
+    { source, onOutline }: { source: SnapshotSource; onOutline?: OnOutline },
+  ): OnOutline | undefined {
+    if (onOutline === undefined && (source === "schedule" || deps.indexesAtOnce === true)) return undefined;
+    return (outline) => {
+      deps.earlyCounts.set(id, outline.counts);
+      onOutline?.(outline);
+    };
+  }
+
   return {
     /** Writes the row of a new snapshot. Call `start` after the commit. */
     async prepareTake(
@@ -89,7 +107,8 @@ export function createNewSnapshots(deps: {
       if (fault !== null && by.isDelivered !== true) throw fault;
       const cluster = await clusters.get(input.clusterId);
       const id = newSnapshotId();
-      const { temporary, onOutline } = by;
+      const { temporary } = by;
+      const onOutline = outlineReceiver(id, by);
       const nowMs = temporary?.takenAtMs ?? clock.nowMs();
       const previous = await store.previous(input.clusterId, input.datacenter, new Date(nowMs), tx);
       const bytesExpected = previous?.archiveBytes ?? null;

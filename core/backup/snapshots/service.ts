@@ -26,6 +26,7 @@ import { createCleanup } from "./storing/crash-cleanup.ts";
 import { createDiskSpace } from "./storing/disk-space.ts";
 import { createOutcomes } from "./storing/outcomes.ts";
 import type { TransferProgress } from "./storing/transfer-progress.ts";
+import { createEarlyCounts } from "./taking/early-counts.ts";
 import type { TurnDeps } from "./taking/take-turn.ts";
 import { createAdopter } from "./uploading/adopt.ts";
 
@@ -55,6 +56,8 @@ export type SnapshotServiceDeps = {
   recordsFault: () => string | null;
   /** Only for tests. */
   checksEveryMs?: number | undefined;
+  /** Only for tests. */
+  indexesAtOnce?: boolean | undefined;
 };
 
 export type SnapshotService = ReturnType<typeof createSnapshotService>;
@@ -82,7 +85,16 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     isInTransaction: db.isInTransaction,
   });
   const cleanup = createCleanup({ ...deps, store, archives, outcomes, mountCheck, saveEnd: jobs.saveEnd });
-  const newSnapshots = createNewSnapshots({ ...deps, store, archives, outcomes, jobs, mountCheck });
+  const earlyCounts = createEarlyCounts();
+  const newSnapshots = createNewSnapshots({
+    ...deps,
+    store,
+    archives,
+    outcomes,
+    jobs,
+    mountCheck,
+    earlyCounts,
+  });
 
   const progressOf = (id: string) => jobs.get(id)?.progress.now() ?? null;
 
@@ -108,7 +120,10 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     ...createHistory({ ...deps, store, diskSpace, row, progressOf, detailOf }),
     ...newSnapshots,
     ...opening,
-    ...createEdits({ ...deps, store, mountCheck, row }),
+    ...createEdits({ ...deps, store, mountCheck, row, earlyCounts }),
+    isIndexDue: store.isIndexDue,
+    /** The record counts from a snapshot's outline. null: it has a summary, or this process made no outline of it. */
+    earlyCountsOf: earlyCounts.get,
 
     /** @throws AppError `rate_limited` when this user or token has saved too many within an hour. */
     async assertMaySave(dc: Datacenter, by: StartedBy): Promise<void> {

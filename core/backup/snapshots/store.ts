@@ -6,6 +6,7 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
 import { keptStates, type SnapshotState } from "./contract.ts";
+import { createIndexStore } from "./queries/index-store.ts";
 import { createIntegrityStore } from "./queries/integrity-store.ts";
 import { createPageStore } from "./queries/page-store.ts";
 import { createRetentionStore } from "./queries/retention-store.ts";
@@ -25,6 +26,7 @@ export function createSnapshotStore(db: Database) {
     ...createPageStore(db),
     ...createRetentionStore(db),
     ...createIntegrityStore(db),
+    ...createIndexStore(db),
     create: (row: Prisma.SnapshotUncheckedCreateInput, tx: Tx = prisma) => tx.snapshot.create({ data: row }),
     find: (id: string, tx: Tx = prisma) => tx.snapshot.findUnique({ where: { id } }),
     findByRequest: (requestId: string) =>

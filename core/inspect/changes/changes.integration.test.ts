@@ -127,9 +127,12 @@ it("compares again when a snapshot comes between two others, when that one is da
   expect((await changeOf(last))?.removed).toBeGreaterThanOrEqual(30);
 });
 
-it("waits for a missing index, and reports it", async () => {
+it("waits for the missing index of an older upload, and reports it", async () => {
+  await take();
+  await take();
   await snapkeep.runtime.summarize();
-  const id = await take();
+  const archive = readFileSync(snapkeep.archivePath(ids[1] ?? ""));
+  const id = await uploadArchive(snapkeep, archive, { clusterId, datacenter: "dc1" });
   rmSync(snapkeep.archivePath(id).replace(/\.snap$/, ".contents"));
   await snapkeep.runtime.summarize();
   expect(await changeOf(id)).toBeNull();

@@ -78,6 +78,7 @@ beforeAll(async () => {
     store: createCountStore(fixture.db),
     losses: createLossStore(fixture.db),
     contents: { openWhole: unused },
+    snapshots: { earlyCountsOf: () => null },
     ownWrites: async ({ datacenter }) => ({
       restored: restored.snapshotId.startsWith(datacenter) ? restored : null,
       undone: [],

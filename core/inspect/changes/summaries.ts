@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { isRemoteOnly, isTakenByRestore } from "#core/backup/snapshots/names.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import {
   type ChangeSummary,
   countRecords,
@@ -33,14 +33,14 @@ const unknown: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
 export type SummariesDeps = {
   db: Database;
   store: ChangeStore;
-  contents: Pick<ContentsService, "openWhole" | "postponeIndex" | "isIndexPostponed">;
+  contents: Pick<ContentsService, "openWhole">;
   snapshots: Pick<SnapshotService, "get" | "setRecordChanges">;
   clusters: Pick<ClusterService, "get" | "list">;
   /** Searches the new snapshots of a datacenter for losses. */
   searchLosses: (dc: Datacenter) => Promise<unknown>;
   /** Called for every new snapshot by Snapkeep after it was compared. */
   onNew: (id: string) => Promise<void>;
-  /** How much can be read per day to create missing indexes. */
+  /** How much can be read per day to create missing indexes that aren't due. */
   bytesPerDay: number;
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   clock: SeenClock;
@@ -62,17 +62,11 @@ export function createSummaries(deps: SummariesDeps) {
 
   /** null: the index is missing, and it can't be created yet. */
   async function open(id: string) {
-    if (contents.isIndexPostponed(id)) return contents.openWhole(id, stopping.signal);
     const found = await contents.openWhole(id, null);
     if (found !== null) return found;
     const snapshot = await snapshots.get(id);
     // Only the search for losses is worth the download of a whole archive.
     if (isRemoteOnly(snapshot)) return null;
-    if (isTakenByRestore(snapshot)) {
-      // Its index was postponed before a restart. The live check needs it, so the daily limit doesn't apply.
-      contents.postponeIndex(id);
-      return contents.openWhole(id, stopping.signal);
-    }
     if (bytesPerDay <= 0 || clock.monotonicMs() < nextMakingMs) return null;
     // The unused allowance of the last hour can still be used.
     const fromMs = Math.max(nextMakingMs, clock.monotonicMs() - againMs);

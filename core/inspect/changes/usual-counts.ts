@@ -1,3 +1,4 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { countRecords, type RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -41,14 +42,15 @@ export function createUsualCounts(deps: {
   store: CountStore;
   losses: Pick<LossStore, "largeSince" | "lowering">;
   contents: Pick<ContentsService, "openWhole">;
+  snapshots: Pick<SnapshotService, "earlyCountsOf">;
   ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
 }) {
   const { store, contents } = deps;
 
   /** Also works for an uploaded archive without a datacenter. Returns null if it can't be read any more. */
   async function countsOf(snapshotId: string): Promise<RecordCounts | null> {
-    const stored = await store.countsOf(snapshotId);
-    if (stored !== null) return stored;
+    const counts = (await store.countsOf(snapshotId)) ?? deps.snapshots.earlyCountsOf(snapshotId);
+    if (counts !== null) return counts;
     const index = await contents.openWhole(snapshotId, null).catch(() => null);
     return index === null ? null : countRecords(index);
   }

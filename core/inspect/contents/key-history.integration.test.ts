@@ -74,7 +74,9 @@ it("treats the start of names as a folder, and reports that a key never existed"
 });
 
 it("skips and counts a snapshot without its index", async () => {
-  rmSync(snapkeep.archivePath(ids[4] ?? "").replace(/\.snap$/, ".contents"));
+  // The latest snapshot would get a new index from its archive.
+  const archive = snapkeep.archivePath(ids[4] ?? "");
+  for (const file of [archive, archive.replace(/snap$/, "contents")]) rmSync(file);
   expect(await history("payments/gateway/")).toMatchObject({
     last: { snapshotId: ids[2], isNewest: false },
     snapshots: 4,

@@ -12,7 +12,9 @@ import {
   parseKeyId,
 } from "#core/engine/archive/contents-index/index.ts";
 import { type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import { openContents, openStored, readOther, readValue } from "./archive-contents.ts";
 import type {
   ChildrenPage,
@@ -28,6 +30,7 @@ import type {
   SearchPage,
   searchInput,
 } from "./contract.ts";
+import { createDueIndexes } from "./due-indexes.ts";
 import { findKey } from "./find-key.ts";
 import { historyOf } from "./key-history.ts";
 import { createOpenIndexes } from "./open-indexes.ts";
@@ -43,17 +46,22 @@ const historyCacheBytes = 256 * 1024;
 export type ContentsService = ReturnType<typeof createContentsService>;
 
 /** Reads the contents of archives: those of the history by ID, and any other archive that is passed in. */
-export function createContentsService(deps: { snapshots: SnapshotService; fingerprintKey: string }) {
+export function createContentsService(deps: {
+  snapshots: SnapshotService;
+  fingerprintKey: string;
+  clock: Clock;
+  log: Logger;
+}) {
   const { snapshots, fingerprintKey } = deps;
-  const indexes = createOpenIndexes((archive) =>
-    openContents(archive, fingerprintKey).catch(async (error: unknown) => {
+  const indexes = createOpenIndexes(openOrCreate);
+  const dueIndexes = createDueIndexes({ ...deps, create: openOrCreate });
+
+  function openOrCreate(archive: StoredArchive, signal?: AbortSignal): Promise<ContentsIndex> {
+    return openContents(archive, fingerprintKey, signal && { signal }).catch(async (error: unknown) => {
       if (isAppError(error) && error.code === "archive_invalid") await snapshots.recheckArchive(archive.id);
       throw error;
-    }),
-  );
-
-  /** The snapshots that a restore has stored without an index. */
-  const postponed = new Set<string>();
+    });
+  }
 
   async function open(id: string): Promise<{ archive: StoredArchive; index: ContentsIndex }> {
     const archive = await snapshots.stored(id);
@@ -101,22 +109,15 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, isRevealed);
   }
 
-  /** On a full disk, the next reader tries again. After other failures, the index counts as missing like any other. */
-  async function createPostponed(archive: StoredArchive, signal: AbortSignal | null): Promise<void> {
-    if (!postponed.has(archive.id)) return;
-    try {
-      await openContents(archive, fingerprintKey, signal === null ? {} : { signal });
-    } catch (error) {
-      if (isAppError(error) && error.code === "storage_full") return;
-    }
-    postponed.delete(archive.id);
+  /** null if the index is missing or damaged. Only creates one that is due, because that reads the whole archive. */
+  async function openStoredOrDue(archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> {
+    const openIndex = () => openStored(archive, cacheBytes).catch(nullIfDamaged);
+    return (await openIndex()) ?? ((await dueIndexes.createIfDue(archive)) ? openIndex() : null);
   }
 
-  /** null if the index can't be read. Only creates a postponed one, because that takes as long as reading the archive. */
-  async function openExisting(archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> {
-    await createPostponed(archive, null);
-    return openStored(archive, cacheBytes).catch(() => null);
-  }
+  /** The same, but also null after an error of the disk. */
+  const openExisting = (archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> =>
+    openStoredOrDue(archive, cacheBytes).catch(() => null);
 
   return {
     async summary(id: string): Promise<ContentsSummary> {
@@ -190,23 +191,21 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
 
     /**
      * Opens an index for a single pass, with little memory.
-     * @param making aborts the creation of a missing or damaged index; null: only create a postponed one
+     * @param making aborts the creation of a missing or damaged index; null: only create one that is due
      */
     async openWhole(id: string, making: AbortSignal | null): Promise<ContentsIndex | null> {
       const archive = await snapshots.storedUnchecked(id);
-      await createPostponed(archive, making);
-      const found = await openStored(archive, 0).catch(nullIfDamaged);
-      return found ?? (making === null ? null : openContents(archive, fingerprintKey, { signal: making }));
+      const index = await openStoredOrDue(archive, 0);
+      return index ?? (making === null ? null : openContents(archive, fingerprintKey, { signal: making }));
     },
-    /** This snapshot is stored without an index. Its first reader creates it, usually to compare it with the one before. */
-    postponeIndex: (id: string): void => void postponed.add(id),
-    isIndexPostponed: (id: string): boolean => postponed.has(id),
     openExisting,
     /** Also for archives outside of the history. */
     valueIn,
     indexOf: (archive: StoredArchive): Promise<ContentsIndex> => indexes.open(archive),
     /** Drops all cached data of an archive. */
     forget: (id: string): void => indexes.forget(id),
+    /** Aborts the creation of due indexes. The next start creates them. */
+    stop: dueIndexes.stop,
   };
 }
 

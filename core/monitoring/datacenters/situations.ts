@@ -30,7 +30,7 @@ export type FullSituation = Omit<Situation, "facts"> & {
 export type SituationDeps = LastGoodDeps & {
   snapshots: Pick<
     SnapshotService,
-    "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
+    "earlyCountsOf" | "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
   >;
   clusters: Pick<ClusterService, "client">;
   health: Pick<HealthMonitor, "datacenters">;
@@ -122,8 +122,11 @@ export function createSituations(deps: SituationDeps) {
     for (const situation of situations) {
       const { clusterId, datacenter } = situation.health;
       const dc = { clusterId, datacenter };
-      if (only !== undefined || mayLackRecords(situation)) situation.toRestore = await deps.findToRestore(dc);
       const latest = good.get(keyOf(dc));
+      // The search for losses can't see a snapshot before it has its index.
+      const isUnsearched = latest !== undefined && deps.snapshots.earlyCountsOf(latest.id) !== null;
+      if (only !== undefined || isUnsearched || mayLackRecords(situation))
+        situation.toRestore = await deps.findToRestore(dc);
       if (latest === undefined) continue;
       const { id, takenAt, archiveBytes } = await findLastGood(deps, dc, latest);
       situation.lastGoodForPrograms = { id, takenAt, archiveBytes };

@@ -33,6 +33,7 @@ export function createWorkers(deps: Deps) {
       scheduler.copier,
       deps.summarizer,
       losses.search,
+      deps.contents,
       notInRehearsal(scheduler.drillSchedule),
       notInRehearsal(scheduler.retentionSweep),
       notInRehearsal(scheduler.secondLooks),

@@ -52,6 +52,7 @@ async function openFixture({ isRehearsal = false } = {}) {
     ownership,
     listingTimes,
     hasSeveralHosts: false,
+    contents: { openWhole: async () => null },
     remove: fixture.snapshots.remove,
     found: createFoundStore(db),
     deletion: {

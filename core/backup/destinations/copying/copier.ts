@@ -2,6 +2,7 @@ import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { RetentionService, SharedHoldDeps } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { endsWithin } from "#core/kernel/ends-within.ts";
@@ -33,6 +34,7 @@ export type CopierDeps = ListingDeps &
     ownership: Ownership;
     deletion: Deletion;
     snapshots: SnapshotService;
+    contents: Pick<ContentsService, "openWhole">;
     retention: Pick<RetentionService, "judge" | "rulesAt">;
     hasSeveralHosts: boolean;
     clock: SeenClock;

@@ -1,6 +1,7 @@
 import type { SharedHoldDeps } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -19,6 +20,7 @@ const tryEveryMs = 60 * 60_000;
 export function createLocalArchiveRemoval(deps: {
   store: CopyStore;
   snapshots: Pick<SnapshotService, "removeLocalArchive" | "fetch">;
+  contents: Pick<ContentsService, "openWhole">;
   /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
   check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
   /** A host that takes over gets the archives of the others, so that each has all of them. */
@@ -52,6 +54,13 @@ export function createLocalArchiveRemoval(deps: {
         const holdOf = await deps.lossHolds(copy);
         if (holdOf(copy, { id: copy.snapshotId, takenAt: copy.takenAt.getTime() }) === "loss") continue;
         if (!(await deps.check(destination, driver, copy))) continue;
+        // A postponed index can only be created while the archive is here.
+        await deps.contents
+          .openWhole(copy.snapshotId, null)
+          .catch((error: unknown) =>
+            log.warn({ err: error, snapshotId: copy.snapshotId }, "contents index could not be read"),
+          );
+        if (driver.signal.aborted) return;
         try {
           if (!(await snapshots.removeLocalArchive(copy))) continue;
           triedMs.delete(copy.snapshotId);

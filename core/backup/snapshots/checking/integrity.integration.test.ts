@@ -1,4 +1,5 @@
-import { readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
@@ -132,18 +133,15 @@ it("an archive that is found while it is copied back is good again once it is co
 it("a damaged index is created again", async () => {
   const { id } = await takeUnchecked();
   const index = snapkeep.archivePath(id).replace(/\.snap$/, ".contents");
-  const size = statSync(index).size;
+  const intact = readFileSync(index);
   await startAgain(() => changeByte(index));
   await waitFor("the damaged one to go", async () => {
-    try {
-      statSync(index);
-      return null;
-    } catch {
-      return true;
-    }
+    // The search for losses may have created it again already.
+    const bytes = await readFile(index).catch(() => null);
+    return bytes === null || bytes.equals(intact) ? true : null;
   });
   expect((await snapkeep.execute("contents.summary", { id })).keys).toBeGreaterThan(0);
-  expect(statSync(index).size).toBe(size);
+  expect(readFileSync(index)).toEqual(intact);
 });
 
 it("a missing archive folder leaves the history unchanged, stops new snapshots, and is used again once it is back", async () => {

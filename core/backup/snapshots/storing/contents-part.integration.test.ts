@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
+import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { startRuntime, storeMark, type TestRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;
@@ -61,5 +62,16 @@ describe("the index beside an archive", () => {
     const { dataFolder } = snapkeep;
     snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress, dataFolder, aroundStore });
     expect(files()).toEqual([`${id}.contents`, `${id}.snap`]);
+  });
+
+  it("is created after a kill if it was postponed, although archive checks are off", async () => {
+    await snapkeep.stop();
+    const options = { consulAddress: consul.server.httpAddress, dataFolder: snapkeep.dataFolder };
+    const victim = await startKillableServer({ ...options, postponesIndexes: true });
+    const snapshots = [await victim.take(), await victim.take(), await victim.take()];
+    await victim.kill();
+    snapkeep = await startRuntime(options);
+    await snapkeep.runtime.summarize();
+    expect(files()).toEqual(expect.arrayContaining(snapshots.map(({ id }) => `${id}.contents`)));
   });
 });

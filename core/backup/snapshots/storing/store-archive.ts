@@ -10,7 +10,7 @@ import { createContentsPart } from "./contents-part.ts";
 
 /**
  * Receives the outline of a verified archive. Passing it skips the contents index, which takes longer to build. It is
- * for snapshots that a user is waiting for.
+ * for snapshots that someone waits for.
  */
 export type OnOutline = (outline: Outline) => void;
 
@@ -24,8 +24,9 @@ export type StoreResult = {
 
 /**
  * Reads an archive once, and stores and verifies it in the same pass with constant memory. Also writes the index of its
- * contents. The archive only becomes visible with `writer.commit()`, which the caller must only call after a good
- * report. After any failure, nothing is stored. If only the store failed, a waiting client still gets the archive.
+ * contents, or makes an outline instead. The archive only becomes visible with `writer.commit()`, which the caller must
+ * only call after a good report. After any failure, nothing is stored. If only the store failed, a waiting client still
+ * gets the archive.
  * @throws errors of the source, AppError `storage_full`/`storage_failed`, or the abort reason.
  */
 export async function storeArchive(options: {

@@ -100,6 +100,8 @@ it("calls the loss of the last keys critical, also in a datacenter's first hours
 it("ends a loss whose snapshot has no index any more, as after a restore of Snapkeep", async () => {
   await remove("payments/routes/");
   await take();
+  // The latest two snapshots always have an index.
+  await take();
   const [loss] = (await check()).losses;
   rmSync(snapkeep.archivePath(first).replace(/snap$/, "contents"));
   await startAgain();

@@ -75,7 +75,8 @@ export function createSearch(deps: SearchDeps) {
 
   /**
    * An unreadable snapshot is tried again until a later one was searched, which is compared with the one before both.
-   * @returns false if the search waits for the download of an earlier snapshot
+   * A stop aborts the creation of indexes, so it also ends the search, which would otherwise skip their snapshots.
+   * @returns false if the search waits for the download of an earlier snapshot, or for the next start
    */
   const snapshots = (dc: Datacenter): Promise<boolean> =>
     inTurn(dc, async () => {
@@ -86,12 +87,14 @@ export function createSearch(deps: SearchDeps) {
       // A restored database can be from before these were searched. The latest of them is all that there is to compare with.
       const hasNoEarlier = last === null;
       while (hasNoEarlier && waiting.length > 1 && (await downloads.lacksIndex(waiting[0].id))) {
+        if (stopping.signal.aborted) return false;
         await store.noteSearched(dc, waiting[0].seenAt);
         last = waiting.shift() ?? null;
       }
       for (const snapshot of waiting) {
         const { base } = await observer.baseAfter(dc, last, snapshot.takenAt);
         if (base !== null && (await downloads.isAwaited(dc, base.id))) return false;
+        if (stopping.signal.aborted) return false;
         if (!(await searchSnapshot(dc, snapshot, last))) continue;
         await store.noteSearched(dc, snapshot.seenAt);
         last = snapshot;

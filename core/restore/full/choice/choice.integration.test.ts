@@ -48,7 +48,9 @@ it("a wiped snapshot isn't the one to restore, even before its summary, until th
 it("a wiped snapshot is recognized without its index", async () => {
   await check();
   await remove("");
-  rmSync(snapkeep.archivePath((await snapkeep.take()).id).replace(/snap$/, "contents"));
+  // The latest snapshot would get a new index from its archive.
+  const archive = snapkeep.archivePath((await snapkeep.take()).id);
+  for (const file of [archive, archive.replace(/snap$/, "contents")]) rmSync(file);
   expect(await toRestore()).toMatchObject({ pick: "complete", complete: { id: first } });
 });
 

@@ -1,6 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
-import { afterRestoreNote } from "#core/backup/snapshots/names.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import { keyOf } from "#core/kernel/permission.ts";
@@ -62,12 +61,12 @@ async function storeAndLog(
 }
 
 async function storeSnapshot(
-  { db, snapshots, contents, audit }: RunDeps,
+  { db, snapshots, audit }: RunDeps,
   { row, subject: ofRestore }: Restoring,
   from: { temporary?: TemporaryToKeep },
   token?: string,
 ): Promise<SnapshotDetail> {
-  const note = `${afterRestoreNote}${row.id}`;
+  const note = `after restore ${row.id}`;
   const correlationId = newCorrelationId();
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
   const input = { ...dc, mode: "consistent", maxStaleMs: 0, note, pin: false, token } as const;
@@ -77,9 +76,8 @@ async function storeSnapshot(
   const subject = { ...ofRestore, action: "snapshot.take", target, reason: note, correlationId };
   const { id, start } = await db.transaction(async (tx) => {
     await audit.write(subject, "intent", null, tx);
-    return snapshots.prepareTake(input, { ...by, ...from, source, onOutline: () => undefined }, tx);
+    return snapshots.prepareTake(input, { ...by, ...from, source }, tx);
   });
-  contents.postponeIndex(id);
   start(subject);
   return snapshots.ended(id);
 }

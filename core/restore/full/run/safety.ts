@@ -13,7 +13,7 @@ import { acceptedOf } from "./outcome-words.ts";
 /** A rollback after more than a month is unlikely. Until then, nothing deletes the snapshot. */
 const safetyPinnedMs = 30 * 24 * 3_600_000;
 
-type SafetyDeps = Pick<RunDeps, "db" | "store" | "snapshots" | "contents" | "audit">;
+type SafetyDeps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit">;
 
 /**
  * Takes the safety snapshot: consistent, verified, pinned. Only skipped if a user gave a reason.
@@ -64,7 +64,6 @@ async function startTake(deps: SafetyDeps, { row, job, secrets, subject }: Resto
     return prepared;
   });
   job.progress.safetyId = id;
-  deps.contents.postponeIndex(id);
   start(takeSubject);
   // Cancelling may have happened before there was a snapshot to cancel.
   if (job.signal.aborted) await deps.snapshots.cancel(id, "the restore").catch(nullIfExpected);
