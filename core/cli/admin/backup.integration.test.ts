@@ -83,6 +83,8 @@ async function contentsOf(dataFolder: string, env: Record<string, string> = {}) 
   try {
     const rows = await other.listRows();
     const chain = await other.execute("audit.verify", {});
+    // A missing index has a partial file while it is created.
+    await other.runtime.summarize();
     return {
       rows: rows.map(({ id, state }) => [id, state]),
       chain: chain.state,

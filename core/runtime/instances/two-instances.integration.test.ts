@@ -176,7 +176,7 @@ describe("a second instance takes over all work", () => {
       comparedId,
     ].sort();
     expect((await kept()).sort()).toEqual(expected);
-    expect(second.archiveFiles()).toEqual(expected.map((id) => `${id}.snap`));
+    await expect.poll(second.archiveFiles).toEqual(expected.map((id) => `${id}.snap`));
 
     // The copy of the deleted snapshot stays for a month.
     const copies = await copiedSnapshots(second, expected.length + 1);
@@ -186,7 +186,7 @@ describe("a second instance takes over all work", () => {
     toDatabase.mend();
     await waitFor("the first instance to end", async () => (isGone(first.pid) ? true : null));
     expect((await kept()).sort()).toEqual(expected);
-    expect(second.archiveFiles()).toEqual(expected.map((id) => `${id}.snap`));
+    await expect.poll(second.archiveFiles).toEqual(expected.map((id) => `${id}.snap`));
     expect(await second.execute("audit.verify", {})).toMatchObject({ state: "intact", broken: null });
     expectWhole(await second.auditRows());
     await second.stop();
