@@ -86,9 +86,9 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   expect(await partialRestoreOf(page)).toMatchObject({ state: "applied", counts: { create: 5, applied: 5 } });
 
   await page.getByRole("button", { name: "Undo…" }).click();
-  const dialog = page.getByRole("dialog", { name: "Undo 5 keys in dc1" });
+  const dialog = page.getByRole("dialog", { name: "Undo the restore of 5 keys in dc1" });
   await expect(dialog.getByRole("button", { name: "Cancel" })).toBeFocused();
-  const undo = dialog.getByRole("button", { name: "Undo 5 keys in dc1" });
+  const undo = dialog.getByRole("button", { name: "Undo the restore of 5 keys in dc1" });
   await expect(undo).toBeDisabled();
   await dialog.getByLabel("Reason").fill("it was deleted on purpose");
   await undo.click();

@@ -12,7 +12,7 @@ const units: Record<Periodic, string> = {
 };
 
 /**
- * Explains why no rule keeps a snapshot: `Retention keeps the latest 48 hourly snapshots, and a different one for that day`.
+ * Explains why no rule keeps a snapshot: `Retention keeps the latest 48 hourly snapshots, and already has one for that day`.
  * @param good the times of past and future good snapshots of its datacenter.
  */
 export function deletionReason(
@@ -37,7 +37,7 @@ export function deletionReason(
         ? `the latest ${some(rules.last, "snapshot")}`
         : null;
   if (yields !== undefined) {
-    const kept = latest === null ? "a different snapshot" : `${latest}, and a different one`;
+    const kept = latest === null ? "a different snapshot" : `${latest}, and already has one`;
     return `Retention keeps ${kept} for that ${units[yields]}`;
   }
   return latest === null

@@ -28,7 +28,7 @@ export const row = (given: Given): TimelineRow => ({
 const namedMax = 2;
 
 const listed = (...parts: readonly (string | false)[]): string =>
-  parts.filter((one) => one !== false && one !== "").join(" · ");
+  parts.filter((one) => one !== false && one !== "").join(", ");
 
 function titleOf(one: SnapshotEntry): string {
   if (one.source === "safety") return "Safety snapshot";

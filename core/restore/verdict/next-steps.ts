@@ -55,7 +55,7 @@ const steps = {
   },
   watchers: {
     title: "If an application still has a value from before the restore, restart it",
-    text: "A restore lowers the indexes of records, so blocking queries can miss the change until they time out, usually after five minutes. Restart consul watch and similar programs. For the watches in an agent's configuration, reload that agent.",
+    text: "After a restore, indexes go backwards, so blocking queries can miss the change until they time out, usually after five minutes. Restart consul watch and similar programs. For the watches in an agent's configuration, reload that agent.",
     command: "consul reload",
     manual: "/manual/restores#next-steps",
   },

@@ -52,12 +52,13 @@ export function ChainFacts({ report }: { report: ChainReport }) {
     <span className={`fs12 ${css.facts}`} title={head ?? undefined}>
       {head !== null && (
         <>
-          head <span className="mono">{formatDigest(head)}</span>,{" "}
+          latest hash <span className="mono">{formatDigest(head)}</span>,{" "}
         </>
       )}
       verified <Time at={report.checkedAt} />
       {durationMs >= 1_000 && ` in ${formatNumber(Math.round(durationMs / 1_000))} s`}
-      {anchors.checked > 0 && `, ${countOf(anchors.checked, "anchor")}`}
+      {anchors.checked > 0 &&
+        `, matches ${countOf(anchors.checked, "hash", "hashes")} saved outside the database`}
       {archivedThrough !== null && `, archived up to entry ${formatNumber(archivedThrough)}`}
       {archivesElsewhere > 0 && `, ${countOf(archivesElsewhere, "archive file")} on other hosts not verified`}
     </span>

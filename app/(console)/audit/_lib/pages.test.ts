@@ -87,6 +87,8 @@ describe("a step from an entry", () => {
 
 it("the footer counts entries and rows separately", () => {
   expect(pageWords(page(), 3)).toBe("3 entries");
-  expect(pageWords(page(), 2)).toMatch(/^3 entries in 2 rows\. Start and result entries share a row\.$/);
+  expect(pageWords(page(), 2)).toMatch(
+    /^3 entries, shown in 2 rows\. An action and its result share a row\.$/,
+  );
   expect(pageWords(page({ offset: 100, total: 312 }), 3)).toBe("101 to 103 of 312 entries");
 });

@@ -45,7 +45,7 @@ export function stepFrom(
 /** Counts the rows that the user sees, and explains the numbers that they skip. */
 export function pageWords(page: AuditPage, shownRows: number): string {
   if (shownRows === page.rows.length) return positionWords(page);
-  return `${positionWords(page)} in ${countOf(shownRows, "row")}. Start and result entries share a row.`;
+  return `${positionWords(page)}, shown in ${countOf(shownRows, "row")}. An action and its result share a row.`;
 }
 
 /** Counting has a limit. After it, the position of an entry is unknown, too. */

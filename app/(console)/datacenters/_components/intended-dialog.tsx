@@ -27,7 +27,7 @@ export function IntendedDialog({ action: { id, count, what }, dc, ...common }: P
   return (
     <ActionDialog
       {...common}
-      title={`Mark the loss in ${datacenterLabel(dc)} as intended`}
+      title={`Mark this deletion in ${datacenterLabel(dc)} as intended`}
       act={mark}
       verb="Mark as intended"
       failed="Could not mark the loss as intended."

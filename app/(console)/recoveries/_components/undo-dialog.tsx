@@ -31,7 +31,7 @@ export function UndoDialog({ row, ...common }: Props) {
         previous values. Anything changed since the restore is skipped and listed.
       </p>
       <ReasonField value={reason} onChange={setReason} />
-      <OwnToken value={token} onChange={setToken} purpose="this undo" />
+      <OwnToken value={token} onChange={setToken} purpose="this action" />
     </ActionDialog>
   );
 }

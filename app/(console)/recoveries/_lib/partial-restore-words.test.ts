@@ -60,7 +60,9 @@ describe("a plan", () => {
     expect(partialRestoreSentence(plan({ create: 12, update: 3, unchanged: 40 }))).toBe(
       "Restore 15 keys in dc1",
     );
-    expect(undoSentence(plan({ create: 12, update: 3, applied: 14 }))).toBe("Undo 14 keys in dc1");
+    expect(undoSentence(plan({ create: 12, update: 3, applied: 14 }))).toBe(
+      "Undo the restore of 14 keys in dc1",
+    );
   });
 });
 

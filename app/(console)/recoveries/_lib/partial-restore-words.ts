@@ -84,7 +84,7 @@ export function partialRestoreSentence(row: Plan): string {
 }
 
 export function undoSentence(row: Plan): string {
-  return `Undo ${countOfSelected(row, row.counts.applied)} in ${datacenterLabel(row)}`;
+  return `Undo the restore of ${countOfSelected(row, row.counts.applied)} in ${datacenterLabel(row)}`;
 }
 
 type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing">>;

@@ -76,7 +76,7 @@ const results: readonly Column<IdentityView>[] = [
     ),
   },
   {
-    head: "Written after restore",
+    head: "Written since the restore",
     numeric: true,
     phone: "hidden",
     cell: ({ writtenSince }) => formatNumber(writtenSince),

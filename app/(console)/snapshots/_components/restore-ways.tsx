@@ -56,7 +56,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
           <Ways>
             <Way
               title="Individual keys, folders or records"
-              text="Select items in the snapshot. Nothing else is changed."
+              text="Restores only the items that you select in the snapshot."
             >
               <GuardedButton {...button} href={href}>
                 Browse the snapshot
@@ -64,7 +64,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
             </Way>
             <Way
               title="Data removed or changed since the snapshot"
-              text="Select items from a list of differences. Nothing else is changed."
+              text="Restores only the items that you select from a list of differences."
             >
               <GuardedButton
                 {...button}

@@ -24,7 +24,7 @@ export function RetentionFields({ value, onChange }: Props) {
           <RuleFields
             value={value}
             onChange={(changed) => onChange({ ...value, ...changed })}
-            ageHint="Snapshots are always kept for at least this long. For uploads, this counts from the upload."
+            ageHint="Snapshots are always kept for at least this long. For an uploaded snapshot, the period starts at the time of upload."
           />
         </>
       )}

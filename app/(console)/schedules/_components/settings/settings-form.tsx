@@ -109,7 +109,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       {zone !== null && (
         <TimeZoneField
           value={zone}
-          description="Used for the times below, and for the start of a day in retention rules."
+          description="Applies to the times below, and sets when each day starts for retention."
           onChange={setTypedZone}
         />
       )}
