@@ -252,7 +252,7 @@ export const conditions = {
       ];
     },
   },
-  copies: { label: "Copies can't be used", find: copyProblems },
+  copies: { label: "Unusable snapshot copies", find: copyProblems },
   locks: {
     label: "Object Lock expiring",
     find: inEach(({ unlocked: { count, text } }, name) => {

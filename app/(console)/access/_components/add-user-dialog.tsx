@@ -50,7 +50,7 @@ export function AddUserDialog({ provider, opened, onClose }: Props) {
         label="Break-glass account"
         description={
           provider === null
-            ? "Takes effect once an identity provider is configured. This account can then sign in while the provider is down."
+            ? "Once an identity provider is configured, this lets the user sign in while the provider is down."
             : `Can sign in with a password while ${provider} is down.`
         }
         checked={breakGlass}

@@ -58,7 +58,7 @@ export function NewTokenDialog({ grantable, opened, onClose }: Props) {
       <GrantsEditor value={grants} onChange={setGrants} grantable={grantable} error={errors.grants} />
       {!grants.some(({ role }) => role === "backup") && grantable.backup?.length !== 0 && (
         <Note
-          title="For a backup script?"
+          title="Is this for a backup script?"
           action={
             <Button size="xs" onClick={() => setGrants([draftOf("backup", grantable)])}>
               Use the backup role

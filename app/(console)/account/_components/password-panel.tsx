@@ -20,7 +20,7 @@ export function PasswordPanel({ account }: { account: AccountView }) {
       <PanelBody className={css.lines}>
         {account.ways.password ? (
           <>
-            <p className="t2">Changing it signs you out of all other sessions.</p>
+            <p className="t2">Changing your password signs you out of all other sessions.</p>
             <div className={css.buttons}>
               <Button onClick={() => dialog.open(null)}>Change password…</Button>
             </div>

@@ -23,7 +23,7 @@ export function SecretField({ label, stored, value, onChange, error, placeholder
         label={label}
         value={value.value}
         error={error}
-        description="Encrypted at rest with the instance key. Never shown again."
+        description="Stored encrypted, and never shown again."
         placeholder={placeholder}
         visibilityToggleButtonProps={{ "aria-label": `Show ${label}`, tabIndex: 0 }}
         rightSectionWidth={stored ? 34 : undefined}

@@ -16,7 +16,7 @@ export function NotNeededDialog({ fact, row: { clusterId, clusterName }, ...comm
   return (
     <ActionDialog
       {...common}
-      title={`${factLabels[fact.name]}: not needed in ${clusterName}`}
+      title={`Mark “${factLabels[fact.name]}” as not needed for cluster ${clusterName}`}
       act={mark}
       verb="Mark as not needed"
       failed="Could not mark it as not needed."

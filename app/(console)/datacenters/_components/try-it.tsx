@@ -34,8 +34,8 @@ export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
         <ol className={css.steps}>
           <li>
             <p>
-              <b className="med">Delete a folder</b>{" "}
-              <span className="t2">in a terminal. Snapkeep then reports the missing keys.</span>
+              <b className="med">Delete a KV folder</b>{" "}
+              <span className="t2">with this command. Snapkeep then reports the missing keys.</span>
             </p>
             <CliStrip command={deleteCommand} label="Copy the command that deletes a folder" />
           </li>
@@ -55,7 +55,7 @@ export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
                 <Link className="link" href="/drills">
                   drill
                 </Link>{" "}
-                has already tested a restore.
+                has already shown that restores work here.
               </span>
             </p>
           </li>

@@ -79,7 +79,7 @@ const columnsOf = (dialog: Dialog<OpenDestinationDialog>): Column<Destination>[]
     cell: ({ backup }) => (backup === null ? <span className="t3">off</span> : <Latest backup={backup} />),
   },
   {
-    head: "Required to restore it",
+    head: "Required to restore Snapkeep",
     cell: (destination) =>
       destination.backup && (
         <span className="row" style={{ gap: "4px 12px", flexWrap: "wrap" }}>

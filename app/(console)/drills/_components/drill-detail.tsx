@@ -125,7 +125,7 @@ function DrillFacts({ row }: { row: DrillRow }) {
     ...(report === null
       ? []
       : [
-          { label: "Server started in", value: formatDuration(report.startMs) },
+          { label: "Server startup time", value: formatDuration(report.startMs) },
           { label: "Restored in", value: formatDuration(report.restoreMs) },
           { label: "Compared in", value: formatDuration(report.compareMs) },
           {

@@ -26,7 +26,7 @@ describe("disk space for a restore", () => {
   it("is shown with its numbers", () => {
     const of = (freeBytes: number) =>
       diskSpaceLine({ liveBytes: 10 * mb, chosenBytes: 100 * mb, freeBytes }).detail;
-    expect(of(500 * mb)).toBe("100.0 MB each, 500.0 MB left");
+    expect(of(500 * mb)).toBe("100.0 MB per snapshot, 500.0 MB free on the Snapkeep host");
     expect(of(100 * mb)).toBe(
       "Archive sizes: target 10.0 MB, selected snapshot 100.0 MB. The safety snapshot and the verification snapshot need up to 100.0 MB each, 256.8 MB including a reserve. 100.0 MB left.",
     );

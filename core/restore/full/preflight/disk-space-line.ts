@@ -56,6 +56,6 @@ export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQu
   return pass(
     "room",
     "Enough disk space for the safety and verification snapshots",
-    `${bytesText(archiveBytes)} each, ${bytesText(freeBytes)} left`,
+    `${bytesText(archiveBytes)} per snapshot, ${bytesText(freeBytes)} free on the Snapkeep host`,
   );
 }

@@ -11,15 +11,15 @@ export function RetentionFields({ value, onChange }: Props) {
     <>
       <Switch
         label={<b className="med">Delete old snapshots automatically</b>}
-        description="Snapkeep always keeps pinned snapshots, the latest good snapshot, and the latest snapshot proven by a restore or drill."
+        description="Snapkeep always keeps pinned snapshots, the latest good snapshot, and the latest snapshot that was restored or passed a drill."
         checked={value.enabled}
         onChange={(event) => onChange({ ...value, enabled: event.currentTarget.checked })}
       />
       {value.enabled && (
         <>
           <p className="t2">
-            A snapshot is kept if any rule matches. For the “Last” rule, all snapshots taken with API tokens
-            in one hour count as one.
+            A snapshot is kept if any rule matches. Snapshots that scripts take with API tokens within the
+            same hour count only once toward the “Last” rule.
           </p>
           <RuleFields
             value={value}

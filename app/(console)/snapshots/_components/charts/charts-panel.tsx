@@ -58,7 +58,7 @@ function SizePanel({ lanes, span, matching }: { lanes: Lane[]; span: Span; match
           <span>
             {matching > lanes.length
               ? `${lanes.length} of ${matching} datacenters`
-              : "each line has its own scale"}
+              : "each chart has its own scale"}
           </span>
         )}
         {!asTable && (

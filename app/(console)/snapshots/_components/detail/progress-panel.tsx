@@ -21,7 +21,7 @@ export function ProgressPanel({ row }: { row: SnapshotDetail }) {
     <Panel>
       <PanelHeader
         title={row.state === "uploading" ? "Uploading archive" : "Taking snapshot"}
-        sub="The archive is stored only after its checksums match."
+        sub="The archive is stored only after its checksums are verified."
         actions={
           <GuardedButton
             permission="snapshot.take"

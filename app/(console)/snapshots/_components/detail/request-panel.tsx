@@ -37,7 +37,7 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
         value: formatDuration(row.maxStaleMs),
       },
     row.meta?.createdAt != null && {
-      label: "Created by Consul",
+      label: "Creation time in the archive",
       value: <Time at={row.meta.createdAt} />,
     },
     row.requestId !== null && { label: "Request ID", value: withCopy(row.requestId, "Copy request ID") },

@@ -80,7 +80,7 @@ function Body({ row }: { row: SnapshotDetail }) {
       <Phases phases={takePhases(row)} />
       <LiveHeaders row={row} />
       {isInProgress(row) && (
-        <Note>You can close this window. The archive is stored only after its checksums match.</Note>
+        <Note>You can close this window. The archive is stored only after its checksums are verified.</Note>
       )}
       {row.state === "failed" && <FailureLines row={row} />}
       {row.state === "verified" && (

@@ -102,7 +102,7 @@ function FactFields({ from, onFrom, note, onNote }: FactsProps) {
         none="Not specified"
         value={from}
         onChange={onFrom}
-        description="Without a datacenter, the archive isn't assigned to any cluster."
+        description="If you don't choose a datacenter, the archive isn't assigned to any cluster."
       />
       <TextInput
         label={
@@ -144,7 +144,7 @@ function hintWords(items: readonly UploadItem[], moving: boolean, finished: bool
       ? `${countOf(stored, "archive")} stored`
       : `${stored} of ${items.length} stored`;
   }
-  if (items.length === 0) return "Archives are stored only after their checksums match.";
+  if (items.length === 0) return "Archives are stored only after their checksums are verified.";
   const bytes = items.reduce((sum, item) => sum + item.file.size, 0);
   return `${countOf(items.length, "file")}, ${formatBytes(bytes)}`;
 }
