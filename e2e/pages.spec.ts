@@ -39,7 +39,7 @@ const pages: Record<string, Row> = {
   destinations: { address: "destinations", says: "No destinations yet" },
   "destinations/copies": { address: "destinations/copies", says: "No copies yet" },
   drills: { address: "drills", says: "dc1" },
-  "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Drill Consul version" },
+  "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Consul version used for the drill" },
   keys: {
     address: "keys?cluster=c-environment&datacenter=dc1&name=removed/",
     says: "Deleted since this snapshot",

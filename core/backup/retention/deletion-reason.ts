@@ -12,7 +12,7 @@ const units: Record<Periodic, string> = {
 };
 
 /**
- * Explains why no rule keeps a snapshot: `Retention keeps the latest 48 hourly snapshots, and already has one for that day`.
+ * Explains why no rule keeps a snapshot: `Not among the latest 48 hourly snapshots, and another one is kept for that day`.
  * @param good the times of past and future good snapshots of its datacenter.
  */
 export function deletionReason(
@@ -37,8 +37,8 @@ export function deletionReason(
         ? `the latest ${some(rules.last, "snapshot")}`
         : null;
   if (yields !== undefined) {
-    const kept = latest === null ? "a different snapshot" : `${latest}, and already has one`;
-    return `Retention keeps ${kept} for that ${units[yields]}`;
+    const other = latest === null ? "Another snapshot" : `Not among ${latest}, and another one`;
+    return `${other} is kept for that ${units[yields]}`;
   }
   return latest === null
     ? `Retention keeps snapshots for ${countOf(rules.leastDays, "day")}`

@@ -90,12 +90,10 @@ it("says why no rule keeps one", () => {
   const why = (at: string, rules: Partial<Rules>, state: Candidate["state"] = "verified") =>
     deletionReason(taken(at, { state }), { ...noRules, ...rules }, good);
   expect(why("2026-07-21T03:32Z", { last: 24, hourly: 48, daily: 30 })).toBe(
-    "Retention keeps the latest 48 hourly snapshots, and already has one for that day",
+    "Not among the latest 48 hourly snapshots, and another one is kept for that day",
   );
   expect(why("2026-07-21T03:32Z", { last: 24 })).toBe("Retention keeps only the latest 24 snapshots");
   expect(why("2026-06-22T23:32Z", { daily: 30 })).toBe("Retention keeps only the latest 30 daily snapshots");
   expect(why("2026-07-21T03:32Z", { leastDays: 2 })).toBe("Retention keeps snapshots for 2 days");
-  expect(why("2026-07-21T03:40Z", { hourly: 48 }, "stale")).toBe(
-    "Retention keeps a different snapshot for that hour",
-  );
+  expect(why("2026-07-21T03:40Z", { hourly: 48 }, "stale")).toBe("Another snapshot is kept for that hour");
 });

@@ -201,7 +201,7 @@ export const conditions = {
       ),
   },
   repairs: {
-    label: "Restore needs a repair",
+    label: "Action needed after restore",
     worst: "critical",
     seenWith: "restore.read",
     find: async ({ ask }) =>
@@ -344,7 +344,11 @@ export const conditions = {
     seenWith: "audit.read",
     find: auditFeedProblems,
   },
-  exposure: { label: "Exposed data in a destination", seenWith: "destination.manage", find: exposures },
+  exposure: {
+    label: "Unencrypted or misplaced backups",
+    seenWith: "destination.manage",
+    find: exposures,
+  },
   certificate: {
     label: "CA certificate expiring",
     find: ({ own, nowMs }) =>

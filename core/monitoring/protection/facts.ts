@@ -128,7 +128,7 @@ function retentionFact({ retention }: Protection): FactContent {
   return {
     title: "Retention is on",
     short: kept.at(-1) ?? "On",
-    detail: kept.length === 0 ? "" : `Keeps snapshots: ${kept.join(", ")}`,
+    detail: kept.length === 0 ? "" : `Snapshots kept: ${kept.join(", ")}`,
   };
 }
 

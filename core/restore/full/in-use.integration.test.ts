@@ -245,7 +245,7 @@ describe("the snapshot of the comparison", () => {
     await askRecords(snapkeep.dataFolder, 'DROP TRIGGER "holdAlerts"');
     await snapkeep.runtime.watch();
     expect((await page()).verdict).toMatchObject({
-      label: "Restore needs a repair",
+      label: "Action needed after restore",
       sentence: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
     });
     await save(tokens.saved);

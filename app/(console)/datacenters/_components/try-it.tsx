@@ -41,9 +41,9 @@ export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
           </li>
           <li>
             <p>
-              <b className="med">Restore the keys</b>{" "}
+              <b className="med">Restore the deleted keys</b>{" "}
               <span className="t2">
-                on the{" "}
+                from the{" "}
                 <Link className="link" href={datacenterHref(dc)}>
                   {datacenterLabel(dc)}
                 </Link>{" "}
@@ -51,23 +51,23 @@ export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
                 <Link className="link" href="/snapshots">
                   history
                 </Link>
-                . A{" "}
+                . A restore{" "}
                 <Link className="link" href="/drills">
                   drill
                 </Link>{" "}
-                has already shown that restores work here.
+                has already passed.
               </span>
             </p>
           </li>
           <li>
             <p>
-              <b className="med">Save an archive</b>{" "}
+              <b className="med">Save a snapshot with Consul's CLI</b>{" "}
               <span className="t2">
                 and{" "}
                 <Link className="link" href="/snapshots" onClick={openUpload}>
                   upload it
                 </Link>
-                . Then find the upload in the{" "}
+                . The upload appears in the{" "}
                 <Link className="link" href="/audit">
                   audit log
                 </Link>

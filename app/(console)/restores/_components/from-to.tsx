@@ -42,7 +42,7 @@ function From({ review }: { review: ReviewState }) {
   const snapshot = review.preflight?.snapshot ?? review.snapshot;
   if (snapshot === undefined) return <div className={classes.side} />;
   const facts = [
-    snapshot.note,
+    snapshot.note && `“${snapshot.note}”`,
     snapshot.raftIndex === null ? "" : `index ${formatNumber(snapshot.raftIndex)}`,
     formatBytes(snapshot.archiveBytes),
   ].filter((part) => part !== "");

@@ -1,6 +1,5 @@
 "use client";
 
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
 import { exampleWords } from "#app/_ui/restores/example-words.ts";
@@ -42,7 +41,7 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
         narrow
         rows={rows}
         rowKey={({ name }) => name}
-        columns={[{ head: `${datacenterLabel(row)} compared with`, cell: ({ name }) => name }, ...results]}
+        columns={[{ head: "Compared with", cell: ({ name }) => name }, ...results]}
       />
       {againstSnapshot?.matches === false && <Kinds comparison={againstSnapshot} />}
       <DoneByConsul done={againstSnapshot?.byConsul ?? []} className={classes.examples} />

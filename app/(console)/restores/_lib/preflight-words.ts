@@ -113,7 +113,7 @@ const lineNames: Record<PreflightName, string> = {
   token: "Token",
   administrators: "Management tokens",
   same_cluster: "Different cluster",
-  age: "Age",
+  age: "Snapshot age",
   vault: "Vault",
   sessions: "Sessions and locks",
   nodes: "Nodes",

@@ -100,6 +100,10 @@ const table: [Partial<VerdictFacts>, string][] = [
     "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. 2 of 9 service checks aren't passing. Before the restore, 3 of 9 weren't passing. Snapkeep is monitoring dc1.",
   ],
   [
+    { state: "succeeded", phase: "watching", samples: [sample(7, beforeAt), sample(7)] },
+    "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. 2 of 9 service checks aren't passing. That is the same number as before the restore. Snapkeep is monitoring dc1.",
+  ],
+  [
     { state: "succeeded", phase: "watching", samples: [sample(9, beforeAt), sample(7)] },
     "dc1 was restored to 00:02:11 UTC. The data matches the snapshot. 2 of 9 service checks aren't passing. Before the restore, all checks were passing. Snapkeep is monitoring dc1.",
   ],

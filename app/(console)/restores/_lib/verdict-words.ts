@@ -186,18 +186,20 @@ function checksWords(row: VerdictFacts): string[] {
     isWatched(row)
       ? `${checks} ${failing === 1 ? "isn't" : "aren't"} passing.`
       : `${checks} didn't pass when monitoring ended.`,
-    ...checksBeforeWords(row),
+    ...checksBeforeWords(row, failing),
   ];
 }
 
 /** The first sample is taken before the archive is sent, unless it couldn't be saved. */
-function checksBeforeWords(row: VerdictFacts): string[] {
+function checksBeforeWords(row: VerdictFacts, failingNow: number): string[] {
   const [first] = row.samples;
   if (first === undefined || !(first.at < (row.finishedAt ?? ""))) return [];
   const { checksPassing, checksTotal } = first;
   if (checksPassing === null || !checksTotal || row.samples.length === 1) return [];
   const failing = checksTotal - checksPassing;
-  const before = `Before the ${wordsOf(row).noun}`;
+  const { noun } = wordsOf(row);
+  if (failing === failingNow) return [`That is the same number as before the ${noun}.`];
+  const before = `Before the ${noun}`;
   if (failing === 0) return [`${before}, all checks were passing.`];
   const share = `${formatNumber(failing)} of ${formatNumber(checksTotal)}`;
   return [`${before}, ${share} ${failing === 1 ? "wasn't" : "weren't"} passing.`];

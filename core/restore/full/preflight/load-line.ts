@@ -41,7 +41,7 @@ export function loadLine(faults: readonly LoadFault[], targetVersion: string | n
 export function rollbackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): CheckResult {
   const { stops, mayStop } = judgeLoad(liveFaults, targetVersion);
   const faults = [...stops, ...mayStop];
-  if (faults.length === 0) return pass("way_back", "Consul can load the current data if you roll back");
+  if (faults.length === 0) return pass("way_back", "Nothing in the current data would prevent a rollback");
   const { detail, fix } = describeLoadFaults(faults);
   const can = stops.length > 0 ? "can't" : "may not be able to";
   return warning("way_back", `The target ${can} reload its current data`, {

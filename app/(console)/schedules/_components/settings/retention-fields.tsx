@@ -18,8 +18,8 @@ export function RetentionFields({ value, onChange }: Props) {
       {value.enabled && (
         <>
           <p className="t2">
-            A snapshot is kept if any rule matches. Snapshots that scripts take with API tokens within the
-            same hour count only once toward the “Last” rule.
+            A snapshot is kept if any rule matches. For the “Last” rule, API snapshots taken in the same hour
+            count as one.
           </p>
           <RuleFields
             value={value}

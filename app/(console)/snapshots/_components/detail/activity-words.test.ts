@@ -43,7 +43,7 @@ describe("an event in a snapshot's history", () => {
     expect(words({ ...drill, outcome: "failed" })).toBe("Drill failed");
     const part = { target: `part of ${id} into dc1 in prod-us`, detail: "3 of 3 restored." };
     expect(words({ ...part, action: "recovery.apply" })).toBe(
-      "Partially restored | into dc1 | 3 of 3 restored.",
+      "Selected items restored | into dc1 | 3 of 3 restored.",
     );
     expect(words({ ...part, action: "recovery.undo", outcome: "unknown" })).toBe(
       "Undoing the partial restore into dc1, outcome unknown",

@@ -173,7 +173,7 @@ const kinds: Readonly<Record<string, Kind>> = {
   },
   "recovery.apply": {
     icon: IconArrowBackUp,
-    done: "Partially restored",
+    done: "Selected items restored",
     act: "Partial restore",
     about: intoOf,
     telling: true,
