@@ -208,7 +208,7 @@ test("a check shows that the chain is verified up to the latest entry", async ({
   const upTo = async () =>
     Number(/entry ([\d,]+)/.exec((await badge.textContent()) ?? "")?.[1]?.replace(",", ""));
   await expect.poll(upTo).toBeGreaterThanOrEqual(newest[0]?.entry ?? 1);
-  await expect(page.getByText(/^head [0-9a-f]{4}…[0-9a-f]{4}, verified \d\d:\d\d:\d\d/)).toBeVisible();
+  await expect(page.getByText(/^latest hash [0-9a-f]{4}…[0-9a-f]{4}, verified \d\d:\d\d:\d\d/)).toBeVisible();
   await rows(page).last().locator("td").nth(1).click();
   await expect(drawer(page).getByRole("region", { name: "Hash chain" })).toContainText("intact");
 });

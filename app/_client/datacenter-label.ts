@@ -14,7 +14,11 @@ function labelStore(): LabelStore {
 
 type NamedCluster = { clusterId: string; clusterName: string };
 /** The clusters that the user can see, whether there are others, and those removed before the page was loaded. */
-export type KnownClusters = { clusters: readonly NamedCluster[]; hasOthers: boolean; removed: readonly NamedCluster[] };
+export type KnownClusters = {
+  clusters: readonly NamedCluster[];
+  hasOthers: boolean;
+  removed: readonly NamedCluster[];
+};
 
 /** Call it before any label is rendered. */
 export function noteClusters({ clusters, hasOthers, removed }: KnownClusters): void {
@@ -24,7 +28,8 @@ export function noteClusters({ clusters, hasOthers, removed }: KnownClusters): v
   const { lastNames } = store;
   for (const { clusterId, clusterName } of clusters) lastNames.set(clusterId, clusterName);
   const labelOf = labelsAmong(clusters, hasOthers);
-  store.labelOf = (dc) => labelOf({ ...dc, clusterName: lastNames.get(dc.clusterId) ?? dc.clusterName ?? "" });
+  store.labelOf = (dc) =>
+    labelOf({ ...dc, clusterName: lastNames.get(dc.clusterId) ?? dc.clusterName ?? "" });
 }
 
 /** `production/dc1` if there is more than one cluster, and otherwise `dc1`. */

@@ -73,13 +73,13 @@ export function toMemoryFigures(small, large) {
     const name = `memory: ${operation}`;
     const ratio = large.peaks[operation] / small.peaks[operation];
     const peakBytes = Math.max(small.peaks[operation], large.peaks[operation]);
-    const describe = ({ peaks, archiveBytes }) =>
+    const peakText = ({ peaks, archiveBytes }) =>
       `${megabytes(peaks[operation])} with a ${megabytes(archiveBytes)} archive`;
     const target = `< ${megabytes(memoryTargetBytes)}, ≤ ${memorySpread}`;
     const verdict = peakBytes < memoryTargetBytes && ratio <= memorySpread ? "pass" : "miss";
     return {
       name,
-      cells: [name, describe(large), describe(small), ratio.toFixed(2), target, verdict],
+      cells: [name, peakText(large), peakText(small), ratio.toFixed(2), target, verdict],
       note: "",
     };
   });
