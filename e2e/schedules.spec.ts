@@ -71,7 +71,7 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   await page.goto("/schedules");
   await page.getByRole("link", { name: "Set retention" }).click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
-  await expect(page.getByText("in one hour count as one")).toBeVisible();
+  await expect(page.getByText("in the same hour count as one")).toBeVisible();
   await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
   await page.getByLabel("Daily", { exact: true }).fill("7");
   await page.getByRole("button", { name: "Save" }).click();
