@@ -3,6 +3,7 @@ import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { evidence } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import { findCluster } from "../find-cluster.ts";
 import type { CommandIo } from "../io.ts";
 import { withRecords } from "./with-records.ts";
 
@@ -13,7 +14,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = formatOf(values, evidence.flags);
   const { cluster, json: _, ...rest } = values;
   return withRecords(async (local) => {
-    const found = (await local.clusters.list()).find(({ id, name }) => id === cluster || name === cluster);
+    const found = findCluster(await local.clusters.list(), cluster);
     if (cluster !== undefined && found === undefined) throw new UsageError(`No cluster named ${cluster}.`);
     const input = readInput(evidenceInput, { ...rest, format, clusterId: found?.id });
     if (input.fault !== null)

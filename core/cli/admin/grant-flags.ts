@@ -1,6 +1,7 @@
 import { roles } from "#core/platform/access/contract.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
+import { findCluster } from "../find-cluster.ts";
 
 type Values = { role?: string | undefined; cluster?: string | undefined; datacenter?: string | undefined };
 
@@ -13,7 +14,7 @@ export async function readGrant(local: LocalRuntime, values: Values) {
     return { role, clusterId: null, datacenter: null };
   }
   const known = await local.clusters.list();
-  const found = known.find(({ id, name }) => name === values.cluster || id === values.cluster);
+  const found = findCluster(known, values.cluster);
   if (found === undefined) {
     const names = known.map(({ name }) => name).join(", ");
     throw new UsageError(

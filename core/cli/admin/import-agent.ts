@@ -1,5 +1,6 @@
 import { readAgentFile } from "#core/runtime/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
+import { findCluster } from "../find-cluster.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { visible } from "../visible-text.ts";
 import { withRecords } from "./with-records.ts";
@@ -12,7 +13,7 @@ export async function importAgent(file: string, options: Options, io: CommandIo)
   const say = (json: object, text: string) =>
     io.out.write(`${format === "json" ? JSON.stringify(json) : visible(text)}\n`);
   return withRecords(async (local) => {
-    const known = (await local.clusters.list()).find(({ id, name }) => [id, name].includes(options.cluster));
+    const known = findCluster(await local.clusters.list(), options.cluster);
     const cluster = known?.name ?? options.cluster;
     const { settings, lines, leftOut } = readAgentFile(file, cluster, known);
     for (const line of lines) await say(line, `${line.key}: ${line.verdict}. ${line.text}`);

@@ -8,6 +8,7 @@ import { readStart, unreadable as toUsageError } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { importCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import { findCluster } from "../find-cluster.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { filesInFolder } from "../sources/files-in-folder.ts";
 import { visible } from "../visible-text.ts";
@@ -83,8 +84,7 @@ async function isSameFolder(one: string, other: string): Promise<boolean> {
 
 /** Finds a cluster by name or ID. Otherwise uses the name alone, because the cluster may no longer exist. */
 async function clusterOf(local: LocalRuntime, wanted: string | undefined) {
-  const known = await local.clusters.list();
-  const found = known.find(({ id, name }) => name === wanted || id === wanted);
+  const found = findCluster(await local.clusters.list(), wanted);
   return { clusterId: found?.id ?? null, clusterName: found?.name ?? wanted ?? "imported" };
 }
 

@@ -4,6 +4,7 @@ import type { ClusterView, DatacenterList } from "#core/platform/clusters/contra
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { list } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import { findCluster } from "../find-cluster.ts";
 import type { CommandIo } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
 import { type Row, writeTable } from "../table.ts";
@@ -24,7 +25,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     query.set("state", oneOf("state", values.state, snapshotStates, "verified"));
   if (values.datacenter !== undefined) query.set("datacenter", values.datacenter.trim());
   const api = connect(values);
-  if (values.cluster !== undefined) query.set("clusterId", await findCluster(api, values.cluster.trim()));
+  if (values.cluster !== undefined) query.set("clusterId", await readClusterId(api, values.cluster.trim()));
   const rows: SnapshotRow[] = [];
   let page: SnapshotPage;
   do {
@@ -57,9 +58,9 @@ async function assertKnownDatacenter(api: Api, query: URLSearchParams): Promise<
   throw new UsageError(visible(`No datacenter named ${wanted}. Datacenters: ${choices}.`));
 }
 
-async function findCluster(api: Api, wanted: string): Promise<string> {
+async function readClusterId(api: Api, wanted: string): Promise<string> {
   const { clusters } = await api<{ clusters: ClusterView[] }>("/clusters");
-  const found = clusters.find(({ id, name }) => id === wanted || name === wanted);
+  const found = findCluster(clusters, wanted);
   if (found !== undefined) return found.id;
   const known = clusters.map(({ name }) => name).join(", ") || "none yet";
   throw new UsageError(visible(`No cluster named ${wanted}. Clusters: ${known}.`));
