@@ -22,24 +22,24 @@ export const readBytes = 1024 * 1024;
 
 export function openStdin({ progress }: CommandIo): ArchiveFile {
   const add = (bytes: number) => progress.add("stdin", bytes, null);
-  return { name: "-", file: null, canReopen: false, open: () => counted(readStdin(), add) };
+  return { name: "-", file: null, canReopen: false, open: () => countBytes(readStdin(), add) };
 }
 
 /** @throws UsageError if the file doesn't exist or can't be read */
 export async function openFile(name: string, file: string, { progress }: CommandIo): Promise<ArchiveFile> {
-  const facts = await stat(file).catch((error: unknown) => Promise.reject(unreadable(name, error)));
-  if (facts.isDirectory())
+  const stats = await stat(file).catch((error: unknown) => Promise.reject(unreadable(name, error)));
+  if (stats.isDirectory())
     throw new UsageError(
       `${visible(name)} is a folder. For its latest good archive, use latest --in FOLDER.`,
     );
   await access(file, constants.R_OK).catch((error: unknown) => Promise.reject(unreadable(name, error)));
-  const totalBytes = facts.isFile() ? facts.size : null;
+  const totalBytes = stats.isFile() ? stats.size : null;
   const add = (bytes: number) => progress.add(name, bytes, totalBytes);
-  const open = () => counted(createReadStream(file, { highWaterMark: readBytes }), add);
-  return { name, file, canReopen: facts.isFile(), open };
+  const open = () => countBytes(createReadStream(file, { highWaterMark: readBytes }), add);
+  return { name, file, canReopen: stats.isFile(), open };
 }
 
-async function* counted(source: AsyncIterable<Uint8Array>, add: (bytes: number) => void) {
+async function* countBytes(source: AsyncIterable<Uint8Array>, add: (bytes: number) => void) {
   for await (const chunk of source) {
     add(chunk.length);
     yield chunk;
@@ -62,11 +62,11 @@ export async function exists(file: string): Promise<boolean> {
 
 /** @throws UsageError if the file exists, because nothing is overwritten. */
 export async function assertFree(file: string): Promise<void> {
-  const isThere = await stat(file).then(
+  const fileExists = await stat(file).then(
     () => true,
     () => false,
   );
-  if (isThere) throw new UsageError(`${visible(file)} already exists and won't be overwritten.`);
+  if (fileExists) throw new UsageError(`${visible(file)} already exists and won't be overwritten.`);
 }
 
 export const readStart = (file: string): Promise<Buffer> =>

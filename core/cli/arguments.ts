@@ -21,9 +21,9 @@ export function parseArguments<const Options extends Flags>(args: readonly strin
     assertOneTarget(tokens);
     return parsed;
   } catch (error) {
-    const isOurs =
+    const isParseError =
       error instanceof Error && "code" in error && String(error.code).startsWith("ERR_PARSE_ARGS");
-    if (!isOurs) throw error;
+    if (!isParseError) throw error;
     // Removes Node's advice about names that start with a dash, which is in our help.
     throw new UsageError(`${error.message.split(". ")[0]?.replace(/\.$/, "")}.`);
   }
@@ -59,11 +59,11 @@ export function oneOf<const Choice extends string>(
   flag: string,
   value: string | undefined,
   choices: readonly Choice[],
-  otherwise: Choice,
+  fallback: Choice,
 ): Choice {
-  if (value === undefined) return otherwise;
-  const found = choices.find((choice) => choice === value);
-  if (found !== undefined) return found;
+  if (value === undefined) return fallback;
+  const match = choices.find((choice) => choice === value);
+  if (match !== undefined) return match;
   throw new UsageError(`Invalid value '${value}' for --${flag}. Use ${choices.join(", ")}.`);
 }
 
@@ -82,15 +82,15 @@ export function wholeNumber(
   range?: readonly [number, number],
 ): number | undefined {
   if (value === undefined) return undefined;
-  const [least, most] = range ?? [0, 999_999];
-  if (/^\d+$/.test(value) && Number(value) >= least && Number(value) <= most) return Number(value);
-  const limits = range === undefined ? "" : ` from ${least} to ${most}`;
+  const [min, max] = range ?? [0, 999_999];
+  if (/^\d+$/.test(value) && Number(value) >= min && Number(value) <= max) return Number(value);
+  const limits = range === undefined ? "" : ` from ${min} to ${max}`;
   throw new UsageError(`Invalid value '${value}' for --${flag}. Use a whole number${limits}.`);
 }
 
 /** @throws UsageError if the number of arguments is wrong */
-export function names(positionals: readonly string[], least: number, most: number, wanted: string): string[] {
-  if (positionals.length >= least && positionals.length <= most) return [...positionals];
-  const fault = positionals.length < least ? "Missing argument" : "Too many arguments";
-  throw new UsageError(`${fault}. Expected ${wanted}.`);
+export function names(positionals: readonly string[], min: number, max: number, expected: string): string[] {
+  if (positionals.length >= min && positionals.length <= max) return [...positionals];
+  const fault = positionals.length < min ? "Missing argument" : "Too many arguments";
+  throw new UsageError(`${fault}. Expected ${expected}.`);
 }

@@ -16,53 +16,53 @@ const namedMax = 20;
  */
 export async function exportKeys(archive: ArchiveFile, prefix: string, io: CommandIo): Promise<ExitCode> {
   // Consul ignores a slash at the start, too.
-  const wanted = Buffer.from(prefix.replace(/^\//, ""));
-  const held = createHeldOutput(io.out);
+  const prefixBytes = Buffer.from(prefix.replace(/^\//, ""));
+  const heldOutput = createHeldOutput(io.out);
   const entries: string[] = [];
-  const named: string[] = [];
-  const refused: string[] = [];
+  const leftOutLines: string[] = [];
+  const refusedLines: string[] = [];
   const counts = { written: 0, leftOut: 0, refused: 0 };
   const kv = (record: KvRecord): void => {
-    if (!wanted.equals(record.key.subarray(0, wanted.length))) return;
+    if (!prefixBytes.equals(record.key.subarray(0, prefixBytes.length))) return;
     const key = Buffer.from(record.key).toString("utf8");
     const fault = importFault(key, record);
     if (fault === null) entries.push(`${counts.written++ === 0 ? "[" : ","}\n${toEntry(key, record)}`);
-    else if (counts.leftOut++ < namedMax) named.push(`  ${visible(key)}: ${fault}`);
+    else if (counts.leftOut++ < namedMax) leftOutLines.push(`  ${visible(key)}: ${fault}`);
     if (fault === null && isRefusedByNewerConsul(key) && counts.refused++ < namedMax)
-      refused.push(`  "${visible(key)}"`);
+      refusedLines.push(`  "${visible(key)}"`);
   };
   const verifier = createArchiveVerifier({ values: true, visitor: { kv } });
   for await (const chunk of archive.open()) {
     // A small piece of an archive can unpack to very many keys.
     for (let at = 0; at < chunk.length; at += pieceBytes) {
       await verifier.write(chunk.subarray(at, at + pieceBytes));
-      await held.write(entries.splice(0).join(""));
+      await heldOutput.write(entries.splice(0).join(""));
     }
   }
   const report = await verifier.end();
   io.progress.hide();
   if (!report.ok) {
-    held.drop();
+    heldOutput.drop();
     await complainOfFindings(io, archive.name, report);
     return exitCodes.found;
   }
-  await held.write(`${entries.join("")}${counts.written === 0 ? "[" : "\n"}]\n`);
-  await held.release();
+  await heldOutput.write(`${entries.join("")}${counts.written === 0 ? "[" : "\n"}]\n`);
+  await heldOutput.release();
   if (counts.written + counts.leftOut === 0) await complain(io, "No keys found. The export is empty.");
   if (counts.refused > 0) {
     const warning = `The export has ${countOf(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
-    await complain(io, withNames(warning, refused, counts.refused));
+    await complain(io, withNames(warning, refusedLines, counts.refused));
   }
   if (counts.leftOut === 0) return exitCodes.fine;
-  const what = `Left out ${countOf(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
-  await complain(io, withNames(what, named, counts.leftOut));
+  const problem = `Left out ${countOf(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
+  await complain(io, withNames(problem, leftOutLines, counts.leftOut));
   return exitCodes.found;
 }
 
 const pieceBytes = 64 * 1024;
 
-const withNames = (text: string, named: readonly string[], count: number): string =>
-  [text, ...named, ...(count > named.length ? ["  …"] : [])].join("\n");
+const withNames = (text: string, nameLines: readonly string[], count: number): string =>
+  [text, ...nameLines, ...(count > nameLines.length ? ["  …"] : [])].join("\n");
 
 /** Consul refuses a blank at either end. In a name that is validly percent-encoded, it refuses any blank and two dots. */
 function isRefusedByNewerConsul(key: string): boolean {

@@ -30,9 +30,9 @@ export async function listChildren(
   io: CommandIo,
 ): Promise<ExitCode> {
   return await withIndex(archive, io, async (index) => {
-    const first = await index.kv.children(prefix, { limit: pageItems });
-    const { totals } = first;
-    const pages = childrenFrom(index, prefix, first);
+    const firstPage = await index.kv.children(prefix, { limit: pageItems });
+    const { totals } = firstPage;
+    const pages = childrenFrom(index, prefix, firstPage);
     if (format === "json") {
       const list = createJsonList(io.out.write, { prefix, ...totals }, "children");
       await forEach(pages, (child) => list.add(toJsonChild(child)));
@@ -41,8 +41,8 @@ export async function listChildren(
     }
     const table = createTable(io.out.write, [{ right: "KEYS" }, { right: "SIZE" }, "NAME"]);
     await forEach(pages, ({ keys, valueBytes, name, entry }) => {
-      const shown = `${name === "" ? "(the prefix itself)" : visible(name)}${namespaceText(entry)}`;
-      return table.add([{ right: formatCount(keys) }, { right: formatBytes(valueBytes) }, shown]);
+      const label = `${name === "" ? "(the prefix itself)" : visible(name)}${namespaceText(entry)}`;
+      return table.add([{ right: formatCount(keys) }, { right: formatBytes(valueBytes) }, label]);
     });
     await table.end();
     await io.out.write(`\n${countOf(totals.keys, "key")}, ${formatBytes(totals.valueBytes)} of values\n`);
@@ -52,9 +52,9 @@ export async function listChildren(
 async function* childrenFrom(
   index: ContentsIndex,
   prefix: string,
-  first: KvChildrenPage,
+  firstPage: KvChildrenPage,
 ): AsyncGenerator<readonly KvChild[]> {
-  let page = first;
+  let page = firstPage;
   while (true) {
     yield page.items;
     if (page.next === null) return;
@@ -112,8 +112,8 @@ async function forEach<Item>(
 ): Promise<void> {
   for await (const page of pages) {
     for (const item of page) {
-      const isFull = write(item);
-      if (isFull !== undefined) await isFull;
+      const pendingWrite = write(item);
+      if (pendingWrite !== undefined) await pendingWrite;
     }
   }
 }

@@ -3,7 +3,7 @@ import { createArchiveVerifier, toPlainJson, type VerifyReport } from "#core/eng
 import { redactRecord } from "#core/engine/archive/redaction/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
-import { openBeside } from "./contents.ts";
+import { openStoredIndex } from "./contents.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";
 import { createRunFingerprinter } from "./fingerprinter.ts";
@@ -26,9 +26,9 @@ export async function listRecords(
   io: CommandIo,
 ): Promise<ExitCode> {
   // An index has no secrets, so revealing them needs the archive.
-  const beside = question.reveal ? null : await openBeside(archive);
-  if (beside === null) return await listFromArchive(archive, question, io);
-  const { index, close } = beside;
+  const storedContents = question.reveal ? null : await openStoredIndex(archive);
+  if (storedContents === null) return await listFromArchive(archive, question, io);
+  const { index, close } = storedContents;
   try {
     io.progress.hide();
     const form = createForm(question, io.out.write);
@@ -50,17 +50,17 @@ async function listFromArchive(
   question: RecordsQuestion,
   io: CommandIo,
 ): Promise<ExitCode> {
-  const held = createHeldOutput(io.out);
-  const form = createForm(question, held.write);
+  const heldOutput = createHeldOutput(io.out);
+  const form = createForm(question, heldOutput.write);
   const report = await readRecords(archive, question, form.add);
   io.progress.hide();
   if (!report.ok) {
-    held.drop();
+    heldOutput.drop();
     await complainOfFindings(io, archive.name, report);
     return exitCodes.found;
   }
   await form.end();
-  await held.release();
+  await heldOutput.release();
   return exitCodes.fine;
 }
 
@@ -71,26 +71,26 @@ async function readRecords(
   add: (record: ShownRecord) => Promise<void> | undefined,
 ): Promise<VerifyReport> {
   const fingerprintOf = createRunFingerprinter();
-  let found: ShownRecord[] = [];
+  let pendingRecords: ShownRecord[] = [];
   const verifier = createArchiveVerifier({
     visitor: {
       other: (record) => {
         if (record.kind === kind)
-          found.push(reveal ? record : { ...record, ...redactRecord(record, fingerprintOf) });
+          pendingRecords.push(reveal ? record : { ...record, ...redactRecord(record, fingerprintOf) });
       },
     },
   });
-  const give = async (): Promise<void> => {
-    const records = found;
-    found = [];
+  const flushRecords = async (): Promise<void> => {
+    const records = pendingRecords;
+    pendingRecords = [];
     for (const record of records) await add(record);
   };
   for await (const chunk of archive.open()) {
     await verifier.write(chunk);
-    await give();
+    await flushRecords();
   }
   const report = await verifier.end();
-  await give();
+  await flushRecords();
   return report;
 }
 

@@ -20,16 +20,16 @@ type KeyMatch = {
  * as after a restore.
  * @throws UsageError if several Enterprise namespaces have the key and none is selected
  */
-export async function writeValue(archive: ArchiveFile, wanted: WantedKey, io: CommandIo): Promise<ExitCode> {
+export async function writeValue(archive: ArchiveFile, wantedKey: WantedKey, io: CommandIo): Promise<ExitCode> {
   const namespaces = new Map<string, KeyMatch>();
   const report = await verifyArchive(archive.open(), {
     values: true,
     visitor: {
       kv: ({ key, value, valueBytes, partition, namespace }) => {
-        if (!wanted.key.equals(key)) return;
-        const found = { partition, namespace, value: value && Buffer.from(value), valueBytes };
-        if (wanted.ns === null || isSameNamespace(wanted.ns, found))
-          namespaces.set(namespaceWords(found), found);
+        if (!wantedKey.key.equals(key)) return;
+        const match = { partition, namespace, value: value && Buffer.from(value), valueBytes };
+        if (wantedKey.ns === null || isSameNamespace(wantedKey.ns, match))
+          namespaces.set(namespaceWords(match), match);
       },
     },
   });
@@ -38,7 +38,7 @@ export async function writeValue(archive: ArchiveFile, wanted: WantedKey, io: Co
     await complainOfFindings(io, archive.name, report);
     return exitCodes.found;
   }
-  const { value, valueBytes } = theOnly([...namespaces.values()], wanted.key);
+  const { value, valueBytes } = requireSingleMatch([...namespaces.values()], wantedKey.key);
   if (value === null && valueBytes > 0) {
     throw new UsageError(`The value is too large to decode (${formatBytes(valueBytes)}).`);
   }
@@ -46,13 +46,13 @@ export async function writeValue(archive: ArchiveFile, wanted: WantedKey, io: Co
   return exitCodes.fine;
 }
 
-function theOnly([found, ...others]: readonly KeyMatch[], key: Buffer): KeyMatch {
+function requireSingleMatch([firstMatch, ...otherMatches]: readonly KeyMatch[], key: Buffer): KeyMatch {
   const name = visible(key.toString("utf8"));
-  if (found === undefined) throw new UsageError(`Key ${name} isn't in this snapshot.`);
-  if (others.length === 0) return found;
+  if (firstMatch === undefined) throw new UsageError(`Key ${name} isn't in this snapshot.`);
+  if (otherMatches.length === 0) return firstMatch;
   const id = key.toString("base64url");
-  const ways = [found, ...others].map(
-    (one) => `  --get-id ${keyIdIn(id, one)}  ${visible(namespaceWords(one))}`,
+  const choices = [firstMatch, ...otherMatches].map(
+    (match) => `  --get-id ${keyIdIn(id, match)}  ${visible(namespaceWords(match))}`,
   );
-  throw new UsageError(`Key ${name} exists ${ways.length} times. Choose one:\n${ways.join("\n")}`);
+  throw new UsageError(`Key ${name} exists ${choices.length} times. Choose one:\n${choices.join("\n")}`);
 }

@@ -12,10 +12,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { values, positionals } = parseArguments(args, browse.flags);
   const [name = "", prefix] = names(positionals, 1, 2, "FILE and optionally a key PREFIX");
   const { get, "get-id": getId, search, records, reveal } = values;
-  const asked = [prefix, get, getId, search, records].filter((each) => each !== undefined);
-  if (asked.length > 1)
+  const selectors = [prefix, get, getId, search, records].filter((selector) => selector !== undefined);
+  if (selectors.length > 1)
     throw new UsageError("Use only one of PREFIX, --get, --get-id, --search and --records.");
-  if (values.export === true && asked.length > (prefix === undefined ? 0 : 1))
+  if (values.export === true && selectors.length > (prefix === undefined ? 0 : 1))
     throw new UsageError(
       "--export only works with a PREFIX, not with --get, --get-id, --search or --records.",
     );

@@ -24,7 +24,7 @@ const help: Flag = { type: "boolean", text: "flags and examples" };
 const flagsOf = (action: Action): [string, Flag][] => Object.entries({ ...action.flags, help });
 const isPath = (text = ""): boolean => /FILE|FOLDER/.test(text);
 const takesFiles = ({ usage }: Action): boolean => usage.some(isPath);
-const namesOf = (all: readonly Named[]): string => all.map(([name]) => name).join(" ");
+const namesOf = (entries: readonly Named[]): string => entries.map(([name]) => name).join(" ");
 const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** Also for bash 3.2 of macOS, and without the package bash-completion. Without a match, bash offers files. */
@@ -33,8 +33,8 @@ function bash(): string {
     flagsOf(action)
       .filter(([, flag]) => flag.type === "string")
       .map(([name, { choices = [], value }]) => {
-        const what = isPath(value) ? "return" : `words='${choices.join(" ")}'`;
-        return `    '${call} --${name}') ${what} ;;`;
+        const reply = isPath(value) ? "return" : `words='${choices.join(" ")}'`;
+        return `    '${call} --${name}') ${reply} ;;`;
       }),
   );
   const flags = allActions.map(([call, action]) => {
@@ -67,8 +67,8 @@ complete -o default -F _snapkeep snapkeep
 
 /** Works with `source`, and as the file `_snapkeep` in a folder of `fpath`. */
 function zsh(): string {
-  const offer = (all: readonly Named[]) =>
-    `all=(${all.map(([name, { summary }]) => quoted(`${name}:${summary}`)).join(" ")}); _describe command all`;
+  const offer = (entries: readonly Named[]) =>
+    `all=(${entries.map(([name, { summary }]) => quoted(`${name}:${summary}`)).join(" ")}); _describe command all`;
   const calls = allActions.map(([call, action]) => {
     const specs = [...flagsOf(action).map(zshFlag), takesFiles(action) ? "*:file:_files" : "*:name:()"];
     return `    '${call}') _arguments ${specs.map(quoted).join(" ")} ;;`;
@@ -99,8 +99,8 @@ function zshFlag([name, { type, multiple, value, choices, text }]: [string, Flag
 
 function fish(): string {
   const line = (condition: string, rest: string) => `complete -c snapkeep -n '${condition}' ${rest}`;
-  const offer = (after: string, all: readonly Named[]) =>
-    all.map(([name, { summary }]) => line(`__snapkeep_after ""${after}`, `-a ${name} -d ${quoted(summary)}`));
+  const offer = (after: string, entries: readonly Named[]) =>
+    entries.map(([name, { summary }]) => line(`__snapkeep_after ""${after}`, `-a ${name} -d ${quoted(summary)}`));
   const calls = allActions.flatMap(([call, action]) =>
     [...flagsOf(action).map(fishFlag), ...(takesFiles(action) ? ["-F"] : [])].map((rest) =>
       line(`__snapkeep_after "*" ${call}`, rest),

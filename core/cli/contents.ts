@@ -20,11 +20,11 @@ export type OpenContents =
  * archive, which is verified in the same pass. A million keys need a few dozen MB without their values.
  */
 export async function openContents(archive: ArchiveFile): Promise<OpenContents> {
-  return (await openBeside(archive)) ?? (await makeInMemory(archive));
+  return (await openStoredIndex(archive)) ?? (await buildIndexInMemory(archive));
 }
 
 /** Returns null if there is no usable index. It can always be created again. */
-export async function openBeside(
+export async function openStoredIndex(
   archive: ArchiveFile,
 ): Promise<Extract<OpenContents, { report: null }> | null> {
   if (archive.file?.endsWith(".snap") !== true) return null;
@@ -32,7 +32,7 @@ export async function openBeside(
   if (handle === null) return null;
   try {
     const index = await openContentsIndex(await toSource(handle));
-    if (await isOf(index, archive)) return { index, report: null, close: () => handle.close() };
+    if (await belongsTo(index, archive)) return { index, report: null, close: () => handle.close() };
   } catch (error) {
     await handle.close();
     if (error instanceof ContentsIndexError) return null;
@@ -66,13 +66,13 @@ const frontBytes = 256 * 1024;
  * Whether an index belongs to the archive, checked with the start of the archive: another snapshot with the same file
  * name has another raft index or length. This doesn't detect manipulation.
  */
-async function isOf(index: ContentsIndex, archive: ArchiveFile): Promise<boolean> {
+async function belongsTo(index: ContentsIndex, archive: ArchiveFile): Promise<boolean> {
   const verifier = createArchiveVerifier();
-  let left = frontBytes;
+  let remainingBytes = frontBytes;
   for await (const chunk of archive.open()) {
-    await verifier.write(chunk.subarray(0, left));
-    left -= chunk.length;
-    if (left <= 0) break;
+    await verifier.write(chunk.subarray(0, remainingBytes));
+    remainingBytes -= chunk.length;
+    if (remainingBytes <= 0) break;
   }
   const { meta, lastIndex } = await verifier.end();
   const { facts } = index;
@@ -81,7 +81,7 @@ async function isOf(index: ContentsIndex, archive: ArchiveFile): Promise<boolean
 }
 
 /** Its secrets have the fingerprints of this run. */
-export async function makeInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenContents> {
+export async function buildIndexInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenContents> {
   const chunks: Uint8Array[] = [];
   const indexing = createIndexing(runKey, { put: (chunk) => chunks.push(chunk), flush: () => undefined });
   const report = await verifyArchive(archive.open(), { visitor: indexing.visitor });

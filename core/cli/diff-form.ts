@@ -11,7 +11,7 @@ type Write = (text: string) => Promise<void> | undefined;
 
 /** An output format for comparisons. */
 export type DiffForm = {
-  readonly add: (full: FullDifference) => Promise<void> | undefined;
+  readonly add: (difference: FullDifference) => Promise<void> | undefined;
   readonly end: (result: CompareResult) => Promise<void>;
 };
 
@@ -31,9 +31,9 @@ export function createDiffForm(question: DiffQuestion, write: Write): DiffForm {
 function createPrettyForm(question: DiffQuestion, write: Write): DiffForm {
   let count = 0;
   return {
-    add: (full) => {
+    add: (difference) => {
       count += 1;
-      return write(toTextDifference(full));
+      return write(toTextDifference(difference));
     },
     end: async (result) => {
       if (result.outcome !== "compared") return;
@@ -53,9 +53,9 @@ async function writeCounts(write: Write, kinds: readonly KindCounts[]): Promise<
     ...["Added", "Changed", "Removed", "Churn", "Same"].map((text) => ({ right: text })),
   ];
   const rows = kinds.map(
-    (each): Row => [
-      each.kind === "unknown" ? visible(each.typeName) : each.kind,
-      ...[each.added, each.changed, each.removed, each.churn, each.identical].map(right),
+    (counts): Row => [
+      counts.kind === "unknown" ? visible(counts.typeName) : counts.kind,
+      ...[counts.added, counts.changed, counts.removed, counts.churn, counts.identical].map(right),
     ],
   );
   await writeTable(write, heading, rows);
@@ -64,7 +64,7 @@ async function writeCounts(write: Write, kinds: readonly KindCounts[]): Promise<
 function createJsonForm(question: DiffQuestion, write: Write): DiffForm {
   const list = createJsonList(write, { a: question.a, b: question.b }, "differences");
   return {
-    add: (full) => list.add(toJsonDifference(full)),
+    add: (difference) => list.add(toJsonDifference(difference)),
     end: async (result) => {
       await list.end(toTail(question, result));
     },
@@ -73,7 +73,7 @@ function createJsonForm(question: DiffQuestion, write: Write): DiffForm {
 
 function createLinesForm(question: DiffQuestion, write: Write): DiffForm {
   return {
-    add: (full) => write(`${JSON.stringify(toJsonDifference(full))}\n`),
+    add: (difference) => write(`${JSON.stringify(toJsonDifference(difference))}\n`),
     end: async (result) => {
       await write(`${JSON.stringify(toTail(question, result))}\n`);
     },

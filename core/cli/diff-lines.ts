@@ -53,10 +53,10 @@ function toWord(text: string): string {
 export function toJsonDifference({ difference, values }: FullDifference): object {
   const { kind, change, churn, before, after } = difference;
   const sides = { before: before && toJsonSide(before), after: after && toJsonSide(after) };
-  const more = values === null ? {} : toJsonValues(values);
+  const jsonValues = values === null ? {} : toJsonValues(values);
   if (difference.kind !== "kv") {
     const { typeName, identity, byConsul } = difference;
-    return { kind, typeName, identity, change, churn, ...(byConsul && { byConsul }), ...sides, ...more };
+    return { kind, typeName, identity, change, churn, ...(byConsul && { byConsul }), ...sides, ...jsonValues };
   }
   const { partition, namespace, parts } = difference;
   const key = Buffer.from(difference.key);
@@ -70,7 +70,7 @@ export function toJsonDifference({ difference, values }: FullDifference): object
     churn,
     parts,
     ...sides,
-    ...more,
+    ...jsonValues,
   };
 }
 

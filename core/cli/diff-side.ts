@@ -19,17 +19,17 @@ const pieceBytes = 64 * 1024;
 /** Reads the records at these offsets from an archive on demand. */
 export function createSideReader(archive: ArchiveFile, offsets: ReadonlySet<number>): SideReader {
   const records = readRecords(archive, offsets);
-  const passed = new Map<number, FoundRecord>();
+  const recordsByOffset = new Map<number, FoundRecord>();
   return {
     take: async (offset) => {
-      while (!passed.has(offset)) {
+      while (!recordsByOffset.has(offset)) {
         const next = await records.next();
         if (next.done === true) throw new UsageError(`${archive.name} changed while it was being read.`);
-        passed.set(...next.value);
+        recordsByOffset.set(...next.value);
       }
-      const found = passed.get(offset) as FoundRecord;
-      passed.delete(offset);
-      return found;
+      const record = recordsByOffset.get(offset) as FoundRecord;
+      recordsByOffset.delete(offset);
+      return record;
     },
     close: () => records.return(undefined),
   };
@@ -39,34 +39,34 @@ async function* readRecords(
   archive: ArchiveFile,
   offsets: ReadonlySet<number>,
 ): AsyncGenerator<[number, FoundRecord], undefined> {
-  const found: [number, FoundRecord][] = [];
+  const pendingRecords: [number, FoundRecord][] = [];
   const verifier = createArchiveVerifier({
     values: true,
     visitor: {
       kv: ({ offset, value, valueBytes }) => {
         if (!offsets.has(offset)) return;
         // The buffers are only valid during the call. For this comparison, nil equals an empty value.
-        const kept = value === null ? (valueBytes === 0 ? Buffer.alloc(0) : null) : Buffer.from(value);
-        found.push([offset, { of: "key", value: kept, valueBytes }]);
+        const valueCopy = value === null ? (valueBytes === 0 ? Buffer.alloc(0) : null) : Buffer.from(value);
+        pendingRecords.push([offset, { of: "key", value: valueCopy, valueBytes }]);
       },
       other: ({ offset, fields }) => {
-        if (offsets.has(offset)) found.push([offset, { of: "record", fields }]);
+        if (offsets.has(offset)) pendingRecords.push([offset, { of: "record", fields }]);
       },
     },
   });
-  let left = offsets.size;
+  let remaining = offsets.size;
   try {
     for await (const chunk of archive.open()) {
-      for (let at = 0; at < chunk.length && left > 0; at += pieceBytes) {
+      for (let at = 0; at < chunk.length && remaining > 0; at += pieceBytes) {
         await verifier.write(chunk.subarray(at, at + pieceBytes));
-        const come = found.splice(0);
-        left -= come.length;
-        yield* come;
+        const batch = pendingRecords.splice(0);
+        remaining -= batch.length;
+        yield* batch;
       }
-      if (left === 0) return;
+      if (remaining === 0) return;
     }
     await verifier.end();
-    yield* found;
+    yield* pendingRecords;
   } finally {
     verifier.abort();
   }

@@ -59,13 +59,13 @@ function isEmpty(value: unknown): boolean {
 
 function toFieldText(
   value: FieldDifference["before"],
-  shown: (json: unknown) => unknown = (json) => json,
+  filterJson: (json: unknown) => unknown = (json) => json,
 ): string {
   if (value === undefined) return "none";
   if (isRedactedValue(value))
     return `redacted (${formatBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
   const address = value instanceof Uint8Array ? virtualAddress(value) : null;
-  const text = address ?? visible(JSON.stringify(shown(toPlainJson(value))));
+  const text = address ?? visible(JSON.stringify(filterJson(toPlainJson(value))));
   return text.length <= fieldCharsMax ? text : `${text.slice(0, fieldCharsMax)}… (${text.length} characters)`;
 }
 

@@ -26,7 +26,7 @@ export async function* withValues(
   fingerprintOf: Fingerprinter,
 ): AsyncGenerator<{ difference: Difference; values: DifferenceValues | null }> {
   const offsets = (side: "before" | "after") =>
-    new Set(differences.flatMap((each) => (hasValues(each) ? (each[side]?.offset ?? []) : [])));
+    new Set(differences.flatMap((difference) => (hasValues(difference) ? (difference[side]?.offset ?? []) : [])));
   const a = createSideReader(archives[0], offsets("before"));
   const b = createSideReader(archives[1], offsets("after"));
   try {
@@ -68,11 +68,11 @@ function toValues(
   }
   const { kind, identity } = difference;
   const fields = (record: FoundRecord | null) => {
-    const found = record?.of === "record" ? record.fields : {};
-    return reveal ? found : redactFields(kind, found, fingerprintOf);
+    const recordFields = record?.of === "record" ? record.fields : {};
+    return reveal ? recordFields : redactFields(kind, recordFields, fingerprintOf);
   };
-  const differing = diffFields(fields(before), fields(after), { kind, identity });
-  return { of: "record", fields: differing.filter(({ churn }) => includeChurn || !churn) };
+  const differingFields = diffFields(fields(before), fields(after), { kind, identity });
+  return { of: "record", fields: differingFields.filter(({ churn }) => includeChurn || !churn) };
 }
 
 function toShownValue(

@@ -47,8 +47,8 @@ type Printed = { readonly result: CompareResult; readonly count: number };
 /** Lists the differences while the archives are being read. */
 async function print(archives: Archives, question: DiffQuestion, io: CommandIo): Promise<Printed> {
   // JSON lines are written immediately. Each is complete, and the last one says whether they are valid.
-  const held = question.format === "jsonl" ? null : createHeldOutput(io.out);
-  let form: DiffForm = createDiffForm(question, (held ?? io.out).write);
+  const heldOutput = question.format === "jsonl" ? null : createHeldOutput(io.out);
+  let form: DiffForm = createDiffForm(question, (heldOutput ?? io.out).write);
   let count = 0;
   let isVoid = false;
   const result = await compare(archives, question, {
@@ -58,18 +58,18 @@ async function print(archives: Archives, question: DiffQuestion, io: CommandIo):
       return form.add({ difference, values: null });
     },
     onRestart: () => {
-      isVoid ||= count > 0 && held?.drop() !== true;
+      isVoid ||= count > 0 && heldOutput?.drop() !== true;
       count = 0;
-      form = isVoid ? form : createDiffForm(question, (held ?? io.out).write);
+      form = isVoid ? form : createDiffForm(question, (heldOutput ?? io.out).write);
     },
   });
   io.progress.hide();
   const outcome = isVoid ? ({ ...result, outcome: "keys-unsorted", summary: null } as const) : result;
-  if (outcome.outcome !== "compared" && held?.drop() === true) {
-    form = createDiffForm(question, held.write);
+  if (outcome.outcome !== "compared" && heldOutput?.drop() === true) {
+    form = createDiffForm(question, heldOutput.write);
   }
   await form.end(outcome);
-  await held?.release();
+  await heldOutput?.release();
   return { result: outcome, count };
 }
 

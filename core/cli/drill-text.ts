@@ -4,7 +4,7 @@ import { writeTable } from "./table.ts";
 import { visible } from "./visible-text.ts";
 
 /** The result of `snapkeep drill`, also its JSON. */
-export type DrillFound = TempConsulResult & {
+export type DrillResult = TempConsulResult & {
   readonly file: string;
   readonly consulVersion: string;
   /** null if the archive doesn't contain the version of its servers, or contains several. */
@@ -19,11 +19,11 @@ const verdicts = {
   failed: "not proven",
 } as const;
 
-export async function writeDrill(write: Write, found: DrillFound): Promise<void> {
-  const { report } = found;
-  await write(`${visible(found.file)}: ${verdicts[found.outcome]}\n  ${visible(found.text)}\n`);
-  await write(`  ${versionsText(found)}\n`);
-  await write(`  ${durationsText(found, report)}\n`);
+export async function writeDrill(write: Write, drillResult: DrillResult): Promise<void> {
+  const { report } = drillResult;
+  await write(`${visible(drillResult.file)}: ${verdicts[drillResult.outcome]}\n  ${visible(drillResult.text)}\n`);
+  await write(`  ${versionsText(drillResult)}\n`);
+  await write(`  ${durationsText(drillResult, report)}\n`);
   if (report === null) return;
   await write(`  ${report.sampledEqual} of ${report.sampledKeys} sampled keys match\n`);
   for (const { act, text } of report.byConsul) if (act === "migrated") await write(`  ${visible(text)}\n`);
@@ -43,7 +43,7 @@ export async function writeDrill(write: Write, found: DrillFound): Promise<void>
       kind.unexplained,
     ].map(formatCount),
   ]);
-  const names = [
+  const headings = [
     "ARCHIVE",
     "CONSUL",
     "EQUAL",
@@ -53,16 +53,16 @@ export async function writeDrill(write: Write, found: DrillFound): Promise<void>
     "LOST",
     "UNEXPLAINED",
   ];
-  await writeTable(write, ["  TYPE", "KIND", ...names], rows);
+  await writeTable(write, ["  TYPE", "KIND", ...headings], rows);
 }
 
-function versionsText({ consulVersion, archiveVersions, sameVersion }: DrillFound): string {
+function versionsText({ consulVersion, archiveVersions, sameVersion }: DrillResult): string {
   const takenBy = archiveVersions.length === 0 ? "an unknown version" : visible(archiveVersions.join(", "));
   const words = `Tested with Consul ${consulVersion}; snapshot taken by ${takenBy}`;
   return sameVersion === false ? `${words} (different version)` : words;
 }
 
-function durationsText({ durationMs }: DrillFound, report: TempConsulReport | null): string {
+function durationsText({ durationMs }: DrillResult, report: TempConsulReport | null): string {
   const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
   if (report === null) return `${seconds(durationMs)} in total`;
   const { startMs, restoreMs, compareMs } = report;

@@ -16,7 +16,7 @@ import {
 import { type ArchiveFile, asBuffers, readBytes, readEnvOf, unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
 import { drill as command } from "./commands/files.ts";
-import { type DrillFound, writeDrill } from "./drill-text.ts";
+import { type DrillResult, writeDrill } from "./drill-text.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
 import { assertLatestIsNamed, findArchive } from "./sources/find-archive.ts";
@@ -38,14 +38,14 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const spool = await toReopenable(archive);
   try {
     const binary = await findConsulBinary(env);
-    const found = await drill(
+    const drillResult = await drill(
       { file: archive.name, open: spool.open, binary, timeLimitMs: env.SNAPKEEP_DRILL_TIMEOUT_MS },
       io,
     );
     io.progress.hide();
-    if (format === "json") await io.out.write(`${JSON.stringify(found)}\n`);
-    else await writeDrill(io.out.write, found);
-    return found.outcome === "passed" ? exitCodes.fine : exitCodes.found;
+    if (format === "json") await io.out.write(`${JSON.stringify(drillResult)}\n`);
+    else await writeDrill(io.out.write, drillResult);
+    return drillResult.outcome === "passed" ? exitCodes.fine : exitCodes.found;
   } catch (error) {
     // Missing disk space or a missing consul program says nothing about the archive.
     throw isAppError(error) ? new UsageError(error.userMessage) : unreadable(name, error);
@@ -56,8 +56,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 type DrillQuestion = { file: string; open: ArchiveFile["open"]; binary: ConsulBinary; timeLimitMs: number };
 
-async function drill({ file, open, binary, timeLimitMs }: DrillQuestion, io: CommandIo): Promise<DrillFound> {
-  const words: Record<TempConsulPhase, string> = {
+async function drill({ file, open, binary, timeLimitMs }: DrillQuestion, io: CommandIo): Promise<DrillResult> {
+  const phaseTexts: Record<TempConsulPhase, string> = {
     starting: `Verifying the archive, starting Consul ${binary.version}…`,
     restoring: "Restoring…",
     comparing: "Comparing…",
@@ -73,17 +73,17 @@ async function drill({ file, open, binary, timeLimitMs }: DrillQuestion, io: Com
     signal: new AbortController().signal,
     inThread: false,
     onPhase: (phase) => {
-      void io.errors.write(`${words[phase]}\n`);
+      void io.errors.write(`${phaseTexts[phase]}\n`);
       // An unread progress message must not block the drill.
       io.errors.flush().catch(() => undefined);
     },
   });
-  const [only] = result.archiveVersions;
-  const isKnown = result.archiveVersions.length === 1;
+  const [archiveVersion] = result.archiveVersions;
+  const hasOneVersion = result.archiveVersions.length === 1;
   return {
     file,
     consulVersion: binary.version,
-    sameVersion: isKnown ? only === catalogVersion(binary.version) : null,
+    sameVersion: hasOneVersion ? archiveVersion === catalogVersion(binary.version) : null,
     ...result,
   };
 }

@@ -16,26 +16,26 @@ export type HeldOutput = {
  * very long output starts earlier.
  */
 export function createHeldOutput(out: Output, charsMax = heldCharsMax): HeldOutput {
-  let held: string[] = [];
+  let heldTexts: string[] = [];
   let chars = 0;
-  let isOpen = false;
+  let isReleased = false;
   const release = async (): Promise<void> => {
-    isOpen = true;
-    const texts = held;
-    held = [];
+    isReleased = true;
+    const texts = heldTexts;
+    heldTexts = [];
     for (const text of texts) await out.write(text);
   };
   return {
     write: (text) => {
-      if (isOpen) return out.write(text);
-      held.push(text);
+      if (isReleased) return out.write(text);
+      heldTexts.push(text);
       chars += text.length;
       return chars < charsMax ? undefined : release();
     },
     drop: () => {
-      held = [];
+      heldTexts = [];
       chars = 0;
-      return !isOpen;
+      return !isReleased;
     },
     release,
   };

@@ -6,8 +6,8 @@ type Row = readonly [left: string, right: string];
 const words = (...parts: string[]): string => parts.filter((part) => part !== "").join(" ");
 const paragraphs = (...parts: string[]): string => `${parts.filter((part) => part !== "").join("\n\n")}\n`;
 
-function columns(rows: readonly Row[], all: readonly Row[] = rows): string {
-  const width = Math.max(...all.map(([left]) => left.length));
+function columns(rows: readonly Row[], alignedRows: readonly Row[] = rows): string {
+  const width = Math.max(...alignedRows.map(([left]) => left.length));
   return rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`.trimEnd()).join("\n");
 }
 
@@ -28,17 +28,17 @@ export function generalHelp(): string {
 
 function shortUsage(name: string, command: Command): string {
   if (!("actions" in command)) return words("snapkeep", name, command.usage[0]?.replace(/^--.*/, "…") ?? "");
-  const [only = "", ...others] = Object.keys(command.actions);
-  return words("snapkeep", name, others.length === 0 ? only : "…");
+  const [firstAction = "", ...otherActions] = Object.keys(command.actions);
+  return words("snapkeep", name, otherActions.length === 0 ? firstAction : "…");
 }
 
 export function commandHelp(name: string, command: Command): string {
   const actions = actionsOf(name, command);
   const examples = command.examples.map((line) => `  ${line}`.trimEnd()).join("\n");
-  const [only] = actions;
+  const [firstAction] = actions;
   const top =
-    only !== undefined && actions.length === 1
-      ? [usageOf(...only), command.about, flagsOf(only[1])]
+    firstAction !== undefined && actions.length === 1
+      ? [usageOf(...firstAction), command.about, flagsOf(firstAction[1])]
       : [
           ...actions.map(([call, action]) =>
             `${usageOf(call, action)}\n  ${action.summary}\n${flagsOf(action)}`.trimEnd(),
@@ -49,8 +49,8 @@ export function commandHelp(name: string, command: Command): string {
 }
 
 function usageOf(call: string, { usage, flags }: Action): string {
-  const more = Object.keys(flags).length === 0 ? "" : "[FLAGS]";
-  return usage.map((line) => words("snapkeep", call, line, more)).join("\n");
+  const flagsHint = Object.keys(flags).length === 0 ? "" : "[FLAGS]";
+  return usage.map((line) => words("snapkeep", call, line, flagsHint)).join("\n");
 }
 
 const flagsOf = ({ flags }: Action): string =>

@@ -44,7 +44,7 @@ export async function writeInspection(write: Write, inspected: Inspected, kvDeta
 
 /** Consul prints prefixes unchanged. Here, a line break in a name could forge a line. */
 function visibleNames(inspection: Inspection): Inspection {
-  const prefixes = inspection.kv.prefixes.map((each) => ({ ...each, prefix: visible(each.prefix) }));
+  const prefixes = inspection.kv.prefixes.map((entry) => ({ ...entry, prefix: visible(entry.prefix) }));
   return { ...inspection, kv: { ...inspection.kv, prefixes } };
 }
 

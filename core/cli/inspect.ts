@@ -23,7 +23,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const options = { kvDepth: wholeNumber("kv-depth", values["kv-depth"]), kvFilter: values["kv-filter"] };
   assertLatestIsNamed([name], values);
   const archive = await findArchive(name, values, io);
-  const { report, inspection } = await read(archive, options).catch((error: unknown) =>
+  const { report, inspection } = await inspectFile(archive, options).catch((error: unknown) =>
     Promise.reject(unreadable(name, error)),
   );
   io.progress.hide();
@@ -37,15 +37,15 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     if (report.meta !== null) await writeInspection(io.out.write, { report, inspection }, kvDetails);
   } else if (report.ok) {
     // Programs that read Consul's JSON must not get a partial result. Consul itself prints none either.
-    const shown = kvDetails ? inspection : withoutKeys(inspection);
-    await io.out.write(`${toConsulInspectJson(report, shown)}\n`);
+    const shownInspection = kvDetails ? inspection : withoutKeys(inspection);
+    await io.out.write(`${toConsulInspectJson(report, shownInspection)}\n`);
   }
   await complainOfFindings(io, archive.name, report);
   return report.ok ? exitCodes.fine : exitCodes.found;
 }
 
 /** A file with this name comes from a raft server's data folder. Consul also checks the name. */
-async function read(
+async function inspectFile(
   archive: ArchiveFile,
   options: { kvDepth: number | undefined; kvFilter: string | undefined },
 ): Promise<Inspected> {

@@ -27,8 +27,8 @@ const shortNames: { readonly [name: string]: RecordKind } = {
 export function parseKind(flag: string, name: string): RecordKind {
   const lower = name.toLowerCase();
   const singular = lower.replace(/s$/, "");
-  const found = recordKinds.find((kind) => kind === lower || kind === singular);
-  const kind = found ?? (Object.hasOwn(shortNames, singular) ? shortNames[singular] : undefined);
+  const match = recordKinds.find((kind) => kind === lower || kind === singular);
+  const kind = match ?? (Object.hasOwn(shortNames, singular) ? shortNames[singular] : undefined);
   if (kind !== undefined) return kind;
   throw new UsageError(`Invalid record type '${name}' for --${flag}. Use ${recordKinds.join(", ")}.`);
 }

@@ -15,12 +15,12 @@ process.on("SIGINT", () => {
   process.exit(exitCodes.interrupted);
 });
 const hint = applyServiceSettings(process.argv.slice(2), "folders");
-const code = await runCommandLine(process.argv.slice(2), {
+const exitCode = await runCommandLine(process.argv.slice(2), {
   out: createOutput(process.stdout, progress.hide),
   errors: createOutput(process.stderr, progress.hide),
   progress,
 });
 // Most of these commands need no data folder, so the hint only follows a failure.
-if (hint !== null && code === exitCodes.wrongUse) process.stderr.write(`${hint}\n`);
+if (hint !== null && exitCode === exitCodes.wrongUse) process.stderr.write(`${hint}\n`);
 // Exits immediately, because an open file or pipe would keep the process alive.
-process.exit(code);
+process.exit(exitCode);

@@ -21,8 +21,8 @@ export function createOutput(stream: Writable, beforeWrite: () => void = () => u
   let text = "";
   let failure: Error | null = null;
   const fail = (error: unknown): Error => {
-    const words = error instanceof Error ? error.message : String(error);
-    failure ??= isClosed(error) ? new PipeClosed() : new OutputFailed(`Can't write the output: ${words}.`);
+    const reason = error instanceof Error ? error.message : String(error);
+    failure ??= isClosed(error) ? new PipeClosed() : new OutputFailed(`Can't write the output: ${reason}.`);
     return failure;
   };
   // Without a listener, the error would end the process with a stack trace.

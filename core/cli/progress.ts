@@ -28,13 +28,13 @@ export function createProgress(
   now: () => number = () => performance.now(),
 ): Progress {
   if (stream.isTTY !== true) return { add: () => undefined, hide: () => undefined };
-  const read = new Map<string, number>();
+  const bytesByName = new Map<string, number>();
   let nextDrawMs = now() + quietMs;
   let isShown = false;
   return {
     add: (name, bytes, totalBytes) => {
-      const sum = (read.get(name) ?? 0) + bytes;
-      read.set(name, sum);
+      const sum = (bytesByName.get(name) ?? 0) + bytes;
+      bytesByName.set(name, sum);
       if (now() < nextDrawMs) return;
       nextDrawMs = now() + drawEveryMs;
       isShown = true;
@@ -52,8 +52,8 @@ function toLine(name: string, bytes: number, totalBytes: number | null): string 
   const label = visible(name).slice(-40);
   if (totalBytes === null || totalBytes === 0) return `${label}  ${formatBytes(bytes)}`;
   // If an archive is read twice, the bar starts again.
-  const part = bytes > totalBytes ? (bytes % totalBytes) / totalBytes : bytes / totalBytes;
-  const full = Math.floor(part * barChars);
-  const bar = "█".repeat(full) + "░".repeat(barChars - full);
-  return `${label}  ${bar} ${Math.floor(part * 100)} %  of ${formatBytes(totalBytes)}`;
+  const fraction = bytes > totalBytes ? (bytes % totalBytes) / totalBytes : bytes / totalBytes;
+  const filledChars = Math.floor(fraction * barChars);
+  const bar = "█".repeat(filledChars) + "░".repeat(barChars - filledChars);
+  return `${label}  ${bar} ${Math.floor(fraction * 100)} %  of ${formatBytes(totalBytes)}`;
 }

@@ -38,8 +38,8 @@ const columns: { readonly [kind in RecordKind]?: readonly string[] } = {
 const cellCharsMax = 60;
 
 export function headingsOf(kind: RecordKind): Row {
-  const named = columns[kind]?.map((path) => (path.split(".").at(-1) ?? "").toUpperCase());
-  return ["IDENTITY", ...(named ?? ["FIELDS"])];
+  const headings = columns[kind]?.map((path) => (path.split(".").at(-1) ?? "").toUpperCase());
+  return ["IDENTITY", ...(headings ?? ["FIELDS"])];
 }
 
 /** A record as cells: the columns of its kind, or otherwise all fields in one cell. */

@@ -33,12 +33,12 @@ export async function runCommandLine(
   commands: Commands = fileCommands,
 ): Promise<ExitCode> {
   try {
-    const code = await dispatch(args, io, commands);
+    const exitCode = await dispatch(args, io, commands);
     await io.out.flush();
     await io.errors.flush();
-    return code;
+    return exitCode;
   } catch (error) {
-    return await explain(error, args[0] ?? "", io).catch(() => exitCodes.pipeClosed);
+    return await reportError(error, args[0] ?? "", io).catch(() => exitCodes.pipeClosed);
   }
 }
 
@@ -54,11 +54,11 @@ async function dispatch(args: readonly string[], io: CommandIo, commands: Comman
   }
   const load = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (load === undefined) {
-    const all = await allCommands();
-    if (all.includes(name))
+    const commandNames = await allCommands();
+    if (commandNames.includes(name))
       throw new UsageError(`snapkeep ${name} needs Snapkeep's database. Run it on the Snapkeep host.`);
-    const meant = (await import("./suggestion.ts")).suggestCommand(name, all);
-    const advice = meant === null ? `Use ${all.join(", ")}.` : `Did you mean snapkeep ${meant}?`;
+    const suggestion = (await import("./suggestion.ts")).suggestCommand(name, commandNames);
+    const advice = suggestion === null ? `Use ${commandNames.join(", ")}.` : `Did you mean snapkeep ${suggestion}?`;
     throw new UsageError(`Unknown command ${visible(name)}. ${advice}`);
   }
   return await (await load()).run(rest, io);
@@ -68,15 +68,15 @@ async function dispatch(args: readonly string[], io: CommandIo, commands: Comman
 async function help(name: string | undefined, io: CommandIo): Promise<ExitCode> {
   const { commandHelp, generalHelp } = await import("./help.ts");
   const { commandTable } = await import("./commands/index.ts");
-  const found = Object.entries(commandTable).find(([command]) => command === name);
+  const entry = Object.entries(commandTable).find(([command]) => command === name);
   await (name === undefined ? io.errors : io.out).write(
-    found === undefined ? generalHelp() : commandHelp(...found),
+    entry === undefined ? generalHelp() : commandHelp(...entry),
   );
   await io.errors.flush();
   return name === undefined ? exitCodes.wrongUse : exitCodes.fine;
 }
 
-async function explain(error: unknown, command: string, io: CommandIo): Promise<ExitCode> {
+async function reportError(error: unknown, command: string, io: CommandIo): Promise<ExitCode> {
   io.progress.hide();
   if (error instanceof PipeClosed) return exitCodes.pipeClosed;
   if (error instanceof UsageError) {

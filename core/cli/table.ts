@@ -13,22 +13,22 @@ const gap = "  ";
  * that is wider than in the first rows shifts the rest of its row.
  */
 export function createTable(write: Write, headings: Row) {
-  let held: Row[] | null = [headings];
+  let heldRows: Row[] | null = [headings];
   let widths: number[] = [];
   const release = async (): Promise<void> => {
-    if (held === null) return;
-    const rows = held;
-    held = null;
+    if (heldRows === null) return;
+    const rows = heldRows;
+    heldRows = null;
     widths = headings.map((_, at) =>
       Math.min(cellCharsMax, Math.max(...rows.map((row) => charsOf(row[at] ?? "")))),
     );
-    for (const row of rows) await write(setRow(row, widths));
+    for (const row of rows) await write(formatRow(row, widths));
   };
   return {
     add: (row: Row): Promise<void> | undefined => {
-      if (held === null) return write(setRow(row, widths));
-      held.push(row);
-      return held.length > rowsHeld ? release() : undefined;
+      if (heldRows === null) return write(formatRow(row, widths));
+      heldRows.push(row);
+      return heldRows.length > rowsHeld ? release() : undefined;
     },
     /** Once, after the last row. */
     end: release,
@@ -42,12 +42,12 @@ export async function writeTable(write: Write, headings: Row, rows: readonly Row
   await table.end();
 }
 
-function setRow(row: Row, widths: readonly number[]): string {
+function formatRow(row: Row, widths: readonly number[]): string {
   const cells = row.map((cell, at) => {
     const text = typeof cell === "string" ? cell : cell.right;
-    const missing = " ".repeat(Math.max(0, (widths[at] ?? 0) - charsOf(cell)));
-    if (typeof cell !== "string") return missing + text;
-    return at === row.length - 1 ? text : text + missing;
+    const padding = " ".repeat(Math.max(0, (widths[at] ?? 0) - charsOf(cell)));
+    if (typeof cell !== "string") return padding + text;
+    return at === row.length - 1 ? text : text + padding;
   });
   return `${cells.join(gap).trimEnd()}\n`;
 }

@@ -18,47 +18,47 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const files = names(positionals, 1, Number.POSITIVE_INFINITY, "FILE…");
   if (files.filter((name) => name === "-").length > 1) throw new UsageError("Only one FILE can be stdin.");
   assertLatestIsNamed(files, values);
-  let worst: ExitCode = exitCodes.fine;
+  let exitCode: ExitCode = exitCodes.fine;
   for (const name of files) {
     try {
       const archive = await findArchive(name, values, io);
-      const read = await inspectArchive(archive.open());
-      const { report } = read;
+      const inspected = await inspectArchive(archive.open());
+      const { report } = inspected;
       io.progress.hide();
       await (format === "json"
-        ? io.out.write(toJsonLine(archive.name, read))
-        : writeReport(io, archive.name, read));
+        ? io.out.write(toJsonLine(archive.name, inspected))
+        : writeReport(io, archive.name, inspected));
       // Flush after each file, because the next one can be large.
       await io.out.flush();
-      if (!report.ok && worst === exitCodes.fine) worst = exitCodes.found;
+      if (!report.ok && exitCode === exitCodes.fine) exitCode = exitCodes.found;
     } catch (error) {
       const problem = unreadable(name, error);
       if (!(problem instanceof UsageError || problem instanceof RequestFailed) || files.length === 1)
         throw problem;
       await complain(io, problem.message);
-      worst = exitCodes.wrongUse;
+      exitCode = exitCodes.wrongUse;
     }
   }
-  return worst;
+  return exitCode;
 }
 
-type Read = { readonly report: VerifyReport; readonly inspection: Inspection };
+type InspectedArchive = { readonly report: VerifyReport; readonly inspection: Inspection };
 
 /** One object per line, so that the format is the same for one file and for many. */
-function toJsonLine(file: string, { report, inspection }: Read): string {
+function toJsonLine(file: string, { report, inspection }: InspectedArchive): string {
   return `${JSON.stringify({ file, ...report, loadProblem: loadProblemOf(inspection) })}\n`;
 }
 
-async function writeReport({ out }: CommandIo, name: string, { report, inspection }: Read): Promise<void> {
+async function writeReport({ out }: CommandIo, name: string, { report, inspection }: InspectedArchive): Promise<void> {
   const { meta, records, digests } = report;
   await out.write(`${visible(name)}: ${report.ok ? "verified" : "invalid"}\n`);
   if (!report.ok) await writeFindings(out.write, report.findings);
   if (meta !== null) {
     await out.write(`  ${visible(meta.id)}: raft index ${meta.index}, term ${meta.term}\n`);
   }
-  const seen = report.ok ? "" : " before the first error";
+  const extent = report.ok ? "" : " before the first error";
   await out.write(
-    `  ${formatBytes(report.archiveBytes)}; ${countOf(records.total, "record")} in ${formatBytes(report.stateBytes)} of state${seen}\n` +
+    `  ${formatBytes(report.archiveBytes)}; ${countOf(records.total, "record")} in ${formatBytes(report.stateBytes)} of state${extent}\n` +
       `  SHA-256 ${digests.archiveSha256}\n`,
   );
   await writeLoadProblem(out.write, inspection);

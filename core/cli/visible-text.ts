@@ -2,20 +2,20 @@
  * Characters that a terminal can interpret instead of showing: control characters (with ESC and C1), and Unicode
  * characters that reorder or hide text. Names in a snapshot can contain anything.
  */
-const obeyed = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
-const obeyedButTab = /[^\P{Cc}\t]|[\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
+const unsafeCharacters = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
+const unsafeExceptTab = /[^\P{Cc}\t]|[\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 
 /** Returns a text on one line, with an escape for each character that a terminal could interpret. */
 export function visible(text: string): string {
-  return text.replace(obeyed, toEscape);
+  return text.replace(unsafeCharacters, toEscape);
 }
 
 /** A line of a value: the same, but a tab stays a tab. */
 export function visibleLine(line: string): string {
-  return line.replace(obeyedButTab, toEscape);
+  return line.replace(unsafeExceptTab, toEscape);
 }
 
 function toEscape(character: string): string {
-  const known = { "\n": "\\n", "\r": "\\r", "\t": "\\t", "\u001b": "\\e" }[character];
-  return known ?? `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
+  const shortEscape = { "\n": "\\n", "\r": "\\r", "\t": "\\t", "\u001b": "\\e" }[character];
+  return shortEscape ?? `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
 }

@@ -8,9 +8,9 @@ import { withRecords } from "./with-records.ts";
 
 /** snapkeep audit verify|archive */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const [act, ...rest] = args;
-  if (act === "verify") return verify(rest, io);
-  if (act === "archive") return archive(rest, io);
+  const [action, ...rest] = args;
+  if (action === "verify") return verify(rest, io);
+  if (action === "archive") return archive(rest, io);
   throw new UsageError("Use audit verify or audit archive.");
 }
 
@@ -20,7 +20,7 @@ async function verify(args: readonly string[], io: CommandIo): Promise<ExitCode>
   return withRecords(async (local) => {
     if (positionals.length > 0) return verifyFiles(local, positionals, format, io);
     const report = await local.execute("audit.verify", {});
-    await io.out.write(format === "json" ? `${JSON.stringify(report)}\n` : `${wordsOf(report)}\n`);
+    await io.out.write(format === "json" ? `${JSON.stringify(report)}\n` : `${chainText(report)}\n`);
     return report.state === "broken" ? exitCodes.found : exitCodes.fine;
   });
 }
@@ -33,34 +33,34 @@ async function verifyFiles(
   format: "text" | "json",
   io: CommandIo,
 ): Promise<ExitCode> {
-  let code: ExitCode = exitCodes.fine;
+  let exitCode: ExitCode = exitCodes.fine;
   for (const file of files) {
     const { header, broken } = await local.verifyAuditArchive(file);
-    if (broken !== null) code = exitCodes.found;
+    if (broken !== null) exitCode = exitCodes.found;
     const range = header === null ? "" : `entries ${header.firstEntry} to ${header.lastEntry}, `;
-    const found =
+    const status =
       broken === null
         ? "intact"
         : `broken${broken.entry === null ? "" : ` at entry ${broken.entry}`}: ${broken.words}`;
     const line =
-      format === "json" ? JSON.stringify({ file, header, broken }) : `${visible(file)}: ${range}${found}`;
+      format === "json" ? JSON.stringify({ file, header, broken }) : `${visible(file)}: ${range}${status}`;
     await io.out.write(`${line}\n`);
   }
-  return code;
+  return exitCode;
 }
 
-function wordsOf(report: ChainReport): string {
+function chainText(report: ChainReport): string {
   if (report.broken !== null)
     return `The hash chain is broken at entry ${report.broken.entry} (${report.broken.kind}): ${report.broken.words}`;
   if (report.state === "empty") return "The audit log is empty.";
   const archived =
     report.archivedThrough === null ? "" : `, entries up to ${report.archivedThrough} in archive files`;
-  const elsewhere =
+  const onOtherHosts =
     report.archivesElsewhere === 0
       ? ""
       : `, ${report.archivesElsewhere} archive files on other hosts not verified`;
   const anchors = report.anchors.checked === 0 ? "" : `, ${report.anchors.checked} anchors match`;
-  return `The hash chain is intact: ${report.entries} entries up to ${report.lastEntry}${archived}${elsewhere}${anchors}. Head ${report.head}`;
+  return `The hash chain is intact: ${report.entries} entries up to ${report.lastEntry}${archived}${onOtherHosts}${anchors}. Head ${report.head}`;
 }
 
 async function archive(args: readonly string[], io: CommandIo): Promise<ExitCode> {

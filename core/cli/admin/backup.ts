@@ -47,15 +47,15 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const config = values.restore === true ? destinationNamed(file) : null;
     if (config === null && (choice.installation ?? choice.until) !== undefined)
       throw new UsageError("--installation and --at only work with --restore and a destination.");
-    if (values.restore !== true) return await write(options, format, io);
-    const done =
+    if (values.restore !== true) return await backUp(options, format, io);
+    const restored =
       config === null
         ? await restoreBackup(options)
         : await restoreFromDestination({ env, config, identities, onBytes, ...choice });
-    const lines = "laterCopies" in done ? destinationLines(done, hasSecret) : restoredLines(done, options);
+    const lines = "laterCopies" in restored ? destinationLines(restored, hasSecret) : restoredLines(restored, options);
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
-    await writeResult(io, format, done, lines);
+    await writeResult(io, format, restored, lines);
     return exitCodes.fine;
   } catch (error) {
     // The user of this command can read the cloud's own words.
@@ -66,61 +66,61 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 /** Returns null for a file. */
 function destinationNamed(name: string): DriverConfig | null {
-  const found = configOfAddress(name, process.env);
-  if (found !== null || !statSync(name, { throwIfNoEntry: false })?.isDirectory()) return found;
+  const config = configOfAddress(name, process.env);
+  if (config !== null || !statSync(name, { throwIfNoEntry: false })?.isDirectory()) return config;
   return { kind: "folder", path: path.resolve(name) };
 }
 
-function destinationLines(done: DestinationRestore, hasSecret: boolean): string[] {
+function destinationLines(restored: DestinationRestore, hasSecret: boolean): string[] {
   return [
-    ...done.lines.map((line) => visible(line)),
-    `${visible(done.dataFolder)}: restored the database as of ${formatTime(done.at)}. Changes made later are lost.`,
-    ...(done.laterCopies === 0
+    ...restored.lines.map((line) => visible(line)),
+    `${visible(restored.dataFolder)}: restored the database as of ${formatTime(restored.at)}. Changes made later are lost.`,
+    ...(restored.laterCopies === 0
       ? []
       : [
-          `${countOf(done.laterCopies, "snapshot")} in this destination ${done.laterCopies === 1 ? "is" : "are"} newer than the database. Snapkeep adds newer snapshots to the history after its start.`,
+          `${countOf(restored.laterCopies, "snapshot")} in this destination ${restored.laterCopies === 1 ? "is" : "are"} newer than the database. Snapkeep adds newer snapshots to the history after its start.`,
         ]),
     "Archives stay in the destinations. Snapkeep downloads them when they are needed.",
-    ...(done.hasKey || hasSecret
+    ...(restored.hasKey || hasSecret
       ? []
       : ["The backup doesn't contain the instance key. Set SNAPKEEP_SECRET to its previous value."]),
   ];
 }
 
-async function write(options: BackupOptions, format: "text" | "json", io: CommandIo): Promise<ExitCode> {
-  const done = await writeBackup(options);
-  const lines = writtenLines(visible(done.file), done, options.withArchives);
-  if (done.file !== options.file)
+async function backUp(options: BackupOptions, format: "text" | "json", io: CommandIo): Promise<ExitCode> {
+  const written = await writeBackup(options);
+  const lines = writtenLines(visible(written.file), written, options.withArchives);
+  if (written.file !== options.file)
     lines.push(`${visible(options.file)} was not replaced, because it may have the missing archives.`);
   try {
-    const what = `database and ${countOf(done.archives, "archive")}`;
-    await withRecords((local) => local.noteBackup(what), { mayMigrate: false });
+    const contents = `database and ${countOf(written.archives, "archive")}`;
+    await withRecords((local) => local.noteBackup(contents), { mayMigrate: false });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     // The backup succeeded, which matters more: the database may already be damaged.
     lines.push(`Could not write the audit log entry. ${error.message}`);
   }
   io.progress.hide();
-  await writeResult(io, format, done, lines);
-  return done.missing > 0 ? exitCodes.found : exitCodes.fine;
+  await writeResult(io, format, written, lines);
+  return written.missing > 0 ? exitCodes.found : exitCodes.fine;
 }
 
 type Written = Awaited<ReturnType<typeof writeBackup>>;
 type Restored = Awaited<ReturnType<typeof restoreBackup>>;
 
-function writtenLines(file: string, done: Written, withArchives: boolean): string[] {
-  const what = withArchives
-    ? `database and ${countOf(done.archives, "archive")}`
+function writtenLines(file: string, written: Written, withArchives: boolean): string[] {
+  const contents = withArchives
+    ? `database and ${countOf(written.archives, "archive")}`
     : "database without archives";
   return [
-    `${file}: ${what}, ${formatBytes(done.bytes)}. It contains secrets. Store it where only you can read it.`,
-    ...(done.missing === 0
+    `${file}: ${contents}, ${formatBytes(written.bytes)}. It contains secrets. Store it where only you can read it.`,
+    ...(written.missing === 0
       ? []
-      : [`It is incomplete: the archive folder is missing ${countOf(done.missing, "archive")}.`]),
-    ...(done.remoteOnly === 0
+      : [`It is incomplete: the archive folder is missing ${countOf(written.missing, "archive")}.`]),
+    ...(written.remoteOnly === 0
       ? []
-      : [`It doesn't include ${countOf(done.remoteOnly, "archive")} stored only in destinations.`]),
-    ...(done.hasKey
+      : [`It doesn't include ${countOf(written.remoteOnly, "archive")} stored only in destinations.`]),
+    ...(written.hasKey
       ? []
       : [
           "The instance key is not included, because it is set through SNAPKEEP_SECRET. Store it separately.",
@@ -128,13 +128,13 @@ function writtenLines(file: string, done: Written, withArchives: boolean): strin
   ];
 }
 
-function restoredLines(done: Restored, { env, withArchives }: BackupOptions): string[] {
+function restoredLines(restored: Restored, { env, withArchives }: BackupOptions): string[] {
   return [
-    `${visible(done.dataFolder)}: restored database and ${countOf(done.archives, "archive")}.`,
-    ...(done.hasKey || env.SNAPKEEP_SECRET !== undefined
+    `${visible(restored.dataFolder)}: restored database and ${countOf(restored.archives, "archive")}.`,
+    ...(restored.hasKey || env.SNAPKEEP_SECRET !== undefined
       ? []
       : ["The backup doesn't contain the instance key. Set SNAPKEEP_SECRET to its previous value."]),
-    ...((withArchives && done.archives > 0) || env.isRehearsal
+    ...((withArchives && restored.archives > 0) || env.isRehearsal
       ? []
       : ["Before the first start, copy the archives to the folder set in SNAPKEEP_ARCHIVES."]),
   ];

@@ -42,7 +42,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       }
     }
     const { datacenters } = await local.execute("losses.list", { datacenter });
-    const losses = datacenters.flatMap((one) => one.losses);
+    const losses = datacenters.flatMap((dc) => dc.losses);
     const checks = datacenters.map(({ clusterId, datacenter, check }) => ({
       clusterId,
       datacenter,
@@ -107,9 +107,9 @@ const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Fol
 
 function lossCellsOf({ parts, firstSeenAt, snapshot }: Loss, label: string): string[][] {
   return parts.map((part) => {
-    const where =
+    const location =
       part.place === null ? shownNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
-    return [visible(label), lossWords([part]), timeOf(firstSeenAt), snapshot.snapshotId, visible(where)];
+    return [visible(label), lossWords([part]), timeOf(firstSeenAt), snapshot.snapshotId, visible(location)];
   });
 }
 

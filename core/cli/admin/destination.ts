@@ -7,9 +7,9 @@ import { writeTable } from "../table.ts";
 import { withRecords } from "./with-records.ts";
 
 /** snapkeep destination list|confirm */
-export async function run([act, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
-  if (act === "list") return list(rest, io);
-  if (act === "confirm") return confirm(rest, io);
+export async function run([action, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
+  if (action === "list") return list(rest, io);
+  if (action === "confirm") return confirm(rest, io);
   throw new UsageError("Use destination list or confirm.");
 }
 
@@ -38,14 +38,14 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
 
 async function confirm(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
-  const [wanted = ""] = names(positionals, 1, 1, "the destination");
+  const [nameOrId = ""] = names(positionals, 1, 1, "the destination");
   return withRecords(async (local) => {
     const { destinations } = await local.plan("copies.destinations", {});
-    const found = destinations.find(({ id, name }) => name === wanted || id === wanted);
-    if (found === undefined) throw new UsageError(`No destination named ${wanted}.`);
-    await local.plan("copies.confirmDestination", { id: found.id });
+    const match = destinations.find(({ id, name }) => name === nameOrId || id === nameOrId);
+    if (match === undefined) throw new UsageError(`No destination named ${nameOrId}.`);
+    await local.plan("copies.confirmDestination", { id: match.id });
     await io.out.write(
-      `Confirmed the location of ${found.name}. The server checks the copies there and resumes.\n`,
+      `Confirmed the location of ${match.name}. The server checks the copies there and resumes.\n`,
     );
     return exitCodes.fine;
   });

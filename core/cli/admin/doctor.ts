@@ -15,16 +15,16 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { values, positionals } = parseArguments(args, doctor.flags);
   const format = formatOf(values, doctor.flags);
   names(positionals, 0, 0, "no names");
-  let code: ExitCode = exitCodes.fine;
+  let exitCode: ExitCode = exitCodes.fine;
   for await (const finding of checkUp({
     env: readEnvOf(readCommandEnv),
     migrationsFolder: migrationsFolder(),
   })) {
-    if (finding.result === "block") code = exitCodes.found;
+    if (finding.result === "block") exitCode = exitCodes.found;
     const { name, result, text } = finding;
     const line = `${marks[result]} ${visible(name).padEnd(12)} ${visible(text)}`;
     await io.out.write(`${format === "json" ? JSON.stringify(finding) : line}\n`);
     await io.out.flush();
   }
-  return code;
+  return exitCode;
 }

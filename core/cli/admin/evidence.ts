@@ -12,14 +12,14 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { values, positionals } = parseArguments(args, evidence.flags);
   names(positionals, 0, 0, "only flags, such as --cluster NAME");
   const format = formatOf(values, evidence.flags);
-  const { cluster, json: _, ...rest } = values;
+  const { cluster: nameOrId, json: _, ...rest } = values;
   return withRecords(async (local) => {
-    const found = findCluster(await local.clusters.list(), cluster);
-    if (cluster !== undefined && found === undefined) throw new UsageError(`No cluster named ${cluster}.`);
-    const input = readInput(evidenceInput, { ...rest, format, clusterId: found?.id });
+    const cluster = findCluster(await local.clusters.list(), nameOrId);
+    if (nameOrId !== undefined && cluster === undefined) throw new UsageError(`No cluster named ${nameOrId}.`);
+    const input = readInput(evidenceInput, { ...rest, format, clusterId: cluster?.id });
     if (input.fault !== null)
       throw new UsageError(`--${input.fault.path[0] ?? "from"}: ${input.fault.words}.`);
-    await local.assertDatacenter(rest.datacenter, found?.id);
+    await local.assertDatacenter(rest.datacenter, cluster?.id);
     const { content, sha256 } = await local.execute("evidence.report", input.data);
     await io.out.write(content);
     await io.errors.write(`SHA-256 ${sha256}\n`);

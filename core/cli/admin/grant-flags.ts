@@ -7,19 +7,19 @@ type Values = { role?: string | undefined; cluster?: string | undefined; datacen
 
 /** Parses `--role R [--cluster NAME [--datacenter DC]]`. @throws UsageError */
 export async function readGrant(local: LocalRuntime, values: Values) {
-  const role = roles.find((known) => known === values.role);
+  const role = roles.find((name) => name === values.role);
   if (role === undefined) throw new UsageError(`--role must be one of ${roles.join(", ")}.`);
   if (values.cluster === undefined) {
     if (values.datacenter !== undefined) throw new UsageError("--datacenter requires --cluster.");
     return { role, clusterId: null, datacenter: null };
   }
-  const known = await local.clusters.list();
-  const found = findCluster(known, values.cluster);
-  if (found === undefined) {
-    const names = known.map(({ name }) => name).join(", ");
+  const clusters = await local.clusters.list();
+  const cluster = findCluster(clusters, values.cluster);
+  if (cluster === undefined) {
+    const names = clusters.map(({ name }) => name).join(", ");
     throw new UsageError(
       `No cluster named ${values.cluster}. Clusters: ${names === "" ? "none yet" : names}.`,
     );
   }
-  return { role, clusterId: found.id, datacenter: values.datacenter ?? null };
+  return { role, clusterId: cluster.id, datacenter: values.datacenter ?? null };
 }

@@ -10,37 +10,37 @@ type Options = { cluster: string; isDry: boolean; mayReduce: boolean; format: "t
 /** snapkeep import agent.json: the configuration of Consul Enterprise's snapshot agent, taken over. */
 export async function importAgent(file: string, options: Options, io: CommandIo): Promise<ExitCode> {
   const { isDry, mayReduce, format } = options;
-  const say = (json: object, text: string) =>
+  const writeLine = (json: object, text: string) =>
     io.out.write(`${format === "json" ? JSON.stringify(json) : visible(text)}\n`);
   return withRecords(async (local) => {
-    const known = findCluster(await local.clusters.list(), options.cluster);
-    const cluster = known?.name ?? options.cluster;
-    const { settings, lines, leftOut } = readAgentFile(file, cluster, known);
-    for (const line of lines) await say(line, `${line.key}: ${line.verdict}. ${line.text}`);
+    const existingCluster = findCluster(await local.clusters.list(), options.cluster);
+    const cluster = existingCluster?.name ?? options.cluster;
+    const { settings, lines, leftOut } = readAgentFile(file, cluster, existingCluster);
+    for (const line of lines) await writeLine(line, `${line.key}: ${line.verdict}. ${line.text}`);
     // A new cluster has no backups that its first rules could reduce.
     const isAllowed = (reductions: readonly string[]) =>
-      mayReduce || known === undefined || reductions.length === 0;
+      mayReduce || existingCluster === undefined || reductions.length === 0;
     const { changes, reductions } = await local.applySettings(
       settings,
-      (found) => !isDry && isAllowed(found.reductions),
+      (preview) => !isDry && isAllowed(preview.reductions),
     );
     for (const { setting, before, after } of changes) {
       const text = `${JSON.stringify(before)} → ${JSON.stringify(after)}`;
-      await say({ key: setting, verdict: "replaced", text, before, after }, `${setting}: ${text}`);
+      await writeLine({ key: setting, verdict: "replaced", text, before, after }, `${setting}: ${text}`);
     }
     if (!isAllowed(reductions)) {
       const effect = `The import would ${reductions.join("; ")}.`;
       await complain(io, visible(`Nothing was changed. ${effect} To do that, add --reduce-backups.`));
       return exitCodes.found;
     }
-    for (const reduction of known === undefined ? [] : reductions) {
+    for (const reduction of existingCluster === undefined ? [] : reductions) {
       const text = `Snapkeep ${isDry ? "would" : "will"} ${reduction}.`;
-      await say({ key: "backups", verdict: "reduced", text }, `backups: reduced. ${text}`);
+      await writeLine({ key: "backups", verdict: "reduced", text }, `backups: reduced. ${text}`);
     }
     const { addresses = [] } = settings.clusters[0] ?? {};
     const cron = settings.schedules[0]?.cron;
-    const what = `cluster ${cluster} at ${addresses.join(", ")}, ${cron === undefined ? "no schedule" : `schedule ${cron}`}`;
-    if (format === "text") await io.out.write(`${isDry ? "Would set" : "Set"}: ${visible(what)}.\n`);
+    const summary = `cluster ${cluster} at ${addresses.join(", ")}, ${cron === undefined ? "no schedule" : `schedule ${cron}`}`;
+    if (format === "text") await io.out.write(`${isDry ? "Would set" : "Set"}: ${visible(summary)}.\n`);
     if (leftOut.length === 0) return exitCodes.fine;
     await complain(
       io,

@@ -40,11 +40,11 @@ export async function* importFile({ name, file }: FolderFile, store: Store): Asy
       };
       return;
     }
-    const found = kindOfFile(await readStart(file));
-    if (mayWrap(found)) yield* importWrapped(name, file, store);
+    const fileKind = kindOfFile(await readStart(file));
+    if (mayWrap(fileKind)) yield* importWrapped(name, file, store);
     else if (!name.endsWith(".snap") && (await isUnrelatedZip(file)))
       yield { file: name, outcome: "other", text: "This zip file contains no Consul snapshot." };
-    else yield passedOver(name, found) ?? resultOf(name, await store(name));
+    else yield skippedResultOf(name, fileKind) ?? resultOf(name, await store(name));
   } catch (error) {
     yield { file: name, outcome: "unreadable", text: faultOf(error) };
   }
@@ -54,12 +54,12 @@ async function* importWrapped(outer: string, file: string, store: Store): AsyncG
   const source = createReadStream(file, { highWaterMark: 1024 * 1024 });
   let isEmpty = true;
   try {
-    for await (const { name: inner, found, content } of unwrap(source)) {
+    for await (const { name: inner, found: fileKind, content } of unwrap(source)) {
       const name = inner === "" ? outer : `${outer}/${inner}`;
-      const one = passedOver(name, found) ?? resultOf(name, await store(name, content));
-      if (one.outcome === "other") continue;
+      const result = skippedResultOf(name, fileKind) ?? resultOf(name, await store(name, content));
+      if (result.outcome === "other") continue;
       isEmpty = false;
-      yield one;
+      yield result;
     }
   } finally {
     source.destroy();
@@ -69,23 +69,23 @@ async function* importWrapped(outer: string, file: string, store: Store): AsyncG
 }
 
 /** Returns null for a file that needs a verification. One named .snap always does, unless macOS has added it. */
-function passedOver(file: string, found: FileKind): FileImport | null {
-  if (found.kind !== "other" || /(?:^|\/)(?!\._)[^/]*\.snap$/.test(file)) return null;
-  return { file, outcome: found.inside === "nothing" ? "other" : "unreadable", text: found.text };
+function skippedResultOf(file: string, fileKind: FileKind): FileImport | null {
+  if (fileKind.kind !== "other" || /(?:^|\/)(?!\._)[^/]*\.snap$/.test(file)) return null;
+  return { file, outcome: fileKind.inside === "nothing" ? "other" : "unreadable", text: fileKind.text };
 }
 
-function resultOf(file: string, done: Imported): FileImport {
-  switch (done.kind) {
+function resultOf(file: string, stored: Imported): FileImport {
+  switch (stored.kind) {
     case "imported":
-      return { file, outcome: "imported", id: done.id, how: done.how };
+      return { file, outcome: "imported", id: stored.id, how: stored.how };
     case "known":
-      return { file, outcome: "known", id: done.id };
+      return { file, outcome: "known", id: stored.id };
     case "bad": {
-      const codes = done.findings.map(({ code }) => code);
-      return { file, outcome: "bad", codes, text: done.findings[0]?.text ?? "The archive is invalid." };
+      const codes = stored.findings.map(({ code }) => code);
+      return { file, outcome: "bad", codes, text: stored.findings[0]?.text ?? "The archive is invalid." };
     }
     default:
-      return done satisfies never;
+      return stored satisfies never;
   }
 }
 

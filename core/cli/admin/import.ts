@@ -34,84 +34,84 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 async function isConfiguration(source: string): Promise<boolean> {
   if (!(await stat(source)).isFile()) return false;
   const start = await readStart(source);
-  const found = kindOfFile(start);
+  const fileKind = kindOfFile(start);
   const text = decodeText(start).trimStart();
-  if (found.kind !== "other" || found.inside !== "nothing" || text.startsWith("[")) return false;
+  if (fileKind.kind !== "other" || fileKind.inside !== "nothing" || text.startsWith("[")) return false;
   return /\.(?:json|hcl)$/i.test(source) || text.includes("snapshot_agent");
 }
 
-type Wanted = { source: string; cluster: string | undefined; format: "text" | "json" };
+type ImportOptions = { source: string; cluster: string | undefined; format: "text" | "json" };
 
-async function importArchives(local: LocalRuntime, wanted: Wanted, io: CommandIo): Promise<ExitCode> {
-  const files = await filesInFolder(wanted.source);
-  const cluster = await clusterOf(local, wanted.cluster);
+async function importArchives(local: LocalRuntime, options: ImportOptions, io: CommandIo): Promise<ExitCode> {
+  const files = await filesInFolder(options.source);
+  const cluster = await clusterOf(local, options.cluster);
   const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
   await local.importing(async (store) => {
-    for (const found of files) {
-      const { file } = found;
+    for (const folderFile of files) {
+      const { file } = folderFile;
       const isInStore = await isSameFolder(path.dirname(file), local.archivesFolder);
-      const onBytes = (more: number) => io.progress.add(found.name, more, found.bytes);
-      const results = importFile(found, (name, content) =>
+      const onBytes = (bytes: number) => io.progress.add(folderFile.name, bytes, folderFile.bytes);
+      const results = importFile(folderFile, (name, content) =>
         store({ file, name, isInStore, ...cluster, onBytes }, content),
       );
-      for await (const one of results) {
+      for await (const result of results) {
         io.progress.hide();
-        counts[one.outcome] += 1;
-        await (wanted.format === "json" ? io.out.write(`${JSON.stringify(one)}\n`) : tell(io, one));
+        counts[result.outcome] += 1;
+        await (options.format === "json" ? io.out.write(`${JSON.stringify(result)}\n`) : writeFileResult(io, result));
         // Flush after each file, because the next one can be large.
         await io.out.flush();
       }
     }
   });
-  if (wanted.format === "text") await io.out.write(`${sumUp(counts)}\n`);
-  if (counts.imported > 0 && cluster.clusterId === null && wanted.cluster !== undefined)
+  if (options.format === "text") await io.out.write(`${summaryText(counts)}\n`);
+  if (counts.imported > 0 && cluster.clusterId === null && options.cluster !== undefined)
     await complain(
       io,
-      `No cluster named ${visible(wanted.cluster)}. The snapshots get this name, but no cluster's retention or destinations apply to them.`,
+      `No cluster named ${visible(options.cluster)}. The snapshots get this name, but no cluster's retention or destinations apply to them.`,
     );
   if (counts.bad + counts.unreadable > 0) return exitCodes.found;
   if (counts.imported + counts.known > 0) return exitCodes.fine;
-  await complain(io, `No Consul snapshot found in ${visible(wanted.source)}.`);
+  await complain(io, `No Consul snapshot found in ${visible(options.source)}.`);
   // A nightly job can find its folder empty. A file that the user has named was meant to be an archive.
-  return (await stat(wanted.source)).isDirectory() ? exitCodes.fine : exitCodes.found;
+  return (await stat(options.source)).isDirectory() ? exitCodes.fine : exitCodes.found;
 }
 
 /** Compares inodes, so that links and mounts don't matter. */
-async function isSameFolder(one: string, other: string): Promise<boolean> {
-  const [left, right] = await Promise.all([stat(one), stat(other).catch(() => null)]);
+async function isSameFolder(folder: string, otherFolder: string): Promise<boolean> {
+  const [left, right] = await Promise.all([stat(folder), stat(otherFolder).catch(() => null)]);
   return right !== null && left.dev === right.dev && left.ino === right.ino;
 }
 
 /** Finds a cluster by name or ID. Otherwise uses the name alone, because the cluster may no longer exist. */
-async function clusterOf(local: LocalRuntime, wanted: string | undefined) {
-  const found = findCluster(await local.clusters.list(), wanted);
-  return { clusterId: found?.id ?? null, clusterName: found?.name ?? wanted ?? "imported" };
+async function clusterOf(local: LocalRuntime, nameOrId: string | undefined) {
+  const cluster = findCluster(await local.clusters.list(), nameOrId);
+  return { clusterId: cluster?.id ?? null, clusterName: cluster?.name ?? nameOrId ?? "imported" };
 }
 
-async function tell({ out }: CommandIo, one: FileImport): Promise<void> {
-  const name = visible(one.file);
-  switch (one.outcome) {
+async function writeFileResult({ out }: CommandIo, result: FileImport): Promise<void> {
+  const name = visible(result.file);
+  switch (result.outcome) {
     case "imported":
-      await out.write(`${name}: imported as ${one.id}, ${one.how}\n`);
+      await out.write(`${name}: imported as ${result.id}, ${result.how}\n`);
       return;
     case "known":
-      await out.write(`${name}: skipped, already in the history as ${one.id}\n`);
+      await out.write(`${name}: skipped, already in the history as ${result.id}\n`);
       return;
     case "bad":
-      await out.write(`${name}: skipped, invalid archive. ${one.codes.join(", ")}: ${visible(one.text)}\n`);
+      await out.write(`${name}: skipped, invalid archive. ${result.codes.join(", ")}: ${visible(result.text)}\n`);
       return;
     case "unreadable":
-      await out.write(`${name}: skipped. ${visible(one.text)}\n`);
+      await out.write(`${name}: skipped. ${visible(result.text)}\n`);
       return;
     case "other":
-      await out.write(`${name}: ignored. ${visible(one.text)}\n`);
+      await out.write(`${name}: ignored. ${visible(result.text)}\n`);
       return;
     default:
-      one satisfies never;
+      result satisfies never;
   }
 }
 
-function sumUp({ imported, known, bad, unreadable, other }: Record<FileImport["outcome"], number>): string {
+function summaryText({ imported, known, bad, unreadable, other }: Record<FileImport["outcome"], number>): string {
   const parts = [`${countOf(imported, "archive")} imported`];
   if (known > 0) parts.push(`${known} already in the history`);
   if (bad > 0) parts.push(`${bad} invalid`);

@@ -11,12 +11,12 @@ export const shortReason = (message: string): string =>
   /Message: `(.*)`/.exec(message)?.[1] ?? message.trim().split("\n").at(-1) ?? "";
 
 /** What `snapkeep key rotate` has done, and what is left to do. */
-export const rotationLines = (done: Rotation): string[] => [
-  ...resultLines(done),
-  ...section("Backups from before a rotation need the key that was in use then:", backupLines(done)),
-  ...section("Store the old keys off-host for as long as you keep these backups:", oldKeyLines(done)),
-  ...section("The old key still decrypts these secrets in old backups. Replace them now:", secretLines(done)),
-  ...section("Also check:", checkLines(done)),
+export const rotationLines = (rotation: Rotation): string[] => [
+  ...resultLines(rotation),
+  ...section("Backups from before a rotation need the key that was in use then:", backupLines(rotation)),
+  ...section("Store the old keys off-host for as long as you keep these backups:", oldKeyLines(rotation)),
+  ...section("The old key still decrypts these secrets in old backups. Replace them now:", secretLines(rotation)),
+  ...section("Also check:", checkLines(rotation)),
 ];
 
 function resultLines({ counts, compactFault, keyFile, database }: Rotation): string[] {
@@ -39,10 +39,10 @@ function resultLines({ counts, compactFault, keyFile, database }: Rotation): str
   ];
 }
 
-function backupLines(done: Rotation): string[] {
-  const { backupFileTimes: times, destinations } = done;
-  const until = utc(done.oldKeys.at(-1)?.until ?? "");
-  const wasInFile = (done.oldKeys.at(-1)?.file ?? null) !== null;
+function backupLines(rotation: Rotation): string[] {
+  const { backupFileTimes: times, destinations } = rotation;
+  const until = utc(rotation.oldKeys.at(-1)?.until ?? "");
+  const wasInFile = (rotation.oldKeys.at(-1)?.file ?? null) !== null;
   const included = (isTrue: boolean) => (isTrue && wasInFile ? " They contain that key." : "");
   const inDestinations = destinations
     .filter(({ hasBackups }) => hasBackups)
@@ -55,10 +55,10 @@ function backupLines(done: Rotation): string[] {
       ? ""
       : ` The audit log has ${times.length}, the latest from ${utc(times.at(-1) ?? "")}.`;
   return [
-    ...(done.database === "sqlite"
+    ...(rotation.database === "sqlite"
       ? [...inDestinations, `All files of snapkeep backup until ${until}.${latest}${included(true)}`]
       : [`All dumps of PostgreSQL until ${until}, and all backups from before a move to PostgreSQL.`]),
-    ...done.upgradeCopies.map((file) => `${file}, the copy from before an upgrade.`),
+    ...rotation.upgradeCopies.map((file) => `${file}, the copy from before an upgrade.`),
   ];
 }
 

@@ -27,23 +27,23 @@ function parseFormat(args: readonly string[]): "text" | "json" {
 
 /** snapkeep key rotate */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const [act, ...rest] = args;
-  if (act !== "rotate") throw new UsageError("Use key rotate.");
+  const [action, ...rest] = args;
+  if (action !== "rotate") throw new UsageError("Use key rotate.");
   const format = parseFormat(rest);
   try {
     const options = { env: readEnvOf(readCommandEnv), log: createLogger("silent") };
-    const done = await rotateKey({ ...options, migrationsFolder: migrationsFolder() });
-    const lines = [...(options.env.isRehearsal ? [rehearsalText] : []), ...rotationLines(done)];
+    const rotation = await rotateKey({ ...options, migrationsFolder: migrationsFolder() });
+    const lines = [...(options.env.isRehearsal ? [rehearsalText] : []), ...rotationLines(rotation)];
     await writeResult(
       io,
       format,
-      { counts: done.counts, keyFile: done.keyFile },
+      { counts: rotation.counts, keyFile: rotation.keyFile },
       lines.map((line) => visible(line)),
     );
     return exitCodes.fine;
   } catch (error) {
     if (isAppError(error)) throw new UsageError(error.userMessage);
-    const why = shortReason(error instanceof Error ? error.message : String(error));
-    throw new UsageError(`The rotation was interrupted: ${why}. Fix that, then run this command again.`);
+    const reason = shortReason(error instanceof Error ? error.message : String(error));
+    throw new UsageError(`The rotation was interrupted: ${reason}. Fix that, then run this command again.`);
   }
 }

@@ -15,7 +15,7 @@ process.on("SIGINT", () => {
 });
 const hint = applyServiceSettings(process.argv.slice(2), "all");
 if (hint !== null) process.stderr.write(`${hint}\n`);
-const code = await runCommandLine(
+const exitCode = await runCommandLine(
   process.argv.slice(2),
   {
     out: createOutput(process.stdout, progress.hide),
@@ -24,4 +24,4 @@ const code = await runCommandLine(
   },
   adminCommands,
 );
-process.exit(code);
+process.exit(exitCode);

@@ -13,11 +13,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   names(positionals, 0, 0, "none");
   const format = formatOf(values, release.flags);
   return withRecords(async (local) => {
-    const kept = await local.plan("retention.kept", {});
-    const isReleased = values.yes === true && kept.count > 0;
+    const keptSnapshots = await local.plan("retention.kept", {});
+    const isReleased = values.yes === true && keptSnapshots.count > 0;
     if (isReleased) await local.plan("retention.releaseKept", {});
-    if (format === "json") await io.out.write(`${JSON.stringify({ ...kept, isReleased })}\n`);
-    else await writeText(kept, isReleased, io);
+    if (format === "json") await io.out.write(`${JSON.stringify({ ...keptSnapshots, isReleased })}\n`);
+    else await writeText(keptSnapshots, isReleased, io);
     return exitCodes.fine;
   });
 }
@@ -37,6 +37,6 @@ async function writeText({ count, bytes, rows }: KeptList, isReleased: boolean, 
     ["ID", "Cluster", "Datacenter", "Taken", "Size", "Reason"],
     cells,
   );
-  const all = `${countOf(count, "snapshot")} (${bytesText(bytes)})`;
-  return out.write(isReleased ? `Released ${all}.\n` : `To release ${all}, run snapkeep release --yes.\n`);
+  const summary = `${countOf(count, "snapshot")} (${bytesText(bytes)})`;
+  return out.write(isReleased ? `Released ${summary}.\n` : `To release ${summary}, run snapkeep release --yes.\n`);
 }

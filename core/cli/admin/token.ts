@@ -12,10 +12,10 @@ const lifeDaysDefault = 90;
 
 /** snapkeep token create|list|revoke */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const [act, ...rest] = args;
-  if (act === "create") return create(rest, io);
-  if (act === "list") return list(rest, io);
-  if (act === "revoke") return revoke(rest, io);
+  const [action, ...rest] = args;
+  if (action === "create") return create(rest, io);
+  if (action === "list") return list(rest, io);
+  if (action === "revoke") return revoke(rest, io);
   throw new UsageError("Use token create, token list or token revoke.");
 }
 
@@ -36,7 +36,7 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
     else {
       // Only the token goes to stdout, so that a script can capture it.
       await io.errors.write(
-        `${wordsOf(created.token, await local.clusters.list())}\nCopy it now. It won't be shown again:\n`,
+        `${tokenText(created.token, await local.clusters.list())}\nCopy it now. It won't be shown again:\n`,
       );
       await io.errors.flush();
       await io.out.write(`${created.text}\n`);
@@ -47,7 +47,7 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
 
 type Clusters = readonly { id: string; name: string }[];
 
-function wordsOf(token: TokenView, clusters: Clusters): string {
+function tokenText(token: TokenView, clusters: Clusters): string {
   const until = token.expiresAt === null ? "never expires" : `expires ${token.expiresAt.slice(0, 10)}`;
   return `Token ${token.id}, ${token.name}: ${grantWords(token, clusters)}, ${until}.`;
 }
@@ -97,15 +97,15 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
 
 async function revoke(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
-  const [wanted = ""] = names(positionals, 1, 1, "the token's ID or name");
+  const [nameOrId = ""] = names(positionals, 1, 1, "the token's ID or name");
   return withRecords(async (local) => {
     const { tokens } = await local.execute("tokens.list", {});
-    const found = tokens.filter((token) => token.id === wanted || token.name === wanted);
-    const [only, second] = found;
-    if (only === undefined) throw new UsageError(`No token with ID or name ${wanted}.`);
-    if (second !== undefined) throw new UsageError(`Several tokens are named ${wanted}. Use the ID.`);
-    await local.execute("tokens.revoke", { id: only.id });
-    await io.out.write(`Revoked ${only.id}, ${only.name}.\n`);
+    const matches = tokens.filter((token) => token.id === nameOrId || token.name === nameOrId);
+    const [match, secondMatch] = matches;
+    if (match === undefined) throw new UsageError(`No token with ID or name ${nameOrId}.`);
+    if (secondMatch !== undefined) throw new UsageError(`Several tokens are named ${nameOrId}. Use the ID.`);
+    await local.execute("tokens.revoke", { id: match.id });
+    await io.out.write(`Revoked ${match.id}, ${match.name}.\n`);
     return exitCodes.fine;
   });
 }

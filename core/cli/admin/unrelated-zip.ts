@@ -14,8 +14,8 @@ export async function isUnrelatedZip(file: string): Promise<boolean> {
   try {
     if ((await readAt(handle, 0, 2)).toString("latin1") !== "PK") return false;
     for await (const { name, start } of membersOf(handle)) {
-      const found = kindOfFile(start);
-      if (name.endsWith(".snap") || found.kind !== "other" || found.inside !== "nothing") return false;
+      const fileKind = kindOfFile(start);
+      if (name.endsWith(".snap") || fileKind.kind !== "other" || fileKind.inside !== "nothing") return false;
     }
     return true;
   } catch {
@@ -29,11 +29,11 @@ export async function isUnrelatedZip(file: string): Promise<boolean> {
 async function* membersOf(handle: FileHandle): AsyncGenerator<{ name: string; start: Buffer }> {
   const { size } = await handle.stat();
   const tail = await readAt(handle, Math.max(0, size - endBytesMax), endBytesMax);
-  const end = checked(tail.subarray(tail.lastIndexOf(signatures.end)), signatures.end);
+  const end = requireSignature(tail.subarray(tail.lastIndexOf(signatures.end)), signatures.end);
   const count = end.readUInt16LE(10);
   let at = end.readUInt32LE(16);
-  for (let left = count; left > 0; left -= 1) {
-    const entry = checked(await readAt(handle, at, 46), signatures.entry);
+  for (let remaining = count; remaining > 0; remaining -= 1) {
+    const entry = requireSignature(await readAt(handle, at, 46), signatures.entry);
     const name = await readAt(handle, at + entry.length, entry.readUInt16LE(28));
     yield { name: name.toString("latin1"), start: await startOfMember(handle, entry) };
     at += entry.length + name.length + entry.readUInt16LE(30) + entry.readUInt16LE(32);
@@ -44,7 +44,7 @@ async function* membersOf(handle: FileHandle): AsyncGenerator<{ name: string; st
 async function startOfMember(handle: FileHandle, entry: Buffer): Promise<Buffer> {
   if ((entry.readUInt16LE(8) & 1) === 1) throw new Error("The member is encrypted.");
   const localAt = entry.readUInt32LE(42);
-  const local = checked(await readAt(handle, localAt, 30), signatures.local);
+  const local = requireSignature(await readAt(handle, localAt, 30), signatures.local);
   const dataAt = localAt + local.length + local.readUInt16LE(26) + local.readUInt16LE(28);
   const data = await readAt(handle, dataAt, Math.min(entry.readUInt32LE(20), startBytes));
   const method = entry.readUInt16LE(10);
@@ -53,7 +53,7 @@ async function startOfMember(handle: FileHandle, entry: Buffer): Promise<Buffer>
   throw new Error("The compression is unknown.");
 }
 
-function checked(record: Buffer, signature: string): Buffer {
+function requireSignature(record: Buffer, signature: string): Buffer {
   if (record.toString("latin1", 0, signature.length) !== signature) throw new Error("A record is missing.");
   return record;
 }

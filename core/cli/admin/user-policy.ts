@@ -12,16 +12,16 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = formatOf(values, user.actions.policy.flags);
   return withRecords(async (local) => {
     const before = await local.execute("people.signInPolicy", {});
-    const stated = values["provider-enforces"];
+    const providerEnforces = values["provider-enforces"];
     const policy = {
       twoFactor: oneOf("two-factor", values["two-factor"], twoFactorScopes, before.twoFactor),
       providerEnforcesTwoFactor:
-        oneOf("provider-enforces", stated, ["yes", "no"], before.providerEnforcesTwoFactor ? "yes" : "no") ===
+        oneOf("provider-enforces", providerEnforces, ["yes", "no"], before.providerEnforcesTwoFactor ? "yes" : "no") ===
         "yes",
       recentMinutes: parseMinutes("recent", values.recent, before.recentMinutes),
       idleMinutes: parseMinutes("idle", values.idle, before.idleMinutes),
     };
-    if ((values["two-factor"] ?? stated ?? values.recent ?? values.idle) !== undefined) {
+    if ((values["two-factor"] ?? providerEnforces ?? values.recent ?? values.idle) !== undefined) {
       const { warning } = await local.execute("people.setSignInPolicy", policy);
       if (warning !== null) await io.errors.write(`Warning: ${warning} Use --provider-enforces yes.\n`);
     }
@@ -34,9 +34,9 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
   });
 }
 
-function parseMinutes(flag: string, value: string | undefined, otherwise: number | null): number | null {
+function parseMinutes(flag: string, value: string | undefined, fallback: number | null): number | null {
   if (value === "off") return null;
-  return wholeNumber(flag, value, [policyMinutesMin, policyMinutesMax]) ?? otherwise;
+  return wholeNumber(flag, value, [policyMinutesMin, policyMinutesMax]) ?? fallback;
 }
 
 const minutesText = (minutes: number | null): string => (minutes === null ? "off" : `${minutes} min`);

@@ -9,8 +9,8 @@ import { withRecords } from "./with-records.ts";
 
 /** snapkeep user list|create|reset|reset-second-factor|revoke-sessions|policy */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const [act, ...rest] = args;
-  switch (act) {
+  const [action, ...rest] = args;
+  switch (action) {
     case "list":
       return list(rest, io);
     case "create":
@@ -18,12 +18,12 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     case "reset":
       return reset(rest, io);
     case "reset-second-factor":
-      return onUser(rest, io, async (local, { id, name }) => {
+      return runForUser(rest, io, async (local, { id, name }) => {
         await local.execute("people.resetSecondFactor", { id });
         return `Removed the authenticator app and passkeys of ${name}.`;
       });
     case "revoke-sessions":
-      return onUser(rest, io, async (local, { id, name }) => {
+      return runForUser(rest, io, async (local, { id, name }) => {
         const { ended } = await local.execute("people.endSessions", { id });
         return `${ended} ${ended === 1 ? "session" : "sessions"} of ${name} ended.`;
       });
@@ -36,32 +36,32 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 type Local = Parameters<Parameters<typeof withRecords>[0]>[0];
 
-async function onUser(
+async function runForUser(
   args: readonly string[],
   io: CommandIo,
   work: (local: Local, user: { id: string; name: string }) => Promise<string>,
 ): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
-  const [wanted = ""] = names(positionals, 1, 1, "the username");
+  const [nameOrId = ""] = names(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
-    await io.out.write(`${await work(local, await findUser(local, wanted))}\n`);
+    await io.out.write(`${await work(local, await findUser(local, nameOrId))}\n`);
     return exitCodes.fine;
   });
 }
 
-async function findUser(local: Local, wanted: string): Promise<{ id: string; name: string }> {
+async function findUser(local: Local, nameOrId: string): Promise<{ id: string; name: string }> {
   const { people: users } = await local.execute("people.list", {});
-  const found = users.find((user) => user.name === wanted || user.id === wanted);
-  if (found === undefined) throw new UsageError(`No user named ${wanted}.`);
-  return found;
+  const match = users.find((user) => user.name === nameOrId || user.id === nameOrId);
+  if (match === undefined) throw new UsageError(`No user named ${nameOrId}.`);
+  return match;
 }
 
 async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, user.actions.reset.flags);
   const format = formatOf(values, user.actions.reset.flags);
-  const [wanted = ""] = names(positionals, 1, 1, "the username");
+  const [nameOrId = ""] = names(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
-    const { id, name } = await findUser(local, wanted);
+    const { id, name } = await findUser(local, nameOrId);
     const { password } = await local.execute("people.resetPassword", { id });
     const text = `One-time password for ${name}. All sessions were ended.\n${password}`;
     await io.out.write(`${format === "json" ? JSON.stringify({ name, password }) : text}\n`);

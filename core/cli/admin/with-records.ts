@@ -11,10 +11,10 @@ import { UsageError } from "../exit.ts";
 
 /** In a build, next to the program. In a checkout, the program runs from dist/ or core/cli/admin/. */
 export function migrationsFolder(): string {
-  const here = path.dirname(fileURLToPath(import.meta.url));
-  const beside = path.join(here, "migrations");
-  if (existsSync(beside)) return beside;
-  const project = path.basename(here) === "dist" ? path.join(here, "..") : path.join(here, "..", "..", "..");
+  const programFolder = path.dirname(fileURLToPath(import.meta.url));
+  const bundledFolder = path.join(programFolder, "migrations");
+  if (existsSync(bundledFolder)) return bundledFolder;
+  const project = path.basename(programFolder) === "dist" ? path.join(programFolder, "..") : path.join(programFolder, "..", "..", "..");
   return path.join(project, "prisma", "migrations");
 }
 

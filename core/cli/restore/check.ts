@@ -30,7 +30,7 @@ export type CheckOptions = Omit<
 export const checkRestore = (options: CheckOptions) => withScratchFile((file) => examineIn(file, options));
 
 function examineIn(file: string, options: CheckOptions): Promise<ExaminationResult | Unexamined> {
-  const { target, open, safetyFile, say, ...about } = options;
+  const { target, open, safetyFile, say, ...restoreDetails } = options;
   const fresh = {
     take: (token: string | undefined, signal: AbortSignal) => fetchSnapshot(target, file, token, signal),
     open: async () => readFile(file),
@@ -42,13 +42,13 @@ function examineIn(file: string, options: CheckOptions): Promise<ExaminationResu
   const { settleMs } = target.timeouts;
   const { signal } = new AbortController();
   return examine(
-    { ...about, fresh, readPrimary: primary, sent, before, settleMs, inProcess: true },
+    { ...restoreDetails, fresh, readPrimary: primary, sent, before, settleMs, inProcess: true },
     { clock: systemClock, signal, say },
   );
 }
 
 function sideOf(read: () => AsyncIterable<Buffer>): Side {
-  const open = async () => ownFile(read());
+  const open = async () => explainReadErrors(read());
   return {
     open,
     async endsByItself(endsBeforeMs) {
@@ -60,11 +60,11 @@ function sideOf(read: () => AsyncIterable<Buffer>): Side {
 }
 
 /** Reports an unreadable file as a permanent error, unlike an error from Consul. */
-async function* ownFile(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* explainReadErrors(source: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   try {
     yield* source;
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new AppError({ code: "not_found", userMessage: `Can't read the file: ${why}`, cause: error });
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new AppError({ code: "not_found", userMessage: `Can't read the file: ${reason}`, cause: error });
   }
 }

@@ -17,11 +17,11 @@ export async function fetchSnapshot(
   signal: AbortSignal,
 ): Promise<VerifyReport> {
   const handle = await open(file, "wx", 0o600).catch((error: unknown) => {
-    throw notWritten(file, error);
+    throw toWriteError(file, error);
   });
   try {
     const startedMs = performance.now();
-    const asked = client.getSnapshot({
+    const request = client.getSnapshot({
       datacenter,
       stale: false,
       token,
@@ -29,18 +29,18 @@ export async function fetchSnapshot(
       idleTimeoutMs: timeouts.idleMs,
       signal,
     });
-    const answer = await asked.catch(async (error: unknown) => {
+    const answer = await request.catch(async (error: unknown) => {
       const elapsedMs = performance.now() - startedMs;
       throw await explainSilence(client, error, { address: undefined, token, elapsedMs });
     });
     const transfer = createTransfer(client, answer, token);
-    const report = await verifyArchive(written(transfer.bytes(), handle.write.bind(handle)), {}).catch(
+    const report = await verifyArchive(writeThrough(transfer.bytes(), handle.write.bind(handle)), {}).catch(
       (error: unknown) => {
         if (isAppError(error)) throw error;
-        throw isWriteError(error) ? notWritten(file, error) : fromFault(error, answer.address);
+        throw isWriteError(error) ? toWriteError(file, error) : fromFault(error, answer.address);
       },
     );
-    if (!report.ok) throw (await transfer.cutByLimit()) ?? notWhole(report);
+    if (!report.ok) throw (await transfer.cutByLimit()) ?? toDamageError(report);
     await handle.sync();
     await handle.close();
     return report;
@@ -51,7 +51,7 @@ export async function fetchSnapshot(
   }
 }
 
-async function* written(
+async function* writeThrough(
   body: AsyncIterable<Buffer>,
   write: (chunk: Buffer) => Promise<{ bytesWritten: number }>,
 ): AsyncGenerator<Buffer> {
@@ -61,17 +61,17 @@ async function* written(
   }
 }
 
-function notWritten(file: string, cause: unknown): AppError {
+function toWriteError(file: string, cause: unknown): AppError {
   return new AppError({ code: "storage_failed", userMessage: unwritableText(file, cause), cause });
 }
 
-function notWhole(report: VerifyReport): AppError {
-  const first = report.findings[0];
-  const text = first?.text ?? "it failed verification.";
+function toDamageError(report: VerifyReport): AppError {
+  const firstFinding = report.findings[0];
+  const text = firstFinding?.text ?? "it failed verification.";
   return new AppError({
     code: "consul_broken_stream",
     userMessage:
-      first?.code === "APPENDED_TEXT" ? text : `Consul sent an incomplete or damaged archive: ${text}`,
+      firstFinding?.code === "APPENDED_TEXT" ? text : `Consul sent an incomplete or damaged archive: ${text}`,
     retryable: true,
   });
 }

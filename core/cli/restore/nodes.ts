@@ -18,10 +18,10 @@ import type { ArchiveFile } from "../archive-file.ts";
 import type { RestoreOptions } from "./options.ts";
 
 /** What the file and the target say about each other's nodes before the restore. */
-export type KnownNodes = { archived: Archived; replaced: ReplacedNode[] };
+export type NodesBefore = { archived: Archived; replaced: ReplacedNode[] };
 
 /** The nodes after the restore, also a part of the JSON. */
-export type NodesFound = {
+export type NodesResult = {
   repaired: string[];
   endedSessions: number;
   /** The nodes that still have old addresses. null: they could not be read. */
@@ -30,36 +30,36 @@ export type NodesFound = {
   problem: string | null;
 };
 
-export async function readKnownNodes(archive: ArchiveFile, where: Where): Promise<KnownNodes> {
+export async function readNodesBefore(archive: ArchiveFile, where: Where): Promise<NodesBefore> {
   const collector = createArchived();
   await verifyArchive(archive.open(), {
     visitor: { kv: collector.lock, other: (record) => collector.take(record.kind, record) },
   });
   const archived = collector.result();
-  const found = await findReplaced(where, archived).catch(nullIfExpected);
-  return { archived, replaced: found?.replaced ?? [] };
+  const replacements = await findReplaced(where, archived).catch(nullIfExpected);
+  return { archived, replaced: replacements?.replaced ?? [] };
 }
 
 /** Repairs the nodes if that was asked for, and finds out what is left to do. */
 export async function checkNodes(
   where: Where,
-  known: KnownNodes,
+  nodesBefore: NodesBefore,
   { repair, endSessions }: Pick<RestoreOptions, "repair" | "endSessions">,
-): Promise<{ nodes: NodesFound; steps: NextStep[] }> {
-  const nodes: NodesFound = { repaired: [], endedSessions: 0, stale: null, problem: null };
-  const note = (error: unknown): null => {
+): Promise<{ nodes: NodesResult; steps: NextStep[] }> {
+  const nodes: NodesResult = { repaired: [], endedSessions: 0, stale: null, problem: null };
+  const recordProblem = (error: unknown): null => {
     nodes.problem ??= sentence(toAppError(error).userMessage);
     return null;
   };
-  if (repair !== "no") Object.assign(nodes, await repairNodes(where, known, { endSessions }).catch(note));
-  const left = await planRepair(where, known).catch(note);
-  if (left === null)
+  if (repair !== "no") Object.assign(nodes, await repairNodes(where, nodesBefore, { endSessions }).catch(recordProblem));
+  const remainingPlan = await planRepair(where, nodesBefore).catch(recordProblem);
+  if (remainingPlan === null)
     return {
       nodes,
-      steps: repairSteps(known.replaced),
+      steps: repairSteps(nodesBefore.replaced),
     };
-  nodes.stale = [...left.stale.map(({ live }) => live.name), ...left.unsynced];
-  return { nodes, steps: stepsOf(left) };
+  nodes.stale = [...remainingPlan.stale.map(({ live }) => live.name), ...remainingPlan.unsynced];
+  return { nodes, steps: stepsOf(remainingPlan) };
 }
 
 function repairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | "address">[]): NextStep[] {
@@ -77,31 +77,31 @@ function repairSteps(nodes: readonly Pick<ReplacedNode, "name" | "oldAddress" | 
 
 function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[] {
   const locks = sessions.flatMap((session) => session.locks);
-  const waiting: NextStep = {
+  const waitStep: NextStep = {
     title: `Wait for the agents of ${someOf(unsynced)}`,
     text: unsyncedText,
     command: null,
   };
-  const ending: NextStep = {
+  const endSessionsStep: NextStep = {
     title: `End ${countOf(sessions.length, "session")} of hosts that no longer exist`,
     text: `They have no TTL${locks.length === 0 ? "" : `, and lock ${someOf(locks)}`}. Ending a session with the behavior "delete" deletes its keys.`,
     command: "snapkeep restore --repair-only --end-sessions FILE",
   };
-  const elsewhere: NextStep = {
+  const otherAgentStep: NextStep = {
     title: "Check the nodes",
     text: "The agent in CONSUL_HTTP_ADDR doesn't know the members of this datacenter. Connect to one that does.",
     command: "snapkeep restore --repair-only FILE",
   };
   return [
     ...repairSteps(stale.map(({ live, listed }) => ({ ...live, oldAddress: listed.Address }))),
-    ...(unsynced.length > 0 ? [waiting] : []),
-    ...(sessions.length > 0 ? [ending] : []),
-    ...(members === null && stale.length === 0 ? [elsewhere] : []),
+    ...(unsynced.length > 0 ? [waitStep] : []),
+    ...(sessions.length > 0 ? [endSessionsStep] : []),
+    ...(members === null && stale.length === 0 ? [otherAgentStep] : []),
   ];
 }
 
 /** What was repaired, or why that failed. */
-export function repairText({ repaired, endedSessions, problem }: NodesFound): string {
+export function repairText({ repaired, endedSessions, problem }: NodesResult): string {
   if (problem !== null) return `Could not repair the nodes: ${problem}`;
   const ended = endedSessions === 0 ? "" : ` Ended ${countOf(endedSessions, "session")}.`;
   return repaired.length === 0

@@ -31,8 +31,8 @@ export type RestoreOptions = {
 /** @throws UsageError or AppError before anything is read or requested */
 export function readRestoreOptions(args: readonly string[]): RestoreOptions {
   // Accepts a single dash, like Consul's own command line.
-  const known = args.map((arg) => arg.replace(/^-(dc|datacenter)(?==|$)/, "--$1"));
-  const { values, positionals } = parseArguments(known, restore.flags);
+  const normalizedArgs = args.map((arg) => arg.replace(/^-(dc|datacenter)(?==|$)/, "--$1"));
+  const { values, positionals } = parseArguments(normalizedArgs, restore.flags);
   const format = formatOf(values, restore.flags);
   const [name = ""] = names(positionals, 1, 1, "one FILE");
   if (name === "-") throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
@@ -83,8 +83,8 @@ function acceptedIn({
 }): string[] {
   const accepted = accept.split(/[\s,]+/).filter((name) => name !== "");
   if (accepted.length > 0 && strict !== true) throw new UsageError("--accept requires --strict.");
-  const unknown = accepted.find((name) => !preflightNames.some((known) => known === name));
-  if (unknown !== undefined)
-    throw new UsageError(`Unknown warning '${visible(unknown)}'. Use ${anyOf(preflightNames)}.`);
+  const unknownName = accepted.find((name) => !preflightNames.some((checkName) => checkName === name));
+  if (unknownName !== undefined)
+    throw new UsageError(`Unknown warning '${visible(unknownName)}'. Use ${anyOf(preflightNames)}.`);
   return accepted;
 }

@@ -22,14 +22,14 @@ import {
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { visible } from "../visible-text.ts";
-import type { NodesFound } from "./nodes.ts";
+import type { NodesResult } from "./nodes.ts";
 import type { Warning } from "./warnings.ts";
 
 /** The outcome of a restore. `restored` requires a matching comparison with a new snapshot. */
 export type RestoreEnd = Proof["end"] | "not_sent" | "refused";
 
 /** The result of `snapkeep restore`, also its JSON. */
-export type RestoreFound = {
+export type RestoreResult = {
   readonly file: string;
   readonly datacenter: string;
   readonly outcome: RestoreEnd;
@@ -41,12 +41,12 @@ export type RestoreFound = {
   readonly removed: RemovedCounts | null;
   readonly report: IdentityReport | null;
   /** null: the datacenter doesn't provably have the data of the file. */
-  readonly nodes: NodesFound | null;
+  readonly nodes: NodesResult | null;
   readonly warnings: readonly Warning[];
   readonly nextSteps: readonly string[];
 };
 
-type OutcomeWords = Pick<RestoreFound, "outcome" | "text" | "verdict" | "report">;
+type OutcomeWords = Pick<RestoreResult, "outcome" | "text" | "verdict" | "report">;
 
 export const exitOf: Record<RestoreEnd, ExitCode> = {
   restored: exitCodes.fine,
@@ -65,40 +65,40 @@ export function fromRefusal({ state, text }: Outcome): OutcomeWords {
 export function fromCheck(
   datacenter: string,
   { state, text: before, consulStatus, cutBy }: Outcome,
-  found: ExaminationResult | Unexamined,
+  examination: ExaminationResult | Unexamined,
   hasSafety: boolean,
 ): OutcomeWords {
-  if ("problem" in found) {
-    const text = unexaminedText(found, { datacenter, isAnswered: state === "succeeded", before });
+  if ("problem" in examination) {
+    const text = unexaminedText(examination, { datacenter, isAnswered: state === "succeeded", before });
     return { outcome: "unproven", text, verdict: null, report: null };
   }
-  const { end, text } = proofOf(found, {
+  const { end, text } = proofOf(examination, {
     datacenter,
     consulStatus,
     cutBy: cutBy ?? null,
     hasSafety,
   });
-  return { outcome: end, text, verdict: found.verdict, report: found.snapshot };
+  return { outcome: end, text, verdict: examination.verdict, report: examination.snapshot };
 }
 
 /** The user's next steps, in order. Empty if nothing was replaced. */
 export function nextSteps(
-  { outcome, safetyFile }: Pick<RestoreFound, "outcome" | "safetyFile">,
+  { outcome, safetyFile }: Pick<RestoreResult, "outcome" | "safetyFile">,
   { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps, workloads, lines = [] }: Replaced,
 ): string[] {
   if (outcome !== "restored" && outcome !== "unproven") return [];
-  const compare: NextStep = {
+  const compareStep: NextStep = {
     title: "Compare manually",
     text: "Take a new snapshot, and compare it with FILE.",
     command: "consul snapshot save now.snap && snapkeep diff FILE now.snap",
   };
-  const back: NextStep = {
+  const rollbackStep: NextStep = {
     title: "To roll back, restore the safety snapshot",
     text: "Use a token that is valid now.",
     command: `snapkeep restore ${shellQuote(safetyFile ?? "")}`,
   };
   const steps = [
-    ...(outcome === "unproven" ? [compare] : []),
+    ...(outcome === "unproven" ? [compareStep] : []),
     ...nodeSteps,
     ...toNextSteps({
       ...outsideSteps(lines),
@@ -113,7 +113,7 @@ export function nextSteps(
     }),
     ...deletedTokenSteps(lines),
     ...workloadSteps(workloads),
-    ...(safetyFile === null ? [] : [back]),
+    ...(safetyFile === null ? [] : [rollbackStep]),
   ];
   return steps.map(stepText);
 }

@@ -23,7 +23,7 @@ import {
   workloadsIn,
 } from "#core/restore/full/preflight/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
-import { makeInMemory } from "../contents.ts";
+import { buildIndexInMemory } from "../contents.ts";
 import { createRunFingerprinter } from "../fingerprinter.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import type { RestoreOptions } from "./options.ts";
@@ -69,7 +69,7 @@ export async function runPreflight(question: Question): Promise<Preflight> {
   const isCertain = target.isServer || (consulVersion !== null && file.edition === "community");
   if (isCertain) assertLoadable(lines);
   const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
-  const known = {
+  const preflightFacts = {
     index,
     targetVersion,
     administrators: facts.administrators,
@@ -78,7 +78,7 @@ export async function runPreflight(question: Question): Promise<Preflight> {
   lines.push(
     serversLine(serversHealthy, serversTotal),
     ...(await aclLines(fit, { ...target, fingerprintOf: createRunFingerprinter() })),
-    ...(await impactLines(question, known, isSameHistory)),
+    ...(await impactLines(question, preflightFacts, isSameHistory)),
   );
   return { lines, index };
 }
@@ -102,13 +102,13 @@ export async function readLateImpactFromFile(
 }
 
 /** Autopilot knows the version of the servers, but only an agent names its edition. */
-function versionOf({ version, isServer }: RestoreTarget, ofServers: string | null): string {
-  if (isServer || ofServers === null) return version;
-  return isEnterprise(version) && !isEnterprise(ofServers) ? `${ofServers}+ent` : ofServers;
+function versionOf({ version, isServer }: RestoreTarget, serverVersion: string | null): string {
+  if (isServer || serverVersion === null) return version;
+  return isEnterprise(version) && !isEnterprise(serverVersion) ? `${serverVersion}+ent` : serverVersion;
 }
 
 async function indexOf(archive: ArchiveFile): Promise<ContentsIndex> {
-  return (await makeInMemory(archive)).index ?? rejectChanged();
+  return (await buildIndexInMemory(archive)).index ?? rejectChanged();
 }
 
 async function outlineFile(file: string): Promise<Outline> {
@@ -124,11 +124,11 @@ function rejectChanged(): never {
 
 async function impactLines(
   question: Question,
-  known: PreflightFacts,
+  preflightFacts: PreflightFacts,
   isSameHistory: boolean,
 ): Promise<CheckResult[]> {
   const { facts, target, options } = question;
-  const unread = (problem: string) => ({
+  const withoutComparison = (problem: string) => ({
     lines: [unreadableLine(problem)],
     total: null,
     liveIndex: target.appliedIndex,
@@ -136,15 +136,15 @@ async function impactLines(
   // That flag is for a datacenter whose snapshots fail, which can take minutes each time.
   const { lines, total, liveIndex } =
     options.withoutSafety === null
-      ? await withScratchFile((file) => compareWithLive(file, question, known)).catch((error: unknown) =>
-          unread(toAppError(error).message),
+      ? await withScratchFile((file) => compareWithLive(file, question, preflightFacts)).catch((error: unknown) =>
+          withoutComparison(toAppError(error).message),
         )
-      : unread(
+      : withoutComparison(
           (await findFatalProblem(target)) ?? "--without-safety skips the comparison with the live data.",
         );
   assertLoadable(lines.filter(({ name }) => name === "impact"));
   const age = ageLine({
-    ageMs: known.createdAt === null ? 0 : Math.max(0, Date.now() - Date.parse(known.createdAt)),
+    ageMs: preflightFacts.createdAt === null ? 0 : Math.max(0, Date.now() - Date.parse(preflightFacts.createdAt)),
     snapshotIndex: facts.report.meta?.index ?? null,
     liveIndex,
     changes: total && { comesBack: total.added, reverts: total.changed, disappears: total.removed },

@@ -9,10 +9,10 @@ export async function countRemoved(
   archive: ArchiveFile,
 ): Promise<RemovedCounts | null> {
   if (safetyFile === null) return null;
-  const compared = await compareArchives(
+  const comparison = await compareArchives(
     () => readFile(safetyFile),
     () => archive.open(),
     { withoutCatalog: true },
   ).catch(() => null);
-  return compared?.summary ? describeReplaced(replacedIn(compared.summary.kinds)) : null;
+  return comparison?.summary ? describeReplaced(replacedIn(comparison.summary.kinds)) : null;
 }

@@ -2,7 +2,7 @@ import type { ArchiveFile } from "../archive-file.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { visible } from "../visible-text.ts";
-import { checkNodes, readKnownNodes, repairText } from "./nodes.ts";
+import { checkNodes, readNodesBefore, repairText } from "./nodes.ts";
 import type { RestoreOptions } from "./options.ts";
 import { stepText, writeNextSteps } from "./outcome.ts";
 import type { RestoreTarget } from "./target.ts";
@@ -14,7 +14,7 @@ export async function repairOnly(
 ): Promise<ExitCode> {
   const { client, datacenter } = target;
   const where = { client, datacenter, token: undefined };
-  const { nodes, steps } = await checkNodes(where, await readKnownNodes(archive, where), options);
+  const { nodes, steps } = await checkNodes(where, await readNodesBefore(archive, where), options);
   const nextSteps = steps.map(stepText);
   if (options.format === "json")
     await out.write(`${JSON.stringify({ file: archive.name, datacenter, nodes, nextSteps })}\n`);

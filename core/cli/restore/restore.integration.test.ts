@@ -18,7 +18,7 @@ import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { StopWaiting, waitFor } from "#testing/wait-for.ts";
-import type { RestoreFound } from "./outcome.ts";
+import type { RestoreResult } from "./outcome.ts";
 
 let fixture: CommandFixture;
 let server: SingleServer;
@@ -57,7 +57,7 @@ function restore(args: string[], more: Record<string, string> = {}) {
   const safety = isTold ? [] : ["--safety-out", `safety-${restores}.snap`];
   return fixture.run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
 }
-const found = (out: string): RestoreFound => JSON.parse(out) as RestoreFound;
+const found = (out: string): RestoreResult => JSON.parse(out) as RestoreResult;
 const putRequests = () => proxy.requests.filter(({ method }) => method === "PUT");
 /** A key that isn't in the snapshot, so it disappears exactly when the data is replaced. */
 const mark = (name: string) => writeKey(server.target(), name, "after the snapshot");

@@ -15,16 +15,16 @@ import { formatBytes } from "../numbers.ts";
 import { findArchive } from "../sources/find-archive.ts";
 import { visible } from "../visible-text.ts";
 import { checkRestore } from "./check.ts";
-import { checkNodes, type KnownNodes, readKnownNodes } from "./nodes.ts";
+import { checkNodes, type NodesBefore, readNodesBefore } from "./nodes.ts";
 import { type RestoreOptions, readRestoreOptions } from "./options.ts";
-import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound } from "./outcome.ts";
+import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreResult } from "./outcome.ts";
 import { type Preflight, readLateImpactFromFile, runPreflight } from "./preflight.ts";
 import { countRemoved } from "./removed.ts";
 import { repairOnly } from "./repair-only.ts";
 import { type Safety, safetyFileOf, takeSafety } from "./safety.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
 import { assertAccepted, toText, warningsIn } from "./warnings.ts";
-import { writeFound } from "./write-found.ts";
+import { writeRestoreResult } from "./write-restore-result.ts";
 
 const terminated = 143;
 
@@ -60,27 +60,27 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${indexText(target)}`,
     );
     const preflight = await runPreflight({ archive, facts, target, options });
-    before = { ...preflight, nodes: await readKnownNodes(archive, { ...target, token: undefined }) };
+    before = { ...preflight, nodes: await readNodesBefore(archive, { ...target, token: undefined }) };
     const warnings = warningsIn(preflight.lines);
     for (const warning of warnings) await say(`Warning: ${visible(toText(warning))} [${warning.name}]`);
     assertAccepted(warnings, options);
     await confirm(options, target, io);
-    safety = await keepSafety(options, target, say);
+    safety = await saveSafetySnapshot(options, target, say);
     await assertUnchanged(sourceOf(archive, facts), new AbortController().signal);
   } catch (error) {
     if (!isAppError(error)) throw unreadable(options.safetyFile ?? archive.name, error);
-    await complain(io, notSent(error.userMessage));
+    await complain(io, notSentText(error.userMessage));
     return exitCodes.found;
   }
-  return await sendAndTell({ options, archive, facts, target, safety, before, say, io });
+  return await sendAndReport({ options, archive, facts, target, safety, before, say, io });
 }
 
 /** What the target can no longer tell after the restore. */
-type Before = Preflight & { nodes: KnownNodes };
+type Before = Preflight & { nodes: NodesBefore };
 
 /** Consul's words can end with or without a full stop. */
-function notSent(words: string): string {
-  const text = words.replace(/ ?Nothing was sent to Consul\.$/, "");
+function notSentText(message: string): string {
+  const text = message.replace(/ ?Nothing was sent to Consul\.$/, "");
   return `${text}${/[.!?]$/.test(text) ? "" : "."} Nothing was sent to Consul.`;
 }
 
@@ -114,7 +114,7 @@ async function confirm(options: RestoreOptions, target: RestoreTarget, io: Comma
     throw new UsageError(`'${visible(typed)}' doesn't match ${name}. Nothing was sent to Consul.`);
 }
 
-async function keepSafety(
+async function saveSafetySnapshot(
   { withoutSafety, safetyFile }: RestoreOptions,
   target: RestoreTarget,
   say: Say,
@@ -144,23 +144,23 @@ type Run = {
   readonly io: CommandIo;
 };
 
-async function sendAndTell(run: Run): Promise<ExitCode> {
+async function sendAndReport(run: Run): Promise<ExitCode> {
   const { options, target, safety, facts, before, io } = run;
-  const sent = await send(run);
+  const sendOutcome = await send(run);
   io.progress.hide();
-  const isSent = sent.state === "succeeded" || sent.state === "unknown";
-  const { token, ...outcome } = isSent ? await look(run, sent) : { ...fromRefusal(sent), token: undefined };
+  const isSent = sendOutcome.state === "succeeded" || sendOutcome.state === "unknown";
+  const { token, ...outcome } = isSent ? await compareAfterRestore(run, sendOutcome) : { ...fromRefusal(sendOutcome), token: undefined };
   const where = { client: target.client, datacenter: target.datacenter, token };
-  const after = outcome.outcome === "restored" ? await checkNodes(where, before.nodes, options) : null;
+  const nodeCheck = outcome.outcome === "restored" ? await checkNodes(where, before.nodes, options) : null;
   const safetyFile = safety?.file ?? null;
-  const found: RestoreFound = {
+  const restoreResult: RestoreResult = {
     file: run.archive.name,
     datacenter: target.datacenter,
-    consulStatus: sent.consulStatus,
+    consulStatus: sendOutcome.consulStatus,
     safetyFile,
     removed: outcome.outcome === "restored" ? await countRemoved(safetyFile, run.archive) : null,
     warnings: warningsIn(before.lines),
-    nodes: after?.nodes ?? null,
+    nodes: nodeCheck?.nodes ?? null,
     nextSteps: nextSteps(
       { outcome: outcome.outcome, safetyFile },
       {
@@ -169,15 +169,15 @@ async function sendAndTell(run: Run): Promise<ExitCode> {
         isSecondary: target.primary !== null,
         ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
         hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
-        nodeSteps: [...joinSteps(before.lines), ...(after?.steps ?? [])],
+        nodeSteps: [...joinSteps(before.lines), ...(nodeCheck?.steps ?? [])],
       },
     ),
     ...outcome,
   };
-  if (options.format === "json") await io.out.write(`${JSON.stringify(found)}\n`);
-  else await writeFound(io, found, options);
-  const isUnrepaired = options.repair !== "no" && after !== null && after.nodes.problem !== null;
-  return isUnrepaired ? exitCodes.unproven : exitOf[found.outcome];
+  if (options.format === "json") await io.out.write(`${JSON.stringify(restoreResult)}\n`);
+  else await writeRestoreResult(io, restoreResult, options);
+  const isUnrepaired = options.repair !== "no" && nodeCheck !== null && nodeCheck.nodes.problem !== null;
+  return isUnrepaired ? exitCodes.unproven : exitOf[restoreResult.outcome];
 }
 
 async function send({ archive, facts, target, say }: Run): Promise<Outcome> {
@@ -202,9 +202,9 @@ async function send({ archive, facts, target, say }: Run): Promise<Outcome> {
 
 /** From the first byte on, the user must learn the consequences of ending this process. */
 function warnWhenKilled({ datacenter, address }: RestoreTarget): void {
-  const words = `\nsnapkeep: Part of the archive was already sent to ${address}, so the data in ${datacenter} may have been replaced. Check the datacenter before you do anything else.\n`;
+  const warning = `\nsnapkeep: Part of the archive was already sent to ${address}, so the data in ${datacenter} may have been replaced. Check the datacenter before you do anything else.\n`;
   // Written synchronously, because the process ends immediately.
-  const warn = (): void => void writeSync(2, words);
+  const warn = (): void => void writeSync(2, warning);
   process.prependListener("SIGINT", warn);
   process.once("SIGTERM", () => {
     warn();
@@ -212,11 +212,11 @@ function warnWhenKilled({ datacenter, address }: RestoreTarget): void {
   });
 }
 
-async function look(run: Run, sent: Outcome) {
+async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
   const { options, archive, facts, target, safety, say } = run;
   await say(`Comparing a new snapshot of ${target.datacenter} with ${visible(archive.name)}…`);
   const tokens = options.tokenAfter === null ? [undefined] : [options.tokenAfter, undefined];
-  const found = await checkRestore({
+  const examination = await checkRestore({
     target,
     open: () => asBuffers(archive.open()),
     safetyFile: safety?.file ?? null,
@@ -224,14 +224,14 @@ async function look(run: Run, sent: Outcome) {
     sentIndex: facts.report.meta?.index ?? 0,
     stateBytes: facts.report.stateBytes,
     tokens,
-    isAnswered: sent.state === "succeeded",
+    isAnswered: sendOutcome.state === "succeeded",
     say,
   }).catch((error: unknown) => {
     const { code, message } = toAppError(error);
     return { problem: message, code };
   });
-  const token = "problem" in found ? undefined : tokens[found.tokenAt];
-  return { ...fromCheck(target.datacenter, sent, found, safety !== null), token };
+  const token = "problem" in examination ? undefined : tokens[examination.tokenAt];
+  return { ...fromCheck(target.datacenter, sendOutcome, examination, safety !== null), token };
 }
 
 function sourceOf(archive: ArchiveFile, { report }: RestoreFacts) {

@@ -41,25 +41,25 @@ export type RestoreTarget = {
  * Connects to the Consul in CONSUL_HTTP_ADDR and the other variables, and checks that the datacenter has a leader.
  * @throws UsageError for an invalid variable; AppError in Consul's words
  */
-export async function openTarget(wanted: string | null, { isRestoring = true } = {}): Promise<RestoreTarget> {
+export async function openTarget(dcName: string | null, { isRestoring = true } = {}): Promise<RestoreTarget> {
   const { env, client, hasToken } = connect();
   const address = client.addresses[0] ?? "";
-  const self = await readAgentSelf(client).catch((error) => Promise.reject(whyDenied(error, hasToken)));
-  const datacenter = wanted ?? self.datacenter;
+  const agent = await readAgentSelf(client).catch((error) => Promise.reject(explainDenial(error, hasToken)));
+  const datacenter = dcName ?? agent.datacenter;
   const leader = await readLeader(client, datacenter);
   if (leader === null) throw new AppError({ code: "consul_no_leader", userMessage: noLeaderText });
-  if (isRestoring && self.datacenter === datacenter) await assertMayRestore(client);
-  const isServer = self.server && self.datacenter === datacenter;
+  if (isRestoring && agent.datacenter === datacenter) await assertMayRestore(client);
+  const isServer = agent.server && agent.datacenter === datacenter;
   return {
     client,
     datacenter,
     address,
     hasToken,
     leader,
-    version: self.version,
+    version: agent.version,
     isServer,
     primary: await readPrimary(client, datacenter).catch(nullIfExpected),
-    appliedIndex: isServer ? self.appliedIndex : null,
+    appliedIndex: isServer ? agent.appliedIndex : null,
     timeouts: {
       firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,
       idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS,
@@ -79,7 +79,7 @@ async function assertMayRestore(client: ConsulClient): Promise<void> {
 }
 
 /** Adds what the token needs. Consul before 1.12 only says that it denies the request. */
-function whyDenied(error: unknown, hasToken: boolean): unknown {
+function explainDenial(error: unknown, hasToken: boolean): unknown {
   if (!isAppError(error) || error.code !== "consul_denied") return error;
   const help = hasToken
     ? `${tokenHelp} It also needs agent:read.`

@@ -41,9 +41,9 @@ export function assertAccepted(
   warnings: readonly Warning[],
   { isStrict, accepted }: Pick<RestoreOptions, "isStrict" | "accepted">,
 ): void {
-  const open = warnings.filter(({ name }) => !accepted.includes(name));
-  if (isStrict && open.length > 0)
+  const unaccepted = warnings.filter(({ name }) => !accepted.includes(name));
+  if (isStrict && unaccepted.length > 0)
     throw conflict(
-      `With --strict, --accept must name all warnings. Missing: ${open.map(warningText).join("; ")}.`,
+      `With --strict, --accept must name all warnings. Missing: ${unaccepted.map(warningText).join("; ")}.`,
     );
 }

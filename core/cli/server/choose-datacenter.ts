@@ -5,18 +5,18 @@ import { visible } from "../visible-text.ts";
 export type DatacenterFlags = { cluster?: string | undefined; datacenter?: string | undefined };
 
 /** A cluster that has never responded counts, too: it may be the one that is meant. @throws UsageError */
-export function chooseDatacenter({ datacenters, unreached }: DatacenterList, wanted: DatacenterFlags) {
-  const all = [...datacenters, ...unreached];
-  const [cluster, datacenter] = [wanted.cluster?.trim(), wanted.datacenter?.trim()];
-  const found = all
-    .filter((one) => cluster === undefined || [one.clusterId, one.clusterName].includes(cluster))
-    .filter((one) => datacenter === undefined || !("datacenter" in one) || one.datacenter === datacenter);
-  const [only, second] = found;
-  if (only !== undefined && second === undefined) return only;
-  if (all.length === 0) throw new UsageError("Snapkeep has no clusters yet, or this token can't see any.");
-  const ways = (only === undefined ? all : found).map((one) =>
-    visible(`  --cluster ${one.clusterName}${"datacenter" in one ? ` --datacenter ${one.datacenter}` : ""}`),
+export function chooseDatacenter({ datacenters, unreached }: DatacenterList, flags: DatacenterFlags) {
+  const candidates = [...datacenters, ...unreached];
+  const [cluster, datacenter] = [flags.cluster?.trim(), flags.datacenter?.trim()];
+  const matches = candidates
+    .filter((dc) => cluster === undefined || [dc.clusterId, dc.clusterName].includes(cluster))
+    .filter((dc) => datacenter === undefined || !("datacenter" in dc) || dc.datacenter === datacenter);
+  const [match, secondMatch] = matches;
+  if (match !== undefined && secondMatch === undefined) return match;
+  if (candidates.length === 0) throw new UsageError("Snapkeep has no clusters yet, or this token can't see any.");
+  const choices = (match === undefined ? candidates : matches).map((dc) =>
+    visible(`  --cluster ${dc.clusterName}${"datacenter" in dc ? ` --datacenter ${dc.datacenter}` : ""}`),
   );
-  const fault = only === undefined ? "No such datacenter" : "There are several datacenters";
-  throw new UsageError(`${fault}. Choose one:\n${ways.join("\n")}`);
+  const fault = match === undefined ? "No such datacenter" : "There are several datacenters";
+  throw new UsageError(`${fault}. Choose one:\n${choices.join("\n")}`);
 }

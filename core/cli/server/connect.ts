@@ -48,7 +48,7 @@ function findServer(flags: ServerFlags): () => Server {
     file === undefined ? env.SNAPKEEP_TOKEN : readSecretFile("--token-file", file, { isToken: true });
   if (address === undefined && token === undefined)
     // Read for each request, because a restart changes the token.
-    return () => onThisHost(env.SNAPKEEP_DATA);
+    return () => findLocalServer(env.SNAPKEEP_DATA);
   if (address === undefined)
     throw new UsageError("A token needs an address. Use --address or SNAPKEEP_ADDR.");
   if (token === undefined)
@@ -69,13 +69,13 @@ function parseAddress(typed: string): string {
   return url.origin;
 }
 
-const otherwise = "Start it, or use --address and an API token.";
+const noServerAdvice = "Start it, or use --address and an API token.";
 
-function onThisHost(dataFolder: string): Server {
+function findLocalServer(dataFolder: string): Server {
   const access = readCommandAccess(dataFolder);
   if (access === null)
     throw new RequestFailed(
-      `No Snapkeep server is running with ${visible(path.resolve(dataFolder))}. ${otherwise}`,
+      `No Snapkeep server is running with ${visible(path.resolve(dataFolder))}. ${noServerAdvice}`,
       true,
     );
   return { address: access.address, token: tokenOfUser(access.token, userName()), isLocal: true };
@@ -102,9 +102,9 @@ async function send({ address, token, isLocal }: Server, path: string, init: Req
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
     redirect: "manual",
   }).catch((error: unknown) => {
-    const why = visible(connectionFault(error) ?? faultWords(error));
+    const reason = visible(connectionFault(error) ?? faultWords(error));
     throw new RequestFailed(
-      `Can't reach Snapkeep at ${address}: ${why}.${isLocal ? ` ${otherwise}` : proxyHelp(proxies, address, error)}`,
+      `Can't reach Snapkeep at ${address}: ${reason}.${isLocal ? ` ${noServerAdvice}` : proxyHelp(proxies, address, error)}`,
       true,
     );
   });
@@ -117,7 +117,7 @@ function refusalOf({ address, isLocal }: Server, { ok, status }: Response, json:
       true,
     );
   const { title, detail } = (json ?? {}) as { title?: unknown; detail?: unknown };
-  const words = [...new Set([title, detail])].filter((text) => typeof text === "string").join(" ");
-  const other = `${address} responded with ${status}, but doesn't look like Snapkeep. Check the address and the proxy.`;
-  return new RequestFailed(words === "" ? other : visible(words), ok || status === 429 || status >= 500);
+  const problemText = [...new Set([title, detail])].filter((text) => typeof text === "string").join(" ");
+  const notSnapkeepText = `${address} responded with ${status}, but doesn't look like Snapkeep. Check the address and the proxy.`;
+  return new RequestFailed(problemText === "" ? notSnapkeepText : visible(problemText), ok || status === 429 || status >= 500);
 }

@@ -43,12 +43,12 @@ export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo
 export const damagedText = ({ id }: SnapshotDetail): string =>
   `The download of ${visible(id)} doesn't match its checksum. It was damaged on the server or in transit.`;
 
-const otherwise = "Choose an ID with snapkeep list.";
+const chooseIdAdvice = "Choose an ID with snapkeep list.";
 
 /** Asks the running server for the latest good snapshot, and tells the user which one that is. */
 export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: CommandIo): Promise<string> {
   const { name, lastGood, toRestore } = await readDatacenter(flags);
-  const id = await announce(name, lastGood, io);
+  const id = await announceLatest(name, lastGood, io);
   if (toRestore?.complete) await complain(io, choiceText(toRestore, "For a restore, consider both:"));
   else if (toRestore && toRestore.latest.id !== id) {
     const { id: laterId, takenAt } = toRestore.latest;
@@ -71,7 +71,7 @@ export async function findIdToRestore(
       `Warning: ${choiceText(toRestore, "To restore the complete snapshot instead, use its ID:")}`,
     );
   // A server before version 1.2 only knows the latest good snapshot.
-  return announce(name, toRestore?.latest ?? lastGood, io);
+  return announceLatest(name, toRestore?.latest ?? lastGood, io);
 }
 
 async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
@@ -80,7 +80,7 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   const chosen = chooseDatacenter(list, flags);
   if (!("datacenter" in chosen))
     throw new UsageError(
-      `Snapkeep hasn't found a datacenter in ${visible(chosen.clusterName)}. ${otherwise}`,
+      `Snapkeep hasn't found a datacenter in ${visible(chosen.clusterName)}. ${chooseIdAdvice}`,
     );
   const { clusterId, datacenter } = chosen;
   const page = await api<DatacenterPage>(
@@ -90,8 +90,8 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   return { ...page, name: visible(labelOf(chosen)) };
 }
 
-async function announce(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {
-  if (latest === null) throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${otherwise}`);
+async function announceLatest(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {
+  if (latest === null) throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${chooseIdAdvice}`);
   await complain(
     io,
     `The latest good snapshot of ${name} is ${visible(latest.id)}, from ${formatTime(latest.takenAt)}.`,

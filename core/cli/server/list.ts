@@ -45,25 +45,25 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 /** A datacenter that is gone is still known by its snapshots, in any state. @throws UsageError */
 async function assertKnownDatacenter(api: Api, query: URLSearchParams): Promise<void> {
-  const [clusterId, wanted] = [query.get("clusterId"), query.get("datacenter")];
-  if (wanted === null) return;
-  const inAnyState = new URLSearchParams({ datacenter: wanted, limit: "1", ...(clusterId && { clusterId }) });
+  const [clusterId, name] = [query.get("clusterId"), query.get("datacenter")];
+  if (name === null) return;
+  const inAnyState = new URLSearchParams({ datacenter: name, limit: "1", ...(clusterId && { clusterId }) });
   if ((await api<SnapshotPage>(`/snapshots?${inAnyState}`)).rows.length > 0) return;
   const { datacenters } = await api<DatacenterList>("/datacenters");
-  const known = datacenters
-    .filter((one) => clusterId === null || one.clusterId === clusterId)
+  const datacenterNames = datacenters
+    .filter((dc) => clusterId === null || dc.clusterId === clusterId)
     .map(({ datacenter }) => datacenter);
-  if (known.includes(wanted)) return;
-  const choices = [...new Set(known)].join(", ") || "none yet";
-  throw new UsageError(visible(`No datacenter named ${wanted}. Datacenters: ${choices}.`));
+  if (datacenterNames.includes(name)) return;
+  const choices = [...new Set(datacenterNames)].join(", ") || "none yet";
+  throw new UsageError(visible(`No datacenter named ${name}. Datacenters: ${choices}.`));
 }
 
-async function readClusterId(api: Api, wanted: string): Promise<string> {
+async function readClusterId(api: Api, nameOrId: string): Promise<string> {
   const { clusters } = await api<{ clusters: ClusterView[] }>("/clusters");
-  const found = findCluster(clusters, wanted);
-  if (found !== undefined) return found.id;
-  const known = clusters.map(({ name }) => name).join(", ") || "none yet";
-  throw new UsageError(visible(`No cluster named ${wanted}. Clusters: ${known}.`));
+  const cluster = findCluster(clusters, nameOrId);
+  if (cluster !== undefined) return cluster.id;
+  const choices = clusters.map(({ name }) => name).join(", ") || "none yet";
+  throw new UsageError(visible(`No cluster named ${nameOrId}. Clusters: ${choices}.`));
 }
 
 function toCells(row: SnapshotRow): Row {

@@ -14,7 +14,7 @@ import { isServiceActive, readIfPossible, readUnit, runProgram, unitFile, variab
 import type { Program } from "./unit-text.ts";
 
 /** Variables for one start or for commands, which a service must not keep. */
-const passing = /^SNAPKEEP_(?:NEW_\w+|KEY_LOST|ADDR|TOKEN|SETUP_TOKEN|DEV|DEMO)$/;
+const transientVariables = /^SNAPKEEP_(?:NEW_\w+|KEY_LOST|ADDR|TOKEN|SETUP_TOKEN|DEV|DEMO)$/;
 
 /**
  * Looks at this host, and changes nothing.
@@ -55,8 +55,8 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
     unitText: unit?.file === unitFile ? readIfPossible(unitFile) : null,
     samples: { unit: sample("snapkeep.service"), environment: sample("snapkeep.env") },
     given,
-    hasUser: isKnown("passwd", user),
-    hasGroup: isKnown("group", user),
+    hasUser: hasSystemEntry("passwd", user),
+    hasGroup: hasSystemEntry("group", user),
     folders,
     // Beside existing data, a missing folder is a volume that isn't mounted.
     newFolders: isNewData ? folders.own.filter((folder) => !existsSync(folder)) : [],
@@ -64,7 +64,7 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
   return { host, env };
 }
 
-const isKnown = (table: string, name: string): boolean => runProgram(["getent", table, name]).status === 0;
+const hasSystemEntry = (table: string, name: string): boolean => runProgram(["getent", table, name]).status === 0;
 
 function findProgram(): Program {
   const root = path.resolve(realpathSync(process.argv[1] ?? ""), "..", "..");
@@ -88,7 +88,7 @@ function shellSettings(): Variables {
   const skipped = [...unknownVariables(), ...(isDataFolderGiven() ? [] : ["SNAPKEEP_DATA"])];
   const entries = Object.entries(process.env)
     .filter(([name]) => /^(?:SNAPKEEP_|CONSUL_(?:HTTP_|CA|CLIENT_|TLS_|BIN$))/.test(name))
-    .filter(([name, value = ""]) => !passing.test(name) && !skipped.includes(name) && value.trim() !== "")
+    .filter(([name, value = ""]) => !transientVariables.test(name) && !skipped.includes(name) && value.trim() !== "")
     .map(([name, value = ""]) => {
       const isRelative =
         isPathSetting(name) && /^[\w.]/.test(value) && (name !== "CONSUL_BIN" || value.includes("/"));
@@ -98,9 +98,9 @@ function shellSettings(): Variables {
 }
 
 function assertFlagsApply(flags: Variables, env: Env): void {
-  const used: Variables = { SNAPKEEP_PORT: String(env.SNAPKEEP_PORT), SNAPKEEP_HOST: env.SNAPKEEP_HOST };
+  const currentValues: Variables = { SNAPKEEP_PORT: String(env.SNAPKEEP_PORT), SNAPKEEP_HOST: env.SNAPKEEP_HOST };
   for (const [name, value] of Object.entries(flags))
-    if (used[name] !== value)
+    if (currentValues[name] !== value)
       throw new UsageError(
         `The service already has its settings. Set ${name}=${visible(value)} in ${environmentFile}, then restart it.`,
       );
@@ -108,16 +108,16 @@ function assertFlagsApply(flags: Variables, env: Env): void {
 
 /** An empty service beside the data of `snapkeep serve` would take no snapshots, and look like a loss. */
 function assertNoEarlierData({ SNAPKEEP_DATA: target }: Env): void {
-  const { SUDO_USER: sudoer, SNAPKEEP_DATA: own = ".snapkeep" } = process.env;
+  const { SUDO_USER: sudoer, SNAPKEEP_DATA: shellFolder = ".snapkeep" } = process.env;
   const home = sudoer === undefined ? undefined : runProgram(["getent", "passwd", sudoer]).out.split(":")[5];
-  const candidates = [path.resolve(own), ...(home === undefined ? [] : [`${home}/.local/share/snapkeep`])];
-  const found = candidates.find(hasInstallation);
-  if (found === undefined) return;
+  const candidates = [path.resolve(shellFolder), ...(home === undefined ? [] : [`${home}/.local/share/snapkeep`])];
+  const earlierFolder = candidates.find(hasInstallation);
+  if (earlierFolder === undefined) return;
   throw new UsageError(
     [
-      `${visible(found)} has the data of a Snapkeep without a service. Stop that Snapkeep, choose one of these, and run this command again:`,
-      `  to keep the data:  sudo mv -T '${visible(found)}' '${visible(target)}'`,
-      `  to start empty:    sudo mv -T '${visible(found)}' '${visible(found)}.old'`,
+      `${visible(earlierFolder)} has the data of a Snapkeep without a service. Stop that Snapkeep, choose one of these, and run this command again:`,
+      `  to keep the data:  sudo mv -T '${visible(earlierFolder)}' '${visible(target)}'`,
+      `  to start empty:    sudo mv -T '${visible(earlierFolder)}' '${visible(earlierFolder)}.old'`,
     ].join("\n"),
   );
 }
@@ -129,6 +129,6 @@ async function assertPortFree({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env,
     server.once("error", (error: NodeJS.ErrnoException) => resolve(error.code === "EADDRINUSE"));
     server.listen(port, host, () => server.close(() => resolve(false)));
   });
-  const other = isNewFile ? "choose another one with --port" : `set SNAPKEEP_PORT in ${environmentFile}`;
-  if (isUsed) throw new UsageError(`Port ${port} is already in use. Stop the other process, or ${other}.`);
+  const alternative = isNewFile ? "choose another one with --port" : `set SNAPKEEP_PORT in ${environmentFile}`;
+  if (isUsed) throw new UsageError(`Port ${port} is already in use. Stop the other process, or ${alternative}.`);
 }

@@ -21,8 +21,8 @@ import { hasSystemd, runProgram } from "./systemd.ts";
 import { isHidden, isWithin } from "./unit-text.ts";
 
 /** `snapkeep service install` */
-export async function run([act, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
-  if (act !== "install") throw new UsageError("Use service install.");
+export async function run([action, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
+  if (action !== "install") throw new UsageError("Use service install.");
   const { values, positionals } = parseArguments(rest, service.actions.install.flags);
   names(positionals, 0, 0, "only flags");
   const port = wholeNumber("port", values.port, [1, 65_535]);
@@ -36,23 +36,23 @@ export async function run([act, ...rest]: readonly string[], io: CommandIo): Pro
   if (isDry) {
     const { host } = await readHost(flags);
     const plan = planInstall(host, mayStart);
-    await say(io, [...dryRunLines(plan), ...plan.notes, ...host.folders.faults]);
+    await writeLines(io, [...dryRunLines(plan), ...plan.notes, ...host.folders.faults]);
     return exitCodes.fine;
   }
   // Edits of the unit count, even if systemd hasn't loaded them yet.
   runProgram(["systemctl", "daemon-reload"]);
-  const first = await install(flags, mayStart, io);
-  if (first === null) return exitCodes.found;
+  const firstPass = await install(flags, mayStart, io);
+  if (firstPass === null) return exitCodes.found;
   // The destinations of an earlier version can only be read after the server has migrated its database.
-  const isIncomplete = first.isChanged && first.start?.isReady === true && first.faults.length > 0;
-  const last = isIncomplete ? await install(flags, mayStart, io) : first;
-  if (last === null) return exitCodes.found;
-  await say(io, [
-    ...(first.isChanged ? [] : ["Nothing to change."]),
-    ...new Set([...first.notes, ...last.notes, ...last.faults]),
-    ...(last.start === null ? [] : ["", ...last.start.lines]),
+  const isIncomplete = firstPass.isChanged && firstPass.start?.isReady === true && firstPass.faults.length > 0;
+  const lastPass = isIncomplete ? await install(flags, mayStart, io) : firstPass;
+  if (lastPass === null) return exitCodes.found;
+  await writeLines(io, [
+    ...(firstPass.isChanged ? [] : ["Nothing to change."]),
+    ...new Set([...firstPass.notes, ...lastPass.notes, ...lastPass.faults]),
+    ...(lastPass.start === null ? [] : ["", ...lastPass.start.lines]),
   ]);
-  return last.start?.isReady === false ? exitCodes.found : exitCodes.fine;
+  return lastPass.start?.isReady === false ? exitCodes.found : exitCodes.fine;
 }
 
 /** Performs the plan, and waits for the server. @returns null after a failure, which it has printed */
@@ -89,7 +89,7 @@ function assertPossible(isDry: boolean): void {
   throw new UsageError(`Only root can install a service. Run: ${sudo} snapkeep service install`);
 }
 
-async function say(io: CommandIo, lines: readonly string[]): Promise<void> {
+async function writeLines(io: CommandIo, lines: readonly string[]): Promise<void> {
   for (const line of lines) await io.out.write(`${visible(line)}\n`);
   await io.out.flush();
 }
@@ -117,7 +117,7 @@ async function perform(steps: readonly Step[], user: string, io: CommandIo): Pro
     } catch (error) {
       return `Could not ${step.text}: ${error instanceof Error ? error.message : String(error)}`;
     }
-    await say(io, [`✓ ${step.text}`]);
+    await writeLines(io, [`✓ ${step.text}`]);
   }
   return null;
 }
@@ -141,7 +141,7 @@ function performStep(step: Step, user: string): void {
 }
 
 /** The service reaches a hidden folder without passing its parents. */
-function isClosedTo(user: string, folder: string): boolean {
+function isUnwritableBy(user: string, folder: string): boolean {
   const asUser = [
     "setpriv",
     `--reuid=${user}`,
@@ -154,15 +154,15 @@ function isClosedTo(user: string, folder: string): boolean {
 /** It never changes the owner of existing files, because a wrong setting could name any folder. */
 function ownerFault({ folders }: Host, user: string): string | null {
   // systemd gives its own folder to the user.
-  const closed = folders.own.find((one) => !isWithin(one, stateFolder) && isClosedTo(user, one));
-  if (closed === undefined) return null;
-  return `The user ${user} can't write to ${closed}. If only Snapkeep uses it, run chown -R ${user}: '${closed}', then this command again.`;
+  const unwritableFolder = folders.own.find((folder) => !isWithin(folder, stateFolder) && isUnwritableBy(user, folder));
+  if (unwritableFolder === undefined) return null;
+  return `The user ${user} can't write to ${unwritableFolder}. If only Snapkeep uses it, run chown -R ${user}: '${unwritableFolder}', then this command again.`;
 }
 
 function folderNotes({ folders }: Host, user: string): string[] {
   return [...new Set(folders.others)].flatMap((folder) => {
     if (!existsSync(folder))
       return [`${folder} doesn't exist. Mount or create it, then restart the service.`];
-    return isClosedTo(user, folder) ? [`The user ${user} can't write to ${folder}. Change its owner.`] : [];
+    return isUnwritableBy(user, folder) ? [`The user ${user} can't write to ${folder}. Change its owner.`] : [];
   });
 }

@@ -44,13 +44,13 @@ export type Plan = {
 export function planInstall(host: Host, mayStart: boolean): Plan {
   const { unit } = host;
   const user = unit?.user ?? serviceUser;
-  const written =
+  const newUnitText =
     unit === null || isUnedited(host.unitText ?? "") ? toUnit(host.samples.unit, host.program) : null;
   const changes: Step[] = [
     ...environmentSteps(host),
-    ...(written === null || written === host.unitText
+    ...(newUnitText === null || newUnitText === host.unitText
       ? []
-      : [{ text: `${unit === null ? "create" : "update"} ${unitFile}`, write: unitFile, content: written }]),
+      : [{ text: `${unit === null ? "create" : "update"} ${unitFile}`, write: unitFile, content: newUnitText }]),
     ...folderSteps(host),
   ];
   const isChanged = changes.length > 0;
@@ -65,7 +65,7 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
     ...(starts ? [systemctl(`${isRunning ? "restart" : "start"} the service`, "restart", unitName)] : []),
   ];
   const notes = [
-    ...(written === null ? [`${unit?.file} was edited, so it stays unchanged.`] : []),
+    ...(newUnitText === null ? [`${unit?.file} was edited, so it stays unchanged.`] : []),
     ...hiddenFiles(host),
     ...allFolders(host)
       .filter((folder) => !fitsInUnit(folder))
@@ -127,7 +127,7 @@ function folderSteps(host: Host): Step[] {
   const allowed = [...(host.unit?.writable ?? [stateFolder])];
   const missing: string[] = [];
   for (const folder of allFolders(host).filter(fitsInUnit))
-    if (![...allowed, ...missing].some((one) => isWithin(folder, one))) missing.push(folder);
+    if (![...allowed, ...missing].some((parent) => isWithin(folder, parent))) missing.push(folder);
   if (missing.length === 0) return [];
   const content = `${allowLines(missing, host.unit?.hidesHomes ?? true).join("\n")}\n`;
   return [{ text: `allow ${missing.join(", ")} in ${foldersFile}`, append: foldersFile, content }];

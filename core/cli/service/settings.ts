@@ -29,10 +29,10 @@ export function applyServiceSettings(args: readonly string[], needs: "all" | "fo
     return "Snapkeep is a service on this host. To work with its data, run the command with sudo.";
   Object.assign(env, settingsFor(needs, service, env));
   // The sample of 0.1.0 was only for root.
-  const closed = unit?.environmentFiles.find((file) => existsSync(file) && readIfPossible(file) === null);
-  return closed === undefined
+  const unreadableFile = unit?.environmentFiles.find((file) => existsSync(file) && readIfPossible(file) === null);
+  return unreadableFile === undefined
     ? null
-    : `This user can't read the service's settings in ${closed}. To use them, run the command as root.`;
+    : `This user can't read the service's settings in ${unreadableFile}. To use them, run the command as root.`;
 }
 
 export function isForOtherData(args: readonly string[], shell: Shell): boolean {
@@ -56,17 +56,17 @@ function mayUse(folder: string): boolean {
 /** The variables to set. An empty one counts as not set. */
 export function settingsFor(needs: "all" | "folders", service: Variables, shell: Shell): Variables {
   // `snapkeep restore` must replace the datacenter that the shell names, and never one from a file that isn't seen.
-  const wanted =
+  const namePattern =
     needs === "all"
       ? /^(?:SNAPKEEP|CONSUL|AWS|AZURE)_|_PROXY$/i
       : /^SNAPKEEP_(?:DATA|ARCHIVES)$|^CONSUL_BIN$/;
   // An address and a token belong together, so the two sets of Consul's variables are never mixed.
   const isReplaced = (name: string) => needs === "all" && name.startsWith("CONSUL_");
-  const isOwn = (name: string) => name !== "SNAPKEEP_DATA" && Boolean(shell[name] || shell[`${name}_FILE`]);
+  const isSetInShell = (name: string) => name !== "SNAPKEEP_DATA" && Boolean(shell[name] || shell[`${name}_FILE`]);
   return Object.fromEntries([
     ...Object.keys(shell)
       .filter(isReplaced)
       .map((name) => [name, ""]),
-    ...Object.entries(service).filter(([name]) => wanted.test(name) && (isReplaced(name) || !isOwn(name))),
+    ...Object.entries(service).filter(([name]) => namePattern.test(name) && (isReplaced(name) || !isSetInShell(name))),
   ]);
 }

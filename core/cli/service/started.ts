@@ -14,7 +14,7 @@ const startMsMax = 120_000;
 export async function waitForStart(env: Env, since: Date): Promise<{ isReady: boolean; lines: string[] }> {
   const address = reachable(ownAddress(env));
   const endMs = performance.now() + startMsMax;
-  while (!(await answers(address))) {
+  while (!(await isResponding(address))) {
     if (readUnit()?.hasEnded !== false)
       return failure(
         `The service has stopped. Check ${environmentFile}, then run this command again.`,
@@ -27,7 +27,7 @@ export async function waitForStart(env: Env, since: Date): Promise<{ isReady: bo
   return { isReady: true, lines: await readyLines(env, address) };
 }
 
-const answers = (address: string): Promise<boolean> =>
+const isResponding = (address: string): Promise<boolean> =>
   fetch(`${address}/readyz?pages`, { signal: AbortSignal.timeout(5_000) }).then(
     ({ ok, headers }) => ok && headers.has("snapkeep-version"),
     () => false,

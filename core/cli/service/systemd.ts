@@ -40,35 +40,35 @@ export function readUnit(): Unit | null {
 /** A service keeps running after its unit was deleted. */
 export const isServiceActive = (): boolean => runProgram(["systemctl", "is-active", unitName]).status === 0;
 
-/** @param shown the output of `systemctl show` */
-export function parseUnit(shown: string): Unit | null {
-  const all = (name: string) =>
-    shown.split("\n").flatMap((line) => (line.startsWith(`${name}=`) ? [line.slice(name.length + 1)] : []));
-  const one = (name: string) => all(name)[0] ?? "";
+/** Parses the output of `systemctl show`. */
+export function parseUnit(output: string): Unit | null {
+  const valuesOf = (name: string) =>
+    output.split("\n").flatMap((line) => (line.startsWith(`${name}=`) ? [line.slice(name.length + 1)] : []));
+  const firstValue = (name: string) => valuesOf(name)[0] ?? "";
   const words = (name: string) =>
-    [...one(name).matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(
+    [...firstValue(name).matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(
       ([word, quoted]) => quoted?.replaceAll(/\\(.)/g, "$1") ?? word,
     );
-  if (one("LoadState") === "not-found") return null;
+  if (firstValue("LoadState") === "not-found") return null;
   // BindPaths has `source:target:option`, without quotes.
-  const bound = [...one("BindPaths").matchAll(/:(\/[^:]*):\w+/g)].map(([, target = ""]) => target);
+  const bound = [...firstValue("BindPaths").matchAll(/:(\/[^:]*):\w+/g)].map(([, target = ""]) => target);
   return {
-    file: one("FragmentPath"),
-    isMasked: one("LoadState") === "masked",
-    isEnabled: one("UnitFileState").startsWith("enabled"),
-    isRunning: one("ActiveState") === "active",
+    file: firstValue("FragmentPath"),
+    isMasked: firstValue("LoadState") === "masked",
+    isEnabled: firstValue("UnitFileState").startsWith("enabled"),
+    isRunning: firstValue("ActiveState") === "active",
     hasEnded:
-      ["failed", "inactive"].includes(one("ActiveState")) || one("SubState").startsWith("auto-restart"),
-    user: one("User") || "root",
-    workingFolder: one("WorkingDirectory").replace(/^[!-]/, "") || "/",
+      ["failed", "inactive"].includes(firstValue("ActiveState")) || firstValue("SubState").startsWith("auto-restart"),
+    user: firstValue("User") || "root",
+    workingFolder: firstValue("WorkingDirectory").replace(/^[!-]/, "") || "/",
     environment: Object.fromEntries(words("Environment").map((word) => word.split(/=(.*)/s))),
-    environmentFiles: all("EnvironmentFiles").map((line) => line.replace(/ \(ignore_errors=\w+\)$/, "")),
+    environmentFiles: valuesOf("EnvironmentFiles").map((line) => line.replace(/ \(ignore_errors=\w+\)$/, "")),
     writable: [
       ...words("StateDirectory").map((name) => `/var/lib/${name}`),
       ...words("ReadWritePaths").map((word) => word.replace(/^[-+]+/, "")),
       ...bound,
     ],
-    hidesHomes: one("ProtectHome") === "yes",
+    hidesHomes: firstValue("ProtectHome") === "yes",
   };
 }
 
@@ -76,14 +76,14 @@ export function parseUnit(shown: string): Unit | null {
 export function variablesOf(
   unit: Pick<Unit, "environment" | "environmentFiles" | "workingFolder">,
 ): Variables {
-  const all: Record<string, string> = { ...unit.environment };
+  const variables: Record<string, string> = { ...unit.environment };
   for (const file of unit.environmentFiles)
-    Object.assign(all, parseEnvironmentFile(readIfPossible(file) ?? ""));
+    Object.assign(variables, parseEnvironmentFile(readIfPossible(file) ?? ""));
   for (const name of ["SNAPKEEP_DATA", "SNAPKEEP_ARCHIVES"]) {
-    const folder = all[name];
-    if (folder !== undefined && /^[\w.]/.test(folder)) all[name] = path.resolve(unit.workingFolder, folder);
+    const folder = variables[name];
+    if (folder !== undefined && /^[\w.]/.test(folder)) variables[name] = path.resolve(unit.workingFolder, folder);
   }
-  return all;
+  return variables;
 }
 
 export function readIfPossible(file: string): string | null {

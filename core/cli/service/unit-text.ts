@@ -10,16 +10,16 @@ export const isWithin = (file: string, folder: string): boolean =>
   `${path.resolve(file)}/`.startsWith(path.join(folder, "/"));
 
 const isInHome = (file: string): boolean =>
-  ["/home", "/root", "/run/user"].some((one) => isWithin(file, one));
+  ["/home", "/root", "/run/user"].some((folder) => isWithin(file, folder));
 
 /** ProtectHome and PrivateTmp hide these from the service. */
 export const isHidden = (file: string): boolean =>
-  isInHome(file) || ["/tmp", "/var/tmp"].some((one) => isWithin(file, one));
+  isInHome(file) || ["/tmp", "/var/tmp"].some((folder) => isWithin(file, folder));
 
 /** Users of the console choose the folders of destinations, and must not be able to add lines to the unit. */
 export const fitsInUnit = (file: string): boolean => /^\/[^\p{C}"'\\:$]*$/u.test(file);
 
-function word(text: string): string {
+function toUnitWord(text: string): string {
   const escaped = text.replaceAll("%", "%%");
   return /\s/.test(text) ? `"${escaped}"` : escaped;
 }
@@ -28,17 +28,17 @@ const systemPath = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin"
 
 /** The sample of deploy/systemd with this host's program. @throws UsageError if a unit can't name its path */
 export function toUnit(sample: string, { node, root }: Program): string {
-  const odd = [node, root].find((file) => !fitsInUnit(file));
-  if (odd !== undefined)
-    throw new UsageError(`A unit can't name ${visible(odd)}. Install it in another folder.`);
+  const unusablePath = [node, root].find((file) => !fitsInUnit(file));
+  if (unusablePath !== undefined)
+    throw new UsageError(`A unit can't name ${visible(unusablePath)}. Install it in another folder.`);
   const nodeFolder = path.dirname(node);
   const hidden = [nodeFolder, root].filter(isHidden);
   const lines = [
-    `ExecStart=${word(node)} ${word(path.join(root, "scripts", "snapkeep.mjs"))} serve`,
+    `ExecStart=${toUnitWord(node)} ${toUnitWord(path.join(root, "scripts", "snapkeep.mjs"))} serve`,
     ...(systemPath.includes(nodeFolder)
       ? []
-      : [`Environment=${word(`PATH=${[nodeFolder, ...systemPath].join(":")}`)}`]),
-    ...(hidden.length === 0 ? [] : [`BindReadOnlyPaths=${hidden.map(word).join(" ")}`]),
+      : [`Environment=${toUnitWord(`PATH=${[nodeFolder, ...systemPath].join(":")}`)}`]),
+    ...(hidden.length === 0 ? [] : [`BindReadOnlyPaths=${hidden.map(toUnitWord).join(" ")}`]),
   ];
   const text = sample
     .replace(/(?:^#.*\n)*^ExecStart=.*$/m, () => lines.join("\n"))
@@ -52,8 +52,8 @@ const stampOf = (text: string): string =>
 
 /** Whether the unit is still as `toUnit` has written it. */
 export function isUnedited(unit: string): boolean {
-  const [first, ...rest] = unit.split("\n");
-  return first === stampOf(rest.join("\n"));
+  const [firstLine, ...rest] = unit.split("\n");
+  return firstLine === stampOf(rest.join("\n"));
 }
 
 /** The lines of a drop-in that make folders writable. With `-`, a missing volume doesn't prevent the start. */
@@ -61,6 +61,6 @@ export function allowLines(folders: readonly string[], hidesHomes: boolean): str
   return [
     "[Service]",
     ...(hidesHomes && folders.some(isInHome) ? ["ProtectHome=tmpfs"] : []),
-    ...folders.map((one) => `${isHidden(one) ? "BindPaths" : "ReadWritePaths"}=${word(`-${one}`)}`),
+    ...folders.map((folder) => `${isHidden(folder) ? "BindPaths" : "ReadWritePaths"}=${toUnitWord(`-${folder}`)}`),
   ];
 }

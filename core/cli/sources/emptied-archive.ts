@@ -25,17 +25,17 @@ export async function assertNotEmptied(
   earlier: readonly FolderArchive[],
   open: (file: string) => Promise<ArchiveFile>,
 ): Promise<void> {
-  const left = recordsIn(latest.inspection);
-  for (const one of earlier) {
+  const latestRecords = recordsIn(latest.inspection);
+  for (const earlierArchive of earlier) {
     // An earlier copy may need another recovery kit.
-    const read = await open(one.file)
+    const inspected = await open(earlierArchive.file)
       .then((archive) => inspectArchive(archive.open()))
       .catch(() => null);
-    const had = read?.report.ok ? recordsIn(read.inspection) : 0;
-    if (isLargeFall(had, left))
+    const earlierRecords = inspected?.report.ok ? recordsIn(inspected.inspection) : 0;
+    if (isLargeFall(earlierRecords, latestRecords))
       throw new UsageError(
-        `The latest archive lacks most of an earlier archive's data, so it may be from after an accident. Use a file name instead of latest:\n${choiceText(latest, left)}\n${choiceText(one, had)}`,
+        `The latest archive lacks most of an earlier archive's data, so it may be from after an accident. Use a file name instead of latest:\n${choiceText(latest, latestRecords)}\n${choiceText(earlierArchive, earlierRecords)}`,
       );
-    if (had >= fewerLeast) return;
+    if (earlierRecords >= fewerLeast) return;
   }
 }

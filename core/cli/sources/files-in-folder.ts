@@ -15,23 +15,23 @@ export async function filesInFolder(root: string): Promise<FolderFile[]> {
 
   async function visit(name: string): Promise<void> {
     const file = path.resolve(root, name);
-    const facts = await stat(file, { bigint: true }).catch(() => null);
+    const stats = await stat(file, { bigint: true }).catch(() => null);
     const add = () =>
       files.push({
         name: name || path.basename(file),
         file,
-        bytes: Number(facts?.size ?? 0),
-        changedMs: Number(facts?.mtimeMs ?? 0),
+        bytes: Number(stats?.size ?? 0),
+        changedMs: Number(stats?.mtimeMs ?? 0),
       });
-    if (facts === null || facts.isFile()) return void add();
-    const inode = `${facts.dev} ${facts.ino}`;
-    if (!facts.isDirectory() || visited.has(inode)) return;
+    if (stats === null || stats.isFile()) return void add();
+    const inode = `${stats.dev} ${stats.ino}`;
+    if (!stats.isDirectory() || visited.has(inode)) return;
     visited.add(inode);
     const names = await readdir(file).catch(() => null);
     // Only root can read this folder of a file system.
     if (names === null) return void (path.basename(file) === "lost+found" || add());
-    const all = new Set(names);
-    for (const inner of names) if (!isOfStore(inner, all)) await visit(path.join(name, inner));
+    const siblings = new Set(names);
+    for (const childName of names) if (!isStoreMetadata(childName, siblings)) await visit(path.join(name, childName));
   }
 
   await visit("");
@@ -39,6 +39,6 @@ export async function filesInFolder(root: string): Promise<FolderFile[]> {
 }
 
 /** Other files in an archive folder. */
-const isOfStore = (name: string, all: ReadonlySet<string>): boolean =>
+const isStoreMetadata = (name: string, siblings: ReadonlySet<string>): boolean =>
   name === ".snapkeep-archives" ||
-  (name.endsWith(".contents") && all.has(name.replace(/\.contents$/, ".snap")));
+  (name.endsWith(".contents") && siblings.has(name.replace(/\.contents$/, ".snap")));

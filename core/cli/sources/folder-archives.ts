@@ -27,9 +27,9 @@ const frontBytes = 32 * 1024;
 /** Lists the archives in a folder and its subfolders, newest first. It opens no copies, and only the start of other files. */
 export async function listArchives(folder: string, keys: readonly string[], io: CommandIo) {
   const archives: FolderArchive[] = [];
-  for (const found of await filesInFolder(folder)) {
-    if (neverChosen.test(found.name.replaceAll(path.sep, "/"))) continue;
-    const archive = fromName(found) ?? (await fromStart(found, keys, io));
+  for (const folderFile of await filesInFolder(folder)) {
+    if (neverChosen.test(folderFile.name.replaceAll(path.sep, "/"))) continue;
+    const archive = fromName(folderFile) ?? (await fromStart(folderFile, keys, io));
     if (archive !== null) archives.push(archive);
   }
   // Names only have seconds. Within one, the file that was written last comes first.

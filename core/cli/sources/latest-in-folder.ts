@@ -36,8 +36,8 @@ export async function latestInFolder(
 ): Promise<ArchiveFile> {
   if (folder.trim() === "" || folder.includes("://"))
     throw new UsageError("--in needs a folder on this host. Download the copies of a bucket first.");
-  const all = await listArchives(folder, search.keys, io);
-  const candidates = ofOneDatacenter(folder, all, search);
+  const archives = await listArchives(folder, search.keys, io);
+  const candidates = selectOneDatacenter(folder, archives, search);
   const open = (file: string) => openInFolder(file, search.keys, io);
   for (const [at, candidate] of candidates.entries()) {
     const { file, takenMs } = candidate;
@@ -71,22 +71,22 @@ function assertComplete(choice: SnapshotChoice): void {
     throw new UsageError(choiceText(choice, "Use a file name instead of latest:"));
 }
 
-function ofOneDatacenter(
+function selectOneDatacenter(
   folder: string,
-  all: readonly FolderArchive[],
+  archives: readonly FolderArchive[],
   search: FolderSearch,
 ): FolderArchive[] {
-  const fits = (name: string | null, wanted: string | undefined) =>
-    wanted === undefined || name === folderNameOf(wanted.trim());
-  const matching = all.filter(
+  const fits = (name: string | null, flagValue: string | undefined) =>
+    flagValue === undefined || name === folderNameOf(flagValue.trim());
+  const matches = archives.filter(
     ({ cluster, datacenter }) => fits(cluster, search.cluster) && fits(datacenter, search.datacenter),
   );
-  if (all.length === 0 || latestOfEach(matching).length === 1) return matching;
+  if (archives.length === 0 || latestOfEach(matches).length === 1) return matches;
   const fault =
-    matching.length === 0
+    matches.length === 0
       ? "no archive of this datacenter"
       : "archives of several datacenters or sets of servers";
-  const choices = latestOfEach(matching.length === 0 ? all : matching)
+  const choices = latestOfEach(matches.length === 0 ? archives : matches)
     .slice(0, choicesMax)
     .map(datacenterText);
   throw new UsageError(`${visible(folder)} has ${fault}. Choose one:\n${choices.join("\n")}`);

@@ -22,7 +22,7 @@ export async function chooseInFolder(
   earlier: readonly FolderArchive[],
   open: (file: string) => Promise<ArchiveFile>,
 ): Promise<SnapshotChoice> {
-  async function read({ file, takenMs }: FolderArchive): Promise<Candidate> {
+  async function readCandidate({ file, takenMs }: FolderArchive): Promise<Candidate> {
     // An earlier copy may be damaged, or need another recovery kit.
     const outline = await open(file)
       .then((archive) => outlineArchive(archive.open(), createRunFingerprinter()))
@@ -30,21 +30,21 @@ export async function chooseInFolder(
     return { id: file, atMs: takenMs, counts: outline?.counts ?? {}, isRestorable: outline !== null };
   }
 
-  const first = await read(latest);
+  const latestCandidate = await readCandidate(latest);
   const inMonth = earlier.filter(({ takenMs }) => takenMs >= latest.takenMs - missedForMs).length;
   const sample: (Candidate | null)[] = earlier.slice(0, inMonth + 1).map(() => null);
-  let wanted = spreadOver(sample.length);
+  let positionsToRead = spreadOver(sample.length);
   for (let round = 0; ; round += 1) {
-    for (const [at, archive] of earlier.entries()) if (wanted.includes(at)) sample[at] = await read(archive);
+    for (const [at, archive] of earlier.entries()) if (positionsToRead.includes(at)) sample[at] = await readCandidate(archive);
     const choice = chooseSnapshot(
-      first,
-      sample.filter((one) => one !== null),
+      latestCandidate,
+      sample.filter((candidate) => candidate !== null),
     );
     // A newer complete archive can be among the unread ones after it, so each round halves them.
     const completeAt = choice.pick === "latest" ? 0 : sample.indexOf(choice.complete);
-    const unreadAt = sample.slice(0, completeAt).findLastIndex((one) => one !== null) + 1;
+    const unreadAt = sample.slice(0, completeAt).findLastIndex((candidate) => candidate !== null) + 1;
     if (unreadAt === completeAt || round === sampleSize) return describeChoice(choice);
-    wanted = [Math.floor((unreadAt + completeAt) / 2)];
+    positionsToRead = [Math.floor((unreadAt + completeAt) / 2)];
   }
 }
 
