@@ -6,15 +6,15 @@ import { AppError } from "#core/kernel/errors.ts";
 const program = `
 const { parentPort, workerData } = require("node:worker_threads");
 const Sqlite = require(workerData.driver);
-let found = "ok";
+let result = "ok";
 try {
   const db = new Sqlite(workerData.file, { readonly: true, timeout: 10000 });
-  found = db.pragma("quick_check(1)", { simple: true });
+  result = db.pragma("quick_check(1)", { simple: true });
   db.close();
 } catch (error) {
-  if (/^SQLITE_(CORRUPT|NOTADB)/.test(error.code)) found = error.message;
+  if (/^SQLITE_(CORRUPT|NOTADB)/.test(error.code)) result = error.message;
 }
-parentPort.postMessage(found);`;
+parentPort.postMessage(result);`;
 
 /**
  * Reads the whole database once in a separate thread, so that a large one doesn't block requests.
@@ -29,7 +29,7 @@ export function checkDatabase(
   const worker = new Worker(program, { eval: true, workerData: { driver, file } });
   if (!isAwaited) worker.unref();
   const fault = new Promise<string | null>((resolve) => {
-    worker.once("message", (found: string) => resolve(found === "ok" ? null : found));
+    worker.once("message", (result: string) => resolve(result === "ok" ? null : result));
     worker.once("error", () => resolve(null));
     worker.once("exit", () => resolve(null));
   });
@@ -45,8 +45,8 @@ export function damagedWords(file: string, fault: string): string {
 
 /** Converts SQLite's error for damaged data, however it is wrapped, to a message with the next steps. */
 export function explainDamage(file: string, error: unknown): unknown {
-  const words = error instanceof Error ? error.message : "";
-  const found = /database disk image is malformed|file is not a database/.exec(words)?.[0];
-  if (found === undefined || error instanceof AppError) return error;
-  return new AppError({ code: "conflict", userMessage: damagedWords(file, found), cause: error });
+  const message = error instanceof Error ? error.message : "";
+  const fault = /database disk image is malformed|file is not a database/.exec(message)?.[0];
+  if (fault === undefined || error instanceof AppError) return error;
+  return new AppError({ code: "conflict", userMessage: damagedWords(file, fault), cause: error });
 }

@@ -8,7 +8,7 @@ import type { Database } from "./database.ts";
 import { keyMarkIn } from "./stored-key-mark.ts";
 
 const read = promisify(readCallback);
-const attemptsMost = 20;
+const attemptsMax = 20;
 
 /** The file of a database at one moment, which can be read in parts and repeatedly. */
 export type DatabaseImage = {
@@ -34,21 +34,21 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
   const handle = openSync(file, "r");
 
   /** @returns whether the file has all that was committed, and stays so. */
-  const freeze = (): Promise<boolean> =>
+  const tryFreeze = (): Promise<boolean> =>
     // Within a transaction, no other writes happen.
     db.transaction(async () => {
-      const [found] = writer.pragma("wal_checkpoint(PASSIVE)") as { log: number; checkpointed: number }[];
-      if (found === undefined || found.log !== found.checkpointed) return false;
+      const [checkpoint] = writer.pragma("wal_checkpoint(PASSIVE)") as { log: number; checkpointed: number }[];
+      if (checkpoint === undefined || checkpoint.log !== checkpoint.checkpointed) return false;
       reader.exec("BEGIN");
       reader.prepare(`SELECT 1 FROM "sqlite_schema"`).get();
       return true;
     });
 
-  async function freezeSoon(): Promise<void> {
+  async function freezeWithRetries(): Promise<void> {
     let attempts = 0;
-    while (!(await freeze())) {
+    while (!(await tryFreeze())) {
       attempts += 1;
-      if (attempts === attemptsMost)
+      if (attempts === attemptsMax)
         throw new AppError({
           code: "conflict",
           userMessage: "Another program keeps reading Snapkeep's database.",
@@ -61,10 +61,10 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
   async function damage(signal: AbortSignal): Promise<string | null> {
     const { fault, end } = checkDatabase(file, { isAwaited: true });
     signal.addEventListener("abort", end);
-    const found = await fault;
+    const faultText = await fault;
     signal.removeEventListener("abort", end);
     signal.throwIfAborted();
-    return found === null ? null : inOneLine(found);
+    return faultText === null ? null : inOneLine(faultText);
   }
 
   return {
@@ -72,7 +72,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
     async read<T>(work: (image: DatabaseImage) => Promise<T>, signal?: AbortSignal): Promise<T> {
       while (isChecking()) await sleep(100, undefined, signal && { signal });
       try {
-        await freezeSoon();
+        await freezeWithRetries();
         return await work({
           bytes: fstatSync(handle).size,
           keyMark: keyMarkIn(reader),
@@ -80,10 +80,10 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
           damage,
           async read(from, to) {
             const piece = Buffer.allocUnsafe(to - from);
-            for (let done = 0; done < piece.length; ) {
-              const { bytesRead } = await read(handle, piece, done, piece.length - done, from + done);
+            for (let filledBytes = 0; filledBytes < piece.length; ) {
+              const { bytesRead } = await read(handle, piece, filledBytes, piece.length - filledBytes, from + filledBytes);
               if (bytesRead === 0) throw new Error("the database became shorter while it was read");
-              done += bytesRead;
+              filledBytes += bytesRead;
             }
             return piece;
           },

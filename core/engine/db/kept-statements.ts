@@ -3,7 +3,7 @@ import type Sqlite from "better-sqlite3";
 
 type Factory = InstanceType<typeof PrismaBetterSqlite3>;
 type Statement = Sqlite.Statement<unknown[]>;
-type Kept = { statement: Statement; columns: Sqlite.ColumnDefinition[] | null };
+type CachedStatement = { statement: Statement; columns: Sqlite.ColumnDefinition[] | null };
 /** The used part of a statement. */
 type Bound = Pick<Statement, "reader" | "run" | "columns"> & { raw: () => { all: () => unknown[] } };
 
@@ -13,7 +13,7 @@ type Bound = Pick<Statement, "reader" | "run" | "columns"> & { raw: () => { all:
  */
 const everyColumn = /[\s,.]\*/;
 /** A page uses about twenty different statements; lists of IDs cause one for each length. */
-const keptMax = 200;
+const cacheSizeMax = 200;
 
 /**
  * Caches prepared statements. SQLite parses and plans a statement whenever it is prepared, which takes twenty times as
@@ -23,37 +23,37 @@ export function keepingStatements(factory: Factory): Factory {
   const connect = factory.connect.bind(factory);
   factory.connect = async () => {
     const adapter = await connect();
-    keepStatements((adapter as unknown as { client: Sqlite.Database }).client);
+    cacheStatements((adapter as unknown as { client: Sqlite.Database }).client);
     return adapter;
   };
   return factory;
 }
 
-function keepStatements(connection: Sqlite.Database): void {
+function cacheStatements(connection: Sqlite.Database): void {
   const prepare = connection.prepare.bind(connection);
-  const kept = new Map<string, Kept>();
+  const cache = new Map<string, CachedStatement>();
 
-  function keptOf(text: string): Kept {
-    const found = kept.get(text) ?? { statement: prepare<unknown[]>(text), columns: null };
-    if (everyColumn.test(text)) return found;
+  function prepareCached(sql: string): CachedStatement {
+    const cached = cache.get(sql) ?? { statement: prepare<unknown[]>(sql), columns: null };
+    if (everyColumn.test(sql)) return cached;
     // Sorted by last use, so that the first is removed.
-    kept.delete(text);
-    kept.set(text, found);
-    const [oldest] = kept.keys();
-    if (kept.size > keptMax && oldest !== undefined) kept.delete(oldest);
-    return found;
+    cache.delete(sql);
+    cache.set(sql, cached);
+    const [oldest] = cache.keys();
+    if (cache.size > cacheSizeMax && oldest !== undefined) cache.delete(oldest);
+    return cached;
   }
 
-  connection.prepare = ((text: string) => {
-    const found = keptOf(text);
-    const { statement } = found;
+  connection.prepare = ((sql: string) => {
+    const cached = prepareCached(sql);
+    const { statement } = cached;
     // The driver binds values permanently, so they are passed with each run instead.
     const bind = (values: unknown[] = []): Bound => ({
       reader: statement.reader,
       run: () => statement.run(values),
       columns: () => {
-        found.columns ??= statement.columns();
-        return found.columns;
+        cached.columns ??= statement.columns();
+        return cached.columns;
       },
       raw: () => ({ all: () => statement.raw(true).all(values) }),
     });

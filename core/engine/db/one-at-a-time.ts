@@ -36,12 +36,12 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
   const letOthersRun = createBreaks();
 
   function acquire(): Promise<() => void> {
-    const before = tail;
+    const previousTurn = tail;
     let release: () => void = () => undefined;
     tail = new Promise((resolve) => {
       release = resolve;
     });
-    return before.then(letOthersRun).then(() => release);
+    return previousTurn.then(letOthersRun).then(() => release);
   }
 
   const ownTurn = () => {
@@ -69,7 +69,7 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
     }
   }
 
-  const tell = (written: ReadonlySet<string>) => {
+  const reportWritten = (written: ReadonlySet<string>) => {
     if (written.size > 0) onWritten(written);
   };
 
@@ -78,7 +78,7 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
     current,
     openTransaction: () => (current() === "transaction" ? (ownTurn()?.transaction ?? null) : null),
     within,
-    tell,
+    tell: reportWritten,
     note: (table: string) => void ownTurn()?.written.add(table),
     /** Runs a statement: immediately inside a transaction, otherwise when it is its turn. */
     async statement<T>(work: () => Promise<T>): Promise<T> {
@@ -89,7 +89,7 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
         return await within("statement", work, written);
       } finally {
         release();
-        tell(written);
+        reportWritten(written);
       }
     },
   };
@@ -105,7 +105,7 @@ export function oneAtATime(factory: Factory, gate: Gate): Factory {
 }
 
 function guardAdapter(adapter: Adapter, gate: Gate): Adapter {
-  const startTransaction = beginningToWrite(adapter);
+  const startTransaction = startWithWriteLock(adapter);
   adapter.startTransaction = async (isolation) => {
     // Prisma creates transactions for some statements itself. Those already have their turn.
     if (gate.current() !== null) return startTransaction.call(adapter, isolation);
@@ -126,7 +126,7 @@ function guardAdapter(adapter: Adapter, gate: Gate): Adapter {
  * Prisma uses a plain BEGIN, which only reads until its first write. If another process (the command line) has written
  * by then, that write fails immediately. So this takes the write lock at the start.
  */
-function beginningToWrite(adapter: Adapter): Adapter["startTransaction"] {
+function startWithWriteLock(adapter: Adapter): Adapter["startTransaction"] {
   const { startTransaction } = adapter;
   return async (isolation) => {
     const transaction = await startTransaction.call(adapter, isolation);

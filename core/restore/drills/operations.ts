@@ -20,7 +20,7 @@ import {
 } from "./contract.ts";
 import type { DrillService } from "./service.ts";
 
-const all = { kind: "drill", id: null, label: "drills" };
+const allDrillsTarget = { kind: "drill", id: null, label: "drills" };
 
 export function createDrillOperations(deps: {
   drills: DrillService;
@@ -41,7 +41,7 @@ export function createDrillOperations(deps: {
       output: drillPage,
       ...reading,
       auditAction: "drill.list",
-      target: () => all,
+      target: () => allDrillsTarget,
       run: (context, input) => drills.page(input, context.reach),
     }),
     "drills.get": operation({
@@ -60,7 +60,7 @@ export function createDrillOperations(deps: {
       ...reading,
       startsWork: true,
       auditAction: "drill.ability",
-      target: () => all,
+      target: () => allDrillsTarget,
       run: () => drills.ability(),
     }),
     "drills.start": operation({
@@ -108,7 +108,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       permission: "snapshot.read",
       audit: "none",
       auditAction: "drill.schedules",
-      target: () => all,
+      target: () => allDrillsTarget,
       run: async (context) => ({ schedules: await drills.schedules(context.reach) }),
     }),
     "drills.saveSchedule": operation({

@@ -18,8 +18,8 @@ export function toDrillRow(row: DrillRecord, livePhase: DrillPhase | null): Dril
   });
 }
 
-export function sameVersion(one: string | null, other: string | null): boolean | null {
-  return one === null || other === null ? null : catalogVersion(one) === catalogVersion(other);
+export function sameVersion(version: string | null, otherVersion: string | null): boolean | null {
+  return version === null || otherVersion === null ? null : catalogVersion(version) === catalogVersion(otherVersion);
 }
 
 /** Another version of Snapkeep may have saved the report in another format. */

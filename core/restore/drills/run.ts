@@ -59,7 +59,7 @@ export async function runDrill(
   subject: AuditSubject,
 ): Promise<void> {
   const startedMs = deps.clock.monotonicMs();
-  const outcome = await attempt(deps, row, job);
+  const outcome = await attemptDrill(deps, row, job);
   // The archive itself may be damaged. Consul never gets such an archive, so that result is no proof.
   if (outcome.result !== null && outcome.state !== "passed")
     await deps.snapshots.recheckArchive(row.snapshotId);
@@ -68,10 +68,10 @@ export async function runDrill(
   await job.end(endOf(deps, { row, outcome, durationMs, subject }));
 }
 
-async function attempt(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promise<Outcome> {
+async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promise<Outcome> {
   const { signal } = job;
   let consulVersion: string | null = null;
-  const ended = (state: Outcome["state"], text: string): Outcome => ({
+  const withoutProof = (state: Outcome["state"], text: string): Outcome => ({
     state,
     text,
     result: null,
@@ -91,24 +91,24 @@ async function attempt(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promis
       timeLimitMs: deps.timeLimitMs,
       signal,
       inThread: true,
-      onPhase: (phase) => enter(deps, job, phase),
+      onPhase: (phase) => enterPhase(deps, job, phase),
     });
     const { outcome: state, text, isProof } = result;
     return { state, text, result, consulVersion, isProof };
   } catch (error) {
-    if (!signal.aborted) return ended("failed", wordsOf(error));
+    if (!signal.aborted) return withoutProof("failed", failureText(error));
     const reason: unknown = signal.reason;
     const isCancelled = isAppError(reason) && reason.code === "cancelled";
-    return ended("cancelled", isCancelled ? `${reason.userMessage} No cluster was touched.` : stoppedText);
+    return withoutProof("cancelled", isCancelled ? `${reason.userMessage} No cluster was touched.` : stoppedText);
   }
 }
 
-function wordsOf(error: unknown): string {
+function failureText(error: unknown): string {
   const failure = toAppError(error);
   return failure.code === "internal" ? failure.message : failure.userMessage;
 }
 
-function enter(deps: DrillDeps, { id, progress }: DrillJob, phase: DrillPhase): void {
+function enterPhase(deps: DrillDeps, { id, progress }: DrillJob, phase: DrillPhase): void {
   progress.phase = phase;
   // The row only needs the phase to explain a crash.
   deps.store
@@ -121,10 +121,10 @@ type Ended = { row: DrillRecord; outcome: Outcome; durationMs: number | null; su
 /** Writes the row, the snapshot's result and the audit outcome together. */
 function endOf(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): JobEnd {
   const { state, result, consulVersion } = outcome;
-  const snapshotVersion = row.snapshotVersion ?? onlyOne(result?.archiveVersions ?? []);
+  const snapshotVersion = row.snapshotVersion ?? singleVersion(result?.archiveVersions ?? []);
   const text = withVersions(outcome.text, consulVersion, snapshotVersion);
   const finishedAt = new Date(deps.clock.nowMs());
-  const ended = {
+  const finalFields = {
     state,
     phase: "done",
     finishedAt,
@@ -135,7 +135,7 @@ function endOf(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): J
     outcomeText: text,
     runner: null,
   } as const;
-  const drill = {
+  const snapshotFields = {
     drillId: row.id,
     drilledAt: finishedAt,
     drillMs: durationMs,
@@ -146,14 +146,14 @@ function endOf(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): J
     outcome: state === "passed" ? "ok" : "failed",
     text,
     row: async (tx) => {
-      await deps.store.update(row.id, ended, tx);
+      await deps.store.update(row.id, finalFields, tx);
       if (outcome.isProof)
-        await deps.snapshots.setDrill(row.snapshotId, { ...drill, drillState: outcome.state }, tx);
+        await deps.snapshots.setDrill(row.snapshotId, { ...snapshotFields, drillState: outcome.state }, tx);
     },
   };
 }
 
-const onlyOne = (versions: readonly string[]): string | null =>
+const singleVersion = (versions: readonly string[]): string | null =>
   versions.length === 1 ? (versions[0] ?? null) : null;
 
 function withVersions(text: string, drilledOn: string | null, takenBy: string | null): string {
@@ -167,8 +167,8 @@ export async function endInterrupted(
   deps: DrillDeps,
   settle: (end: JobEnd) => Promise<void>,
 ): Promise<number> {
-  const left = await deps.store.running();
-  for (const row of left) {
+  const interruptedDrills = await deps.store.running();
+  for (const row of interruptedDrills) {
     const outcome: Outcome = {
       state: "cancelled",
       text: stoppedText,
@@ -176,12 +176,12 @@ export async function endInterrupted(
       consulVersion: row.consulVersion,
       isProof: false,
     };
-    await settle(endOf(deps, { row, outcome, durationMs: null, subject: subjectOfLeft(row) }));
+    await settle(endOf(deps, { row, outcome, durationMs: null, subject: subjectOfInterrupted(row) }));
   }
-  return left.length;
+  return interruptedDrills.length;
 }
 
-function subjectOfLeft(row: DrillRecord): AuditSubject {
+function subjectOfInterrupted(row: DrillRecord): AuditSubject {
   const { id, clusterId, datacenter, snapshotId, correlationId } = row;
   const label = snapshotLabel(datacenter, snapshotId);
   const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };

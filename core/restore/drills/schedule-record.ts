@@ -28,7 +28,7 @@ export async function toScheduleRecord(
 }
 
 export async function scheduleOf(store: DrillStore, id: string): Promise<ScheduleRecord> {
-  const found = await store.findSchedule(id);
-  if (found === null) throw noSuch("drill schedule");
-  return found;
+  const schedule = await store.findSchedule(id);
+  if (schedule === null) throw noSuch("drill schedule");
+  return schedule;
 }

@@ -12,7 +12,7 @@ import type { DrillStore, ScheduleRecord } from "./store.ts";
 /** Scheduled times are at least a minute apart, so this is often enough. */
 const everyMsDefault = 20_000;
 /** If the clock is set back within this time after a drill, the same scheduled time doesn't run again. */
-const sameMs = 600_000;
+const repeatGuardMs = 600_000;
 
 export type DrillScheduleDeps = {
   store: DrillStore;
@@ -52,7 +52,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     if (lastSlotAt !== null && lastSlotAt > now) {
       // The clock was set back, so the same times come again. They count as new ones, unless the last drill was just
       // now.
-      if (clock.seenMs() - (lastSeenAt?.getTime() ?? 0) > sameMs) await store.beginAgainAt(schedule.id, due);
+      if (clock.seenMs() - (lastSeenAt?.getTime() ?? 0) > repeatGuardMs) await store.beginAgainAt(schedule.id, due);
       return;
     }
     // A newly saved schedule starts with the next time.
@@ -60,15 +60,15 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     if (due.getTime() <= Math.max(lastSlotAt?.getTime() ?? 0, savedAt)) return;
     // The time stays due until the other drill or the restore has ended, or until a newer one replaces it.
     if ((await drills.isBusy()) || (await deps.isRestoring())) return;
-    const newest = await snapshots.newestVerified(schedule.clusterId, schedule.datacenter);
-    if (newest === null) {
+    const snapshotId = await snapshots.newestVerified(schedule.clusterId, schedule.datacenter);
+    if (snapshotId === null) {
       log.warn({ scheduleId: schedule.id }, `no verified snapshot of ${schedule.datacenter} to drill`);
       await store.setLastSlot(schedule.id, due, clock);
       return;
     }
     const cause = { kind: "slot", scheduleId: schedule.id, due } as const;
     try {
-      await deps.execute({ snapshotId: newest }, { ...systemRequest(), cause });
+      await deps.execute({ snapshotId }, { ...systemRequest(), cause });
     } catch (error) {
       // If another drill started first, the time stays due. Otherwise it is over, so that the log has the error once
       // and not three times a minute.

@@ -38,20 +38,20 @@ export function createDrillService(deps: DrillDeps) {
   const { store, snapshots, clusters, clock, log } = deps;
   const jobs = createJobs<DrillProgress>({ ...deps, noun: "drill" });
 
-  const view = (row: DrillRecord): DrillRow => toDrillRow(row, jobs.get(row.id)?.progress.phase ?? null);
+  const toView = (row: DrillRecord): DrillRow => toDrillRow(row, jobs.get(row.id)?.progress.phase ?? null);
 
-  async function row(id: string): Promise<DrillRecord> {
-    const found = await store.find(id);
-    if (found === null) throw noSuch("drill");
-    return found;
+  async function getRecord(id: string): Promise<DrillRecord> {
+    const record = await store.find(id);
+    if (record === null) throw noSuch("drill");
+    return record;
   }
 
   /** @throws AppError with the reason why none can begin now. */
-  async function assertFree(slot: Slot | null, tx: Tx): Promise<void> {
+  async function assertCanStart(slot: Slot | null, tx: Tx): Promise<void> {
     jobs.assertNotStopping();
-    const [other] = await store.running(tx);
-    if (other !== undefined)
-      throw conflict(`A drill of ${other.snapshotId} is already running. Wait until it finishes.`);
+    const [runningDrill] = await store.running(tx);
+    if (runningDrill !== undefined)
+      throw conflict(`A drill of ${runningDrill.snapshotId} is already running. Wait until it finishes.`);
     if (slot !== null && (await store.isTaken(slotName(slot.scheduleId, slot.due), tx)))
       throw conflict("This scheduled drill has already run.");
   }
@@ -59,7 +59,7 @@ export function createDrillService(deps: DrillDeps) {
   async function toScheduleView(record: ScheduleRecord): Promise<DrillSchedule> {
     const { id, clusterId, datacenter, cron, timeZone, enabled, byName } = record;
     const name = (await clusters.list()).find((cluster) => cluster.id === clusterId)?.name;
-    const last = await store.lastOf(id);
+    const lastRecord = await store.lastOf(id);
     const next = enabled ? nextAfter(record, new Date(clock.nowMs())) : null;
     return {
       id,
@@ -74,22 +74,22 @@ export function createDrillService(deps: DrillDeps) {
       updatedAt: record.updatedAt.toISOString(),
       nextAt: next?.toISOString() ?? null,
       lastSlotAt: record.lastSlotAt?.toISOString() ?? null,
-      lastDrill: last === null ? null : view(last),
+      lastDrill: lastRecord === null ? null : toView(lastRecord),
     };
   }
 
   return {
     /** @param reach where the caller can read; null: everywhere. */
     async page(input: z.output<typeof drillListInput>, reach: Reach = null): Promise<DrillPage> {
-      const found = await store.page(input.snapshotId, readTimeCursor(input.cursor), input.limit, reach);
-      const { rows, nextCursor } = toTimePage(found, input.limit, ({ startedAt }) => startedAt);
+      const records = await store.page(input.snapshotId, readTimeCursor(input.cursor), input.limit, reach);
+      const { rows, nextCursor } = toTimePage(records, input.limit, ({ startedAt }) => startedAt);
       const able = await locateConsul(deps.where).then(
         () => true,
         () => false,
       );
-      return { rows: rows.map(view), nextCursor, able };
+      return { rows: rows.map(toView), nextCursor, able };
     },
-    get: async (id: string): Promise<DrillRow> => view(await row(id)),
+    get: async (id: string): Promise<DrillRow> => toView(await getRecord(id)),
 
     async ability(): Promise<DrillAbility> {
       try {
@@ -103,9 +103,9 @@ export function createDrillService(deps: DrillDeps) {
     /** Writes the row. Call `start` after the commit. */
     async prepare(snapshotId: string, context: ActContext): Promise<Prepared> {
       const { tx, request } = context;
-      const by = startedBy(context);
+      const starter = startedBy(context);
       const slot = request.cause?.kind === "slot" ? request.cause : null;
-      await assertFree(slot, tx);
+      await assertCanStart(slot, tx);
       await locateConsul(deps.where);
       const archive = await snapshots.openIntact(snapshotId, "used for a drill");
       const snapshot = await snapshots.get(snapshotId);
@@ -123,13 +123,13 @@ export function createDrillService(deps: DrillDeps) {
           trigger: slot === null ? "manual" : "schedule",
           scheduleId: slot?.scheduleId ?? null,
           slot: slot === null ? null : slotName(slot.scheduleId, slot.due),
-          byUserId: by.userId,
-          byName: by.name,
+          byUserId: starter.userId,
+          byName: starter.name,
           startedAt: now,
           heartbeatAt: now,
           snapshotVersion: snapshot.consulVersion,
           archiveSha256: archive.sha256,
-          correlationId: by.correlationId,
+          correlationId: starter.correlationId,
           runner: deps.runner,
         },
         tx,
@@ -149,7 +149,7 @@ export function createDrillService(deps: DrillDeps) {
       if (job === null) throw conflict("This drill has already finished.");
       job.abort(cancelledBy(byName));
       await job.done;
-      const { state, outcomeText } = await row(id);
+      const { state, outcomeText } = await getRecord(id);
       if (state !== "cancelled" || outcomeText?.startsWith(stoppedText))
         throw conflict("The drill finished before it could be cancelled.");
     },
@@ -168,9 +168,9 @@ export function createDrillService(deps: DrillDeps) {
       return { before, after };
     },
     async removeSchedule(id: string, tx: Tx): Promise<ScheduleRecord> {
-      const found = await scheduleOf(store, id);
+      const schedule = await scheduleOf(store, id);
       await store.removeSchedule(id, tx);
-      return found;
+      return schedule;
     },
 
     /** Runs once at start: ends the Consul servers of a killed process and marks their drills as failed. */

@@ -17,9 +17,9 @@ const help = "Install Consul so that consul is on the PATH, or set CONSUL_BIN to
 export async function locateConsul(env: WhereConsulIs): Promise<string> {
   const file =
     env.CONSUL_BIN === undefined ? await firstOnPath(env.PATH ?? "") : path.resolve(env.CONSUL_BIN);
-  if (file === null) throw missing(`consul is not on Snapkeep's PATH. ${help}`);
+  if (file === null) throw toMissingError(`consul is not on Snapkeep's PATH. ${help}`);
   if (await isProgram(file)) return file;
-  throw missing(`CONSUL_BIN is set to ${file}, which isn't an executable. ${help}`);
+  throw toMissingError(`CONSUL_BIN is set to ${file}, which isn't an executable. ${help}`);
 }
 
 /**
@@ -30,11 +30,11 @@ export async function findConsulBinary(env: WhereConsulIs): Promise<ConsulBinary
   const file = await locateConsul(env);
   const version = await versionOf(file);
   if (version !== null) return { file, version };
-  throw missing(`${file} isn't a Consul binary for this host. ${help}`);
+  throw toMissingError(`${file} isn't a Consul binary for this host. ${help}`);
 }
 
 async function firstOnPath(folders: string): Promise<string | null> {
-  for (const folder of folders.split(path.delimiter).filter((one) => one !== "")) {
+  for (const folder of folders.split(path.delimiter).filter((entry) => entry !== "")) {
     const file = path.resolve(folder, "consul");
     if (await isProgram(file)) return file;
   }
@@ -68,6 +68,6 @@ export function catalogVersion(version: string): string {
   return version.replace(/-[^+]*/, "");
 }
 
-function missing(userMessage: string): AppError {
+function toMissingError(userMessage: string): AppError {
   return new AppError({ code: "conflict", userMessage });
 }

@@ -5,19 +5,19 @@ import { AppError } from "#core/kernel/errors.ts";
  * The disk space for one restore and one snapshot: Consul's copy of the state, raft's copy, and both again for the
  * snapshot.
  */
-const timesTheState = 4;
-const leastBytes = 64 * 1024 * 1024;
+const stateSizeFactor = 4;
+const neededBytesMin = 64 * 1024 * 1024;
 
 /** @throws AppError `storage_full` if a drill with a state of this size would fill the disk. */
 export async function assertDiskSpace(folder: string, stateBytes: number): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const { bavail, bsize } = await statfs(folder);
-  const free = bavail * bsize;
-  const needed = Math.max(stateBytes * timesTheState, leastBytes);
-  if (free >= needed) return;
+  const freeBytes = bavail * bsize;
+  const neededBytes = Math.max(stateBytes * stateSizeFactor, neededBytesMin);
+  if (freeBytes >= neededBytes) return;
   throw new AppError({
     code: "storage_full",
-    userMessage: `Not enough disk space for the drill: it needs up to ${megabytes(needed)} MB, but ${folder} has only ${megabytes(free)} MB free.`,
+    userMessage: `Not enough disk space for the drill: it needs up to ${megabytes(neededBytes)} MB, but ${folder} has only ${megabytes(freeBytes)} MB free.`,
   });
 }
 

@@ -29,6 +29,6 @@ export function deathWords(consul: TempConsulProcess, version: string): string {
   const killedBy = consul.killedBy();
   if (killedBy !== null) return `Consul ${version} was killed (${killedBy}).`;
   const errors = [...log.matchAll(/^(?:==> |.*\[ERR(?:OR)?\]\s*)(.*)$/gm)];
-  const last = errors.at(-1)?.[1] ?? log.trim().split("\n").at(-1) ?? "";
-  return `Consul ${version} exited: ${oneLine(last)}`;
+  const lastError = errors.at(-1)?.[1] ?? log.trim().split("\n").at(-1) ?? "";
+  return `Consul ${version} exited: ${oneLine(lastError)}`;
 }

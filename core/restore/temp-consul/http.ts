@@ -22,16 +22,16 @@ export function createApi(port: number, token: string | null, signal: AbortSigna
         "accept-encoding": "identity",
         ...(token === null ? {} : { "x-consul-token": token }),
       };
-      const sent = request({ host: "127.0.0.1", port, method, path, headers, agent: false, signal });
-      sent.on("response", resolve);
-      sent.on("error", reject);
-      if (body === null) sent.end();
+      const outgoing = request({ host: "127.0.0.1", port, method, path, headers, agent: false, signal });
+      outgoing.on("response", resolve);
+      outgoing.on("error", reject);
+      if (body === null) outgoing.end();
       // If the request ends without a response, it reports the error itself.
-      else pipeline(Readable.from(body, { objectMode: false }), sent).catch(reject);
+      else pipeline(Readable.from(body, { objectMode: false }), outgoing).catch(reject);
     });
   }
 
-  async function ask(
+  async function requestText(
     method: string,
     path: string,
     body: AsyncIterable<Uint8Array> | null,
@@ -48,9 +48,9 @@ export function createApi(port: number, token: string | null, signal: AbortSigna
   }
 
   return {
-    get: (path: string) => ask("GET", path, null),
-    putJson: (path: string, body: unknown) => ask("PUT", path, bytesOf(JSON.stringify(body))),
-    putStream: (path: string, body: AsyncIterable<Uint8Array>) => ask("PUT", path, body),
+    get: (path: string) => requestText("GET", path, null),
+    putJson: (path: string, body: unknown) => requestText("PUT", path, bytesOf(JSON.stringify(body))),
+    putStream: (path: string, body: AsyncIterable<Uint8Array>) => requestText("PUT", path, body),
     /** Returns the body unread, because it can be too large for memory. */
     stream: (path: string) => send("GET", path, null),
   };

@@ -17,22 +17,22 @@ export async function removeLeftovers(parent: string): Promise<number> {
   const names = await readdir(parent).catch(() => []);
   for (const name of names) {
     const folder = path.resolve(parent, name);
-    await killHolders(folder);
+    await killConsulsIn(folder);
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
   return names.length;
 }
 
 /** Kills every Consul with its configuration in this folder, and waits until it has ended. */
-export async function killHolders(folder: string): Promise<void> {
+export async function killConsulsIn(folder: string): Promise<void> {
   const argument = `-config-file=${configFileOf(path.resolve(folder))}`;
   const giveUpAtMs = performance.now() + goneTimeoutMs;
   for (;;) {
-    const holders = await processesWith(argument);
-    if (holders.length === 0) return;
+    const pids = await processesWith(argument);
+    if (pids.length === 0) return;
     if (performance.now() > giveUpAtMs)
-      throw new Error(`Consul (process ${holders.join(", ")}) from a drill could not be stopped.`);
-    for (const pid of holders) {
+      throw new Error(`Consul (process ${pids.join(", ")}) from a drill could not be stopped.`);
+    for (const pid of pids) {
       try {
         process.kill(pid, "SIGKILL");
       } catch {
@@ -48,15 +48,15 @@ async function processesWith(argument: string): Promise<number[]> {
 }
 
 async function processesInProc(argument: string): Promise<number[]> {
-  const numbers = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
-  const found = await Promise.all(
-    numbers.map(async (pid) => {
+  const pids = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
+  const hasArgument = await Promise.all(
+    pids.map(async (pid) => {
       // Ended processes and zombies have no arguments.
       const line = await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
       return line.split("\0").includes(argument);
     }),
   );
-  return numbers.filter((_, at) => found[at]).map(Number);
+  return pids.filter((_, at) => hasArgument[at]).map(Number);
 }
 
 function processesOfPs(argument: string): Promise<number[]> {

@@ -8,10 +8,10 @@ export type TempConsulPorts = { readonly http: number; readonly server: number; 
  * Consul reports that and other ports are tried.
  */
 export async function findFreePorts(): Promise<TempConsulPorts> {
-  const held = await Promise.all([listen(), listen(), listen()]);
-  const [http = 0, server = 0, serfLan = 0] = held.map(portOf);
+  const listeners = await Promise.all([listen(), listen(), listen()]);
+  const [http = 0, server = 0, serfLan = 0] = listeners.map(portOf);
   const isFree = await isUdpFree(serfLan);
-  await Promise.all(held.map((one) => new Promise((resolve) => one.close(resolve))));
+  await Promise.all(listeners.map((listener) => new Promise((resolve) => listener.close(resolve))));
   return isFree ? { http, server, serfLan } : findFreePorts();
 }
 

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createWriteStream, rmSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { configFileOf, killHolders } from "./leftovers.ts";
+import { configFileOf, killConsulsIn } from "./leftovers.ts";
 
 const logCharsMax = 64 * 1024;
 
@@ -23,7 +23,7 @@ export function startProcess(program: string, folder: string) {
   // For debugging during a drill. The file is removed with the folder.
   const file = createWriteStream(`${folder}/consul.log`, { flags: "a", mode: 0o600 });
   file.on("error", () => undefined);
-  const keep = (text: string): void => {
+  const appendToLog = (text: string): void => {
     log = (log + text).slice(-logCharsMax);
     if (!file.destroyed) file.write(text);
   };
@@ -33,14 +33,14 @@ export function startProcess(program: string, folder: string) {
       resolve();
     });
     child.once("error", (error) => {
-      keep(`${error.message}\n`);
+      appendToLog(`${error.message}\n`);
       resolve();
     });
   }).then(() => {
     hasEnded = true;
   });
-  child.stdout?.setEncoding("utf8").on("data", keep);
-  child.stderr?.setEncoding("utf8").on("data", keep);
+  child.stdout?.setEncoding("utf8").on("data", appendToLog);
+  child.stderr?.setEncoding("utf8").on("data", appendToLog);
   // For an unexpected exit. Its handlers can't wait.
   const onExit = () => {
     child.kill("SIGKILL");
@@ -67,7 +67,7 @@ export function startProcess(program: string, folder: string) {
 
 /** Kills all processes that use a folder, then removes it. */
 export async function removeFolder(folder: string): Promise<void> {
-  await killHolders(folder);
+  await killConsulsIn(folder);
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 

@@ -46,34 +46,34 @@ export async function runTempConsul(options: RunOptions): Promise<TempConsulResu
   const startedMs = performance.now();
   const limit = AbortSignal.timeout(options.timeLimitMs);
   const signal = AbortSignal.any([options.signal, limit]);
-  const seen: Seen = { archiveVersions: [], tempConsul: null, isSent: false };
-  const result = (one: Omit<TempConsulResult, "archiveVersions" | "durationMs">): TempConsulResult => ({
-    ...one,
-    archiveVersions: seen.archiveVersions,
+  const runState: RunState = { archiveVersions: [], tempConsul: null, isSent: false };
+  const toResult = (fields: Omit<TempConsulResult, "archiveVersions" | "durationMs">): TempConsulResult => ({
+    ...fields,
+    archiveVersions: runState.archiveVersions,
     durationMs: Math.round(performance.now() - startedMs),
   });
   try {
-    const report = await restoreAndCompare({ ...options, signal }, seen);
-    return result({ ...verdictOn(report, options.binary.version), isProof: true, report });
+    const report = await restoreAndCompare({ ...options, signal }, runState);
+    return toResult({ ...verdictOn(report, options.binary.version), isProof: true, report });
   } catch (error) {
     if (options.signal.aborted) throw options.signal.reason;
     const failed = { outcome: "failed" as const, report: null };
-    if (limit.aborted) return result({ ...failed, text: tooLong(options.timeLimitMs), isProof: false });
-    return result({ ...failed, ...(await failureOf(error, seen, options.binary.version)) });
+    if (limit.aborted) return toResult({ ...failed, text: timeLimitText(options.timeLimitMs), isProof: false });
+    return toResult({ ...failed, ...(await failureOf(error, runState, options.binary.version)) });
   } finally {
     options.onPhase("removing");
-    await seen.tempConsul?.consul.remove();
+    await runState.tempConsul?.consul.remove();
   }
 }
 
-type Seen = {
+type RunState = {
   archiveVersions: readonly string[];
   tempConsul: TempConsul | null;
   /** Whether sending the archive to Consul has started. */
   isSent: boolean;
 };
 
-async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<TempConsulReport> {
+async function restoreAndCompare(options: RunOptions, runState: RunState): Promise<TempConsulReport> {
   const { binary, open, signal, inThread, onPhase } = options;
   const folder = path.resolve(options.parent, options.name);
   const lap = createLaps();
@@ -81,8 +81,8 @@ async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<TempC
   // The system's time, even if the caller uses another clock, because Consul expires tokens by it.
   const endsBeforeMs = Date.now() + options.timeLimitMs;
   const facts = await readRestoreFacts({ open, inThread, signal, sampleKeys: sampledKeys, endsBeforeMs });
-  seen.archiveVersions = facts.versions;
-  assertGood(facts);
+  runState.archiveVersions = facts.versions;
+  assertVerified(facts);
   assertMemory(facts.report);
   await assertDiskSpace(options.parent, facts.report.stateBytes);
   const datacenter = options.datacenter ?? facts.datacenter ?? "dc1";
@@ -93,23 +93,23 @@ async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<TempC
     withAcl: facts.hasAclTokens,
     signal,
   });
-  seen.tempConsul = tempConsul;
+  runState.tempConsul = tempConsul;
   const startMs = lap();
 
   onPhase("restoring");
   const liveIndex = await tempConsul.appliedIndex();
   const archive = await open();
-  seen.isSent = true;
-  await put(tempConsul, archive, binary.version);
+  runState.isSent = true;
+  await putSnapshot(tempConsul, archive, binary.version);
   await tempConsul.ready();
   const restoreMs = lap();
 
   onPhase("comparing");
-  const found = path.join(folder, "found.snap");
-  await fetchBack(tempConsul, found, signal);
+  const restoredFile = path.join(folder, "found.snap");
+  await saveSnapshot(tempConsul, restoredFile, signal);
   const identity = await compareIdentity({
     wanted: open,
-    found: async () => createReadStream(found, { highWaterMark: readBytes }),
+    found: async () => createReadStream(restoredFile, { highWaterMark: readBytes }),
     // Raft continues above both, so this Consul wrote all records with a higher index after the restore.
     sinceIndex: Math.max(liveIndex, facts.report.meta?.index ?? 0),
     endsByItself: facts.endsByItself,
@@ -134,19 +134,19 @@ function withoutIndex({ foundIndex: _, ...identity }: IdentityReport): Omit<Iden
   return identity;
 }
 
-function assertGood({ report }: RestoreFacts): void {
+function assertVerified({ report }: RestoreFacts): void {
   if (!report.ok)
     throw new DrillFailed(
       `The archive failed verification: ${report.findings[0]?.text ?? "it is incomplete."}`,
     );
 }
 
-async function put(tempConsul: TempConsul, archive: AsyncIterable<Buffer>, version: string): Promise<void> {
+async function putSnapshot(tempConsul: TempConsul, archive: AsyncIterable<Buffer>, version: string): Promise<void> {
   const { status, text } = await tempConsul.api.putStream("/v1/snapshot", archive);
   if (status !== 200) throw new DrillFailed(`Consul ${version} responded with ${status}: ${oneLine(text)}`);
 }
 
-async function fetchBack(tempConsul: TempConsul, file: string, signal: AbortSignal): Promise<void> {
+async function saveSnapshot(tempConsul: TempConsul, file: string, signal: AbortSignal): Promise<void> {
   const answer = await tempConsul.api.stream("/v1/snapshot");
   if (answer.statusCode !== 200) {
     answer.resume();
@@ -171,16 +171,16 @@ export function verdictOn(
 ): Pick<TempConsulResult, "outcome" | "text"> {
   const { matches, unexplained, sampledKeys: sampled, sampledEqual, equal } = report;
   if (matches && sampledEqual === sampled) {
-    const held =
+    const restoredData =
       report.lost === 0 ? "all data" : "all data except the records that it drops in every restore";
-    const words = [`${formatCount(equal)} records match`, ...movedWords(report)].join("; ");
-    return { outcome: "passed", text: `Consul ${version} restored ${held}: ${words}.${lossesText(report)}` };
+    const countsText = [`${formatCount(equal)} records match`, ...movedWords(report)].join("; ");
+    return { outcome: "passed", text: `Consul ${version} restored ${restoredData}: ${countsText}.${lossesText(report)}` };
   }
-  const others = [
+  const differences = [
     ...(matches ? [] : [`${formatCount(unexplained)} of ${formatCount(report.wanted)} records differ`]),
     ...(sampledEqual === sampled ? [] : [`${sampled - sampledEqual} of ${sampled} sampled keys differ`]),
   ];
-  return { outcome: "differs", text: `Consul ${version} restored the archive, but ${others.join("; ")}.` };
+  return { outcome: "differs", text: `Consul ${version} restored the archive, but ${differences.join("; ")}.` };
 }
 
 const catalogKinds: ReadonlySet<string> = new Set([
@@ -193,18 +193,18 @@ const catalogKinds: ReadonlySet<string> = new Set([
 
 /** Expected differences prove nothing, so they are named separately. */
 function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
-  const ofCatalog = kinds.reduce((sum, one) => sum + (catalogKinds.has(one.kind) ? one.moved : 0), 0);
-  const others = moved - ofCatalog;
+  const catalogRecords = kinds.reduce((sum, counts) => sum + (catalogKinds.has(counts.kind) ? counts.moved : 0), 0);
+  const otherRecords = moved - catalogRecords;
   return [
     ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
-    ...(ofCatalog > 0 ? [`${countOf(ofCatalog, "catalog record")} changed automatically`] : []),
-    ...(others > 0
-      ? [`${countOf(others, "other record")} changed automatically (sessions, locks, expired records)`]
+    ...(catalogRecords > 0 ? [`${countOf(catalogRecords, "catalog record")} changed automatically`] : []),
+    ...(otherRecords > 0
+      ? [`${countOf(otherRecords, "other record")} changed automatically (sessions, locks, expired records)`]
       : []),
   ];
 }
 
-function tooLong(limitMs: number): string {
+function timeLimitText(limitMs: number): string {
   const [count, unit] = limitMs < 120_000 ? [limitMs / 1_000, "second"] : [limitMs / 60_000, "minute"];
   const whole = Math.max(1, Math.round(count));
   return `The drill exceeded the time limit of ${whole} ${unit}${whole === 1 ? "" : "s"} and was stopped.`;
@@ -215,11 +215,11 @@ const deathNoticeMs = 3_000;
 type Failure = Pick<TempConsulResult, "text" | "isProof">;
 
 /** A closed connection usually means that Consul ended, which the system reports a moment later. */
-async function failureOf(error: unknown, seen: Seen, version: string): Promise<Failure> {
-  const consul = seen.tempConsul?.consul;
+async function failureOf(error: unknown, runState: RunState, version: string): Promise<Failure> {
+  const consul = runState.tempConsul?.consul;
   const failed = (text: string): Failure => {
-    const isOfMachine = isFullDisk(text) || (consul !== undefined && isEndedByMachine(consul));
-    return { text, isProof: seen.isSent && !isOfMachine };
+    const isHostFault = isFullDisk(text) || (consul !== undefined && isEndedByMachine(consul));
+    return { text, isProof: runState.isSent && !isHostFault };
   };
   if (error instanceof DrillFailed) return failed(error.message);
   if (isAppError(error)) {

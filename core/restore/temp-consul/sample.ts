@@ -9,7 +9,7 @@ import type { TempConsulApi } from "./http.ts";
 const keysPerTransaction = 16;
 
 // JSON.parse would round flags beyond 2^53, so they are extracted from the text as strings.
-const answer = z.object({
+const transactionSchema = z.object({
   Results: z
     .array(z.object({ KV: z.object({ Key: z.string(), Flags: z.string(), Value: z.string().nullable() }) }))
     .nullable(),
@@ -26,7 +26,7 @@ export type SampleRead = { readonly read: number; readonly equal: number };
 export async function readSample(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
   const parts: SampleRead[] = [];
   for (let from = 0; from < keys.length; from += keysPerTransaction)
-    parts.push(await readSome(api, keys.slice(from, from + keysPerTransaction)));
+    parts.push(await readBatch(api, keys.slice(from, from + keysPerTransaction)));
   return sumOf(parts);
 }
 
@@ -35,7 +35,7 @@ function sumOf(parts: readonly SampleRead[]): SampleRead {
   return { read: sum(({ read }) => read), equal: sum(({ equal }) => equal) };
 }
 
-async function readSome(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
+async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
   if (keys.length === 0) return { read: 0, equal: 0 };
   // A transaction instead of one path per key: HTTP paths can't contain control characters, and Go rewrites double
   // slashes.
@@ -45,24 +45,24 @@ async function readSome(api: TempConsulApi, keys: readonly SampledKey[]): Promis
   if (status === 400 && consulSays("keyNameInvalid", text)) {
     const half = Math.ceil(keys.length / 2);
     if (keys.length === 1) return { read: 0, equal: 0 };
-    return sumOf([await readSome(api, keys.slice(0, half)), await readSome(api, keys.slice(half))]);
+    return sumOf([await readBatch(api, keys.slice(0, half)), await readBatch(api, keys.slice(half))]);
   }
   if (status !== 200 && status !== 409)
     throw new DrillFailed(
       `Consul responded with ${status} when Snapkeep read the sample of keys: ${oneLine(text)}`,
     );
-  const { Results, Errors } = answer.parse(JSON.parse(text.replace(/"Flags": *(\d+)/g, '"Flags":"$1"')));
+  const { Results, Errors } = transactionSchema.parse(JSON.parse(text.replace(/"Flags": *(\d+)/g, '"Flags":"$1"')));
   // A single missing key fails the whole transaction, so the others are requested again.
-  const missing = new Set((Errors ?? []).map((one) => one.OpIndex));
-  if (missing.size > 0) {
-    const others = keys.filter((_, at) => !missing.has(at));
-    return sumOf([{ read: missing.size, equal: 0 }, await readSome(api, others)]);
+  const missingPositions = new Set((Errors ?? []).map((error) => error.OpIndex));
+  if (missingPositions.size > 0) {
+    const remainingKeys = keys.filter((_, at) => !missingPositions.has(at));
+    return sumOf([{ read: missingPositions.size, equal: 0 }, await readBatch(api, remainingKeys)]);
   }
   if (status === 409)
     throw new DrillFailed("Consul rejected the request for the sample of keys without giving a reason.");
-  const found = new Map((Results ?? []).map(({ KV }) => [KV.Key, KV]));
+  const entriesByKey = new Map((Results ?? []).map(({ KV }) => [KV.Key, KV]));
   const equal = keys.filter(({ key, valueSha256, flags }) => {
-    const kv = found.get(key);
+    const kv = entriesByKey.get(key);
     return (
       kv !== undefined && kv.Flags === flags && sha256(Buffer.from(kv.Value ?? "", "base64")) === valueSha256
     );

@@ -36,19 +36,19 @@ export type TempConsul = {
  */
 export async function startTempConsul(options: StartOptions): Promise<TempConsul> {
   for (let attempt = 1; ; attempt += 1) {
-    const one = await begin(options);
+    const tempConsul = await launchConsul(options);
     try {
-      await one.ready();
-      return one;
+      await tempConsul.ready();
+      return tempConsul;
     } catch (error) {
-      const wasTaken = /address already in use|bind: /.test(one.consul.log());
-      await one.consul.remove();
-      if (!wasTaken || attempt === startAttempts || options.signal.aborted) throw error;
+      const wasPortTaken = /address already in use|bind: /.test(tempConsul.consul.log());
+      await tempConsul.consul.remove();
+      if (!wasPortTaken || attempt === startAttempts || options.signal.aborted) throw error;
     }
   }
 }
 
-async function begin({ binary, folder, datacenter, withAcl, signal }: StartOptions): Promise<TempConsul> {
+async function launchConsul({ binary, folder, datacenter, withAcl, signal }: StartOptions): Promise<TempConsul> {
   const token = withAcl ? randomUUID() : null;
   const ports = await findFreePorts();
   try {
