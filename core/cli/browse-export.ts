@@ -70,7 +70,10 @@ function isRefusedByNewerConsul(key: string): boolean {
   return /^ | $/.test(key) || (isEncoded && / |%20|(?:\.|%2e){2}/i.test(key));
 }
 
-/** The import puts each key into the path of a URL. It would stop at such a key, or write another one or none. */
+/**
+ * Why `consul kv import` can't write a key, or null. The import puts each key into the path of a URL. With a
+ * name that doesn't fit there, it would stop, write a different key, or write nothing.
+ */
 function importFault(key: string, { key: bytes, value, valueBytes }: KvRecord): string | null {
   if (!isUtf8(bytes) || /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(key)) return "its name isn't printable text";
   if (/^\/|\/\/|(?:^|\/)\.\.?(?:\/|$)/.test(key)) return "its path has an empty part, . or ..";

@@ -144,7 +144,7 @@ function toJsonChild({ name, path, isFolder, keys, valueBytes, entry }: KvChild)
   return entry === undefined ? common : { ...common, entry: toJsonEntry(entry) };
 }
 
-/** `closed`: the pattern of names by which Snapkeep keeps the value closed on its pages. */
+/** `closed` is the name pattern that makes Snapkeep redact this key's value on its pages. */
 function toJsonEntry({ keyId, text, flags, offset: _, bytes: __, ...rest }: KvEntry): object {
   return { key: text, keyId, ...rest, flags: String(flags), closed: credentialRule(text) };
 }

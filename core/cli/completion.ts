@@ -16,7 +16,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 type Named = readonly [name: string, { readonly summary: string }];
 
 const commands: Named[] = Object.entries(commandTable);
-/** The commands that have actions, with them. */
+/** The commands that have actions, such as `token`, each with its list of actions. */
 const parents = Object.entries(commandTable).flatMap(([name, command]): [string, Named[]][] =>
   "actions" in command ? [[name, Object.entries(command.actions)]] : [],
 );

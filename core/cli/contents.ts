@@ -23,7 +23,7 @@ export async function openContents(archive: ArchiveFile): Promise<OpenContents> 
   return (await openStoredIndex(archive)) ?? (await buildIndexInMemory(archive));
 }
 
-/** Returns null if there is no usable index. It can always be created again. */
+/** Opens the index file next to the archive. Returns null if it is missing or unusable: it can be rebuilt. */
 export async function openStoredIndex(
   archive: ArchiveFile,
 ): Promise<Extract<OpenContents, { report: null }> | null> {
@@ -80,7 +80,7 @@ async function belongsTo(index: ContentsIndex, archive: ArchiveFile): Promise<bo
   return meta !== null && lastIndex === facts.lastIndex && meta.sizeBytes === stateBytes;
 }
 
-/** Its secrets have the fingerprints of this run. */
+/** Secrets in this index are fingerprinted with `runKey`, so they can only be compared within this run. */
 export async function buildIndexInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenContents> {
   const chunks: Uint8Array[] = [];
   const indexing = createIndexing(runKey, { put: (chunk) => chunks.push(chunk), flush: () => undefined });

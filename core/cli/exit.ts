@@ -1,5 +1,6 @@
 /**
- * The exit codes. `unproven` only occurs for a restore: data was sent, but the datacenter's data could not be verified.
+ * The exit codes. `found` means that the command found a problem or differences, such as an invalid archive.
+ * `unproven` only occurs for a restore: data was sent, but the datacenter's data could not be verified.
  * The last two are those of a shell for SIGINT and SIGPIPE.
  */
 export const exitCodes = {

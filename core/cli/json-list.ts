@@ -1,6 +1,6 @@
 /**
- * Writes a JSON object whose last field except `tail` is a list, with one item per line. The list can be too long for
- * memory.
+ * Streams the JSON object `{ ...head, [name]: [items], ...tail }` with one item per line, because the list
+ * can be too long for memory.
  */
 export function createJsonList(
   write: (text: string) => Promise<void> | undefined,

@@ -35,7 +35,7 @@ export function createTable(write: Write, headings: Row) {
   };
 }
 
-/** The same for a complete list of rows. */
+/** Like `createTable`, for rows that are all in memory. */
 export async function writeTable(write: Write, headings: Row, rows: readonly Row[]): Promise<void> {
   const table = createTable(write, headings);
   for (const row of rows) await table.add(row);

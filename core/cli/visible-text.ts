@@ -10,7 +10,7 @@ export function visible(text: string): string {
   return text.replace(unsafeCharacters, toEscape);
 }
 
-/** A line of a value: the same, but a tab stays a tab. */
+/** Like `visible`, but keeps tabs. For the lines of a value. */
 export function visibleLine(line: string): string {
   return line.replace(unsafeExceptTab, toEscape);
 }

@@ -10,7 +10,7 @@ export function parseChoice(values: { installation?: string | undefined; at?: st
   };
 }
 
-/** Accepts a name that the command prints, and the whole ID from the marker. */
+/** Accepts a name that the command prints, or the installation's full ID from a destination's marker. */
 function parseInstallation(typed: string): string {
   const text = typed.trim().toLowerCase();
   if (/^[0-9a-f]{8}(-[0-9a-f]{8})?$/.test(text)) return text;

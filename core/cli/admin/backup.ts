@@ -35,7 +35,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (file === "-") throw new UsageError("backup can't use a pipe. Enter a file name.");
   const isRehearsal = values.rehearsal === true;
   if (isRehearsal && values.restore !== true) throw new UsageError("--rehearsal only works with --restore.");
-  // The flag decides, and not what an earlier attempt has left in the data folder.
+  // Only --rehearsal makes a restore a rehearsal, whatever an earlier attempt has left in the data folder.
   const env = readEnvOf(values.restore === true ? () => readEnv(undefined, isRehearsal) : readCommandEnv);
   const onBytes = (bytes: number) => io.progress.add(file, bytes, null);
   const withArchives = values["without-archives"] !== true;
@@ -58,13 +58,13 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await writeResult(io, format, restored, lines);
     return exitCodes.fine;
   } catch (error) {
-    // The user of this command can read the cloud's own words.
+    // The user of this command is allowed to see the storage provider's original error.
     if (isAppError(error)) throw new UsageError(fullText(error));
     throw error;
   }
 }
 
-/** Returns null for a file. */
+/** The destination that a URL or the path of a folder names. Returns null for a backup file. */
 function destinationNamed(name: string): DriverConfig | null {
   const config = configOfAddress(name, process.env);
   if (config !== null || !statSync(name, { throwIfNoEntry: false })?.isDirectory()) return config;

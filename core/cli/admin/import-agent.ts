@@ -7,7 +7,7 @@ import { withRecords } from "./with-records.ts";
 
 type Options = { cluster: string; isDry: boolean; mayReduce: boolean; format: "text" | "json" };
 
-/** snapkeep import agent.json: the configuration of Consul Enterprise's snapshot agent, taken over. */
+/** snapkeep import agent.json: imports the configuration of Consul Enterprise's snapshot agent. */
 export async function importAgent(file: string, options: Options, io: CommandIo): Promise<ExitCode> {
   const { isDry, mayReduce, format } = options;
   const writeLine = (json: object, text: string) =>

@@ -23,7 +23,7 @@ export type FileImport = { readonly file: string } & (
   | { readonly outcome: "other"; readonly text: string }
 );
 
-/** Stores a file, or else `content`, which comes from inside of it. */
+/** Stores the file itself, or `content` if the archive was unpacked from a gzip or tar file. */
 type Store = (name: string, content?: AsyncIterable<Buffer>) => Promise<Imported>;
 
 /**
@@ -68,7 +68,10 @@ async function* importWrapped(outer: string, file: string, store: Store): AsyncG
   if (isEmpty) yield { file: outer, outcome, text: "This tar file contains no Consul snapshot." };
 }
 
-/** Returns null for a file that needs a verification. One named .snap always does, unless macOS has added it. */
+/**
+ * The result for a file that is skipped, or null if the file must be verified. A file named *.snap is always
+ * verified, except for the `._*` metadata files of macOS.
+ */
 function skippedResultOf(file: string, fileKind: FileKind): FileImport | null {
   if (fileKind.kind !== "other" || /(?:^|\/)(?!\._)[^/]*\.snap$/.test(file)) return null;
   return { file, outcome: fileKind.inside === "nothing" ? "other" : "unreadable", text: fileKind.text };

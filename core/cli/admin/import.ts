@@ -30,7 +30,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   return withRecords((local) => importArchives(local, { source, cluster, format }, io));
 }
 
-/** A list in JSON is something else, such as exported keys. */
+/** Whether the file is a snapshot agent's configuration. A JSON list, such as exported keys, never is. */
 async function isConfiguration(source: string): Promise<boolean> {
   if (!(await stat(source)).isFile()) return false;
   const start = await readStart(source);

@@ -6,7 +6,7 @@ const onlyIf = (isTrue: boolean, line: string): string[] => (isTrue ? [line] : [
 const section = (title: string, lines: string[]): string[] =>
   lines.length === 0 ? [] : ["", title, ...lines.map((line) => `  - ${line}`)];
 
-/** Prisma wraps the words of the database in lines about the statement. */
+/** Extracts the database's own message, which Prisma surrounds with lines about the statement. */
 export const shortReason = (message: string): string =>
   /Message: `(.*)`/.exec(message)?.[1] ?? message.trim().split("\n").at(-1) ?? "";
 

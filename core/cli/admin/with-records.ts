@@ -9,7 +9,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { type LocalRuntime, openLocal } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 
-/** In a build, next to the program. In a checkout, the program runs from dist/ or core/cli/admin/. */
+/** A build has the migrations next to the program. In a checkout, it runs from dist/ or core/cli/admin/. */
 export function migrationsFolder(): string {
   const programFolder = path.dirname(fileURLToPath(import.meta.url));
   const bundledFolder = path.join(programFolder, "migrations");

@@ -17,7 +17,7 @@ import type { NextStep } from "#core/restore/verdict/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import type { RestoreOptions } from "./options.ts";
 
-/** What the file and the target say about each other's nodes before the restore. */
+/** The nodes in the archive, and those that the target has replaced since. Read before the restore. */
 export type NodesBefore = { archived: Archived; replaced: ReplacedNode[] };
 
 /** The nodes after the restore, also a part of the JSON. */

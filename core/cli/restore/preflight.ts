@@ -32,7 +32,7 @@ import type { RestoreTarget } from "./target.ts";
 import { assertLoadable } from "./warnings.ts";
 
 type Question = { archive: ArchiveFile; facts: RestoreFacts; target: RestoreTarget; options: RestoreOptions };
-/** `index` is that of the file. */
+/** `lines` are the results of the checks. `index` is the contents index of the archive to restore. */
 export type Preflight = { lines: CheckResult[]; index: ContentsIndex };
 type PreflightFacts = Pick<SnapshotFacts, "administrators"> & {
   index: ContentsIndex;
@@ -83,7 +83,10 @@ export async function runPreflight(question: Question): Promise<Preflight> {
   return { lines, index };
 }
 
-/** Prefers the safety snapshot, because more can have changed while the command waited for its confirmation. */
+/**
+ * Finds the workloads and tokens that the restore affects. It prefers the safety snapshot to the preflight,
+ * because more can have changed while the command waited for its confirmation.
+ */
 export async function readLateImpactFromFile(
   { lines, index }: Preflight,
   safetyFile: string | null,
@@ -133,7 +136,7 @@ async function impactLines(
     total: null,
     liveIndex: target.appliedIndex,
   });
-  // That flag is for a datacenter whose snapshots fail, which can take minutes each time.
+  // --without-safety is for a datacenter whose snapshots fail, which can take minutes each time.
   const { lines, total, liveIndex } =
     options.withoutSafety === null
       ? await withScratchFile((file) => compareWithLive(file, question, preflightFacts)).catch((error: unknown) =>

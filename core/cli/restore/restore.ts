@@ -75,10 +75,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   return await sendAndReport({ options, archive, facts, target, safety, before, say, io });
 }
 
-/** What the target can no longer tell after the restore. */
+/** Facts about the target that must be read first, because the restore overwrites them. */
 type Before = Preflight & { nodes: NodesBefore };
 
-/** Consul's words can end with or without a full stop. */
+/** Consul's message can end with or without a full stop. */
 function notSentText(message: string): string {
   const text = message.replace(/ ?Nothing was sent to Consul\.$/, "");
   return `${text}${/[.!?]$/.test(text) ? "" : "."} Nothing was sent to Consul.`;

@@ -7,7 +7,7 @@ import type { RestoreOptions } from "./options.ts";
 
 export type Warning = Pick<PreflightLine, "name" | "title" | "detail" | "todo">;
 
-/** For the checks whose own advice is about the console. */
+/** Advice for the command line. It replaces a check's own advice where that refers to the web console. */
 const todos: Partial<Record<PreflightName, string>> = {
   token: "Restore with a management token, and pass a token from FILE with --token-after.",
   auth_methods:
@@ -17,7 +17,7 @@ const todos: Partial<Record<PreflightName, string>> = {
   node_ids: "This is expected after rebuilding a cluster. Add --repair-nodes to repair the nodes.",
 };
 
-/** Also has the blockers that the command can't be certain of. */
+/** All checks that didn't pass. A blocker that the command can't be certain of counts as a warning. */
 export const warningsIn = (lines: readonly CheckResult[]): Warning[] =>
   lines
     .filter(({ result }) => result !== "pass")
@@ -26,7 +26,8 @@ export const warningsIn = (lines: readonly CheckResult[]): Warning[] =>
 export const toText = ({ title, detail, todo }: Warning): string => `${title}: ${sentence(detail)} ${todo}`;
 
 /**
- * The leader would crash, then the next one, and each again whenever it starts.
+ * Refuses an archive that Consul can't load. It would crash the leader, then the next leader, and each of
+ * them again at every start.
  * @param lines the checks whose blockers are certain.
  * @throws AppError `archive_invalid`
  */

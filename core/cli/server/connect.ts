@@ -58,7 +58,7 @@ function findServer(flags: ServerFlags): () => Server {
   return () => server;
 }
 
-/** Without a scheme, only this host gets the token unencrypted. */
+/** An address without a scheme gets https, so that the token is encrypted. Only loopback gets http. */
 function parseAddress(typed: string): string {
   const text = unquoted(typed);
   const scheme = /^(?:localhost|127\.0\.0\.1|\[::1\])(?:[:/]|$)/i.test(text) ? "http" : "https";

@@ -57,7 +57,10 @@ export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: Com
   return id;
 }
 
-/** The same for a restore. @throws UsageError if the latest snapshot may be from after an accident. */
+/**
+ * Like `findLatestId`, but for a restore.
+ * @throws UsageError if the latest snapshot may be from after an accident.
+ */
 export async function findIdToRestore(
   flags: ServerFlags & DatacenterFlags & { isStrict: boolean },
   io: CommandIo,

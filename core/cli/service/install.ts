@@ -130,7 +130,7 @@ function performStep(step: Step, user: string): void {
     mkdirSync(path.dirname(step.append), { recursive: true });
     appendFileSync(step.append, `${existsSync(step.append) ? "\n" : ""}${step.content}`);
   } else {
-    // Half a file would count as an edit of the administrator from then on.
+    // Written under another name first: later runs would take a half-written file for a manual edit.
     const partial = `${step.write}.partial`;
     writeFileSync(partial, step.content, { mode: 0o600, flush: true });
     // Commands of the service's user read the environment file, too.
@@ -140,7 +140,7 @@ function performStep(step: Step, user: string): void {
   }
 }
 
-/** The service reaches a hidden folder without passing its parents. */
+/** A hidden folder (see `isHidden`) is mounted into the service, so its parents' permissions don't count. */
 function isUnwritableBy(user: string, folder: string): boolean {
   const asUser = [
     "setpriv",
@@ -151,9 +151,9 @@ function isUnwritableBy(user: string, folder: string): boolean {
   return runProgram([...asUser, "test", "-w", isHidden(folder) ? "." : folder], folder).status === 1;
 }
 
-/** It never changes the owner of existing files, because a wrong setting could name any folder. */
+/** Only reports a wrong owner and never changes it, because a wrong setting could name any folder. */
 function ownerFault({ folders }: Host, user: string): string | null {
-  // systemd gives its own folder to the user.
+  // systemd itself makes the user the owner of the state folder.
   const unwritableFolder = folders.own.find((folder) => !isWithin(folder, stateFolder) && isUnwritableBy(user, folder));
   if (unwritableFolder === undefined) return null;
   return `The user ${user} can't write to ${unwritableFolder}. If only Snapkeep uses it, run chown -R ${user}: '${unwritableFolder}', then this command again.`;

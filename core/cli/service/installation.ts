@@ -8,7 +8,7 @@ import { hasInstallation } from "./settings.ts";
 export type Folders = {
   /** Without these, the server can't store snapshots. */
   readonly own: readonly string[];
-  /** Those of destinations and of the audit log's anchor. */
+  /** The folders of destinations and of the audit log's anchor file. */
   readonly others: readonly string[];
   readonly faults: readonly string[];
 };
@@ -45,7 +45,7 @@ async function foldersOfDestinations(env: Env): Promise<string[]> {
   return destinations.flatMap(({ kind, place: location }) => (kind === "folder" ? [location] : []));
 }
 
-/** The file with the setup token stays until the next start, so only the database knows this. */
+/** The file with the setup token stays until the next start, so only the database shows if setup is done. */
 export async function hasUsers(env: Env): Promise<boolean> {
   const { people: users } = await withRecords((local) => local.execute("people.list", {}), {
     env,

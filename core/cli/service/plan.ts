@@ -32,7 +32,7 @@ export type Step = { readonly text: string } & (
 
 export type Plan = {
   readonly user: string;
-  /** The user and the folders. Before the others, the command checks that this user can write there. */
+  /** These create the user and the folders. Before `steps`, the command checks that the user can write. */
   readonly first: readonly Step[];
   readonly steps: readonly Step[];
   readonly notes: readonly string[];
@@ -93,7 +93,7 @@ function firstSteps({ hasUser, hasGroup, newFolders }: Host, user: string): Step
   return [
     ...(hasUser ? [] : [{ text: `create the user ${user}`, run: useradd }]),
     ...newFolders
-      // systemd creates this one, and the server those in its data folder.
+      // systemd creates the state folder, and the server creates the folders inside it.
       .filter((folder) => !isWithin(folder, stateFolder))
       .map((folder) => ({
         text: `create the folder ${folder}`,

@@ -28,7 +28,7 @@ export function applyServiceSettings(args: readonly string[], needs: "all" | "fo
   if (!mayUse(settingText("SNAPKEEP_DATA", service.SNAPKEEP_DATA, undefined)))
     return "Snapkeep is a service on this host. To work with its data, run the command with sudo.";
   Object.assign(env, settingsFor(needs, service, env));
-  // The sample of 0.1.0 was only for root.
+  // An environment file from the sample of version 0.1.0 is readable only by root.
   const unreadableFile = unit?.environmentFiles.find((file) => existsSync(file) && readIfPossible(file) === null);
   return unreadableFile === undefined
     ? null
@@ -55,7 +55,8 @@ function mayUse(folder: string): boolean {
 
 /** The variables to set. An empty one counts as not set. */
 export function settingsFor(needs: "all" | "folders", service: Variables, shell: Shell): Variables {
-  // `snapkeep restore` must replace the datacenter that the shell names, and never one from a file that isn't seen.
+  // `snapkeep restore` must replace the datacenter that the shell's variables name. So `folders` leaves out
+  // Consul's address and token, which the user doesn't see in the service's environment file.
   const namePattern =
     needs === "all"
       ? /^(?:SNAPKEEP|CONSUL|AWS|AZURE)_|_PROXY$/i

@@ -38,7 +38,7 @@ export async function filesInFolder(root: string): Promise<FolderFile[]> {
   return files.sort((a, b) => a.changedMs - b.changedMs || (a.name < b.name ? -1 : 1));
 }
 
-/** Other files in an archive folder. */
+/** Snapkeep's own files in an archive folder: its marker, and the contents index next to each archive. */
 const isStoreMetadata = (name: string, siblings: ReadonlySet<string>): boolean =>
   name === ".snapkeep-archives" ||
   (name.endsWith(".contents") && siblings.has(name.replace(/\.contents$/, ".snap")));

@@ -65,7 +65,7 @@ export async function latestInFolder(
   throw new UsageError(`No good archive found in ${visible(folder)}.`);
 }
 
-/** A folder doesn't say whether a loss was intended, so an old one stops the restore, too. */
+/** A folder doesn't record whether a loss of data was intended, so even an old loss stops the restore. */
 function assertComplete(choice: SnapshotChoice): void {
   if (choice.pick !== "latest")
     throw new UsageError(choiceText(choice, "Use a file name instead of latest:"));
@@ -92,7 +92,10 @@ function selectOneDatacenter(
   throw new UsageError(`${visible(folder)} has ${fault}. Choose one:\n${choices.join("\n")}`);
 }
 
-/** Servers that were replaced one at a time still connect the archives of their datacenter. */
+/**
+ * The latest archive of each datacenter. Archives that share an origin, such as a server ID, belong together.
+ * So servers that were replaced one at a time still count as one datacenter.
+ */
 function latestOfEach(newestFirst: readonly FolderArchive[]): FolderArchive[] {
   const seen = new Set<string>();
   return newestFirst.filter(({ origins }) => {

@@ -40,7 +40,8 @@ export async function chooseInFolder(
       latestCandidate,
       sample.filter((candidate) => candidate !== null),
     );
-    // A newer complete archive can be among the unread ones after it, so each round halves them.
+    // An unread archive that is newer than the complete one can be complete, too. Each round reads the
+    // middle of that unread range, as in a binary search.
     const completeAt = choice.pick === "latest" ? 0 : sample.indexOf(choice.complete);
     const unreadAt = sample.slice(0, completeAt).findLastIndex((candidate) => candidate !== null) + 1;
     if (unreadAt === completeAt || round === sampleSize) return describeChoice(choice);

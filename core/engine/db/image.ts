@@ -29,11 +29,11 @@ export type DatabaseImage = {
 export function createDatabaseImages(db: Database, file: string, isChecking = () => false) {
   const reader = new Sqlite(file, { readonly: true, fileMustExist: true });
   const writer = new Sqlite(file, { fileMustExist: true, timeout: 0 });
-  // Closing any handle of a file releases all locks of this process on it, including SQLite's. So this one stays open
-  // as long as they do.
+  // Closing any handle of a file releases all locks of this process on it, including SQLite's. So this handle
+  // stays open as long as SQLite's connections do.
   const handle = openSync(file, "r");
 
-  /** @returns whether the file has all that was committed, and stays so. */
+  /** @returns whether the file now has all committed data, and stays unchanged until the reader ends. */
   const tryFreeze = (): Promise<boolean> =>
     // Within a transaction, no other writes happen.
     db.transaction(async () => {

@@ -4,12 +4,12 @@ import type Sqlite from "better-sqlite3";
 type Factory = InstanceType<typeof PrismaBetterSqlite3>;
 type Statement = Sqlite.Statement<unknown[]>;
 type CachedStatement = { statement: Statement; columns: Sqlite.ColumnDefinition[] | null };
-/** The used part of a statement. */
+/** The part of a statement that Prisma's adapter uses. */
 type Bound = Pick<Statement, "reader" | "run" | "columns"> & { raw: () => { all: () => unknown[] } };
 
 /**
- * Matches statements that select all columns. Another program can add a column, but a statement's column list is only
- * updated when it runs.
+ * Matches statements that select all columns, which aren't cached. Another program can add a column, but a
+ * statement's column list is only updated when it runs.
  */
 const everyColumn = /[\s,.]\*/;
 /** A page uses about twenty different statements; lists of IDs cause one for each length. */
@@ -36,7 +36,7 @@ function cacheStatements(connection: Sqlite.Database): void {
   function prepareCached(sql: string): CachedStatement {
     const cached = cache.get(sql) ?? { statement: prepare<unknown[]>(sql), columns: null };
     if (everyColumn.test(sql)) return cached;
-    // Sorted by last use, so that the first is removed.
+    // Inserting it again keeps the map in the order of use, so the least recently used one is removed.
     cache.delete(sql);
     cache.set(sql, cached);
     const [oldest] = cache.keys();

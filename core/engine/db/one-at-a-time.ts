@@ -79,6 +79,7 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
     openTransaction: () => (current() === "transaction" ? (ownTurn()?.transaction ?? null) : null),
     within,
     tell: reportWritten,
+    /** Records that the current turn has written to a table. */
     note: (table: string) => void ownTurn()?.written.add(table),
     /** Runs a statement: immediately inside a transaction, otherwise when it is its turn. */
     async statement<T>(work: () => Promise<T>): Promise<T> {
@@ -134,7 +135,7 @@ function startWithWriteLock(adapter: Adapter): Adapter["startTransaction"] {
       // Nothing was read yet, so nothing is lost in between.
       await adapter.executeScript("COMMIT; BEGIN IMMEDIATE");
     } catch (error) {
-      // No transaction is open here; this only lets the adapter start the next one.
+      // No transaction is open here. The rollback only lets the adapter start the next one.
       await transaction.rollback();
       throw error;
     }

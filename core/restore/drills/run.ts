@@ -51,7 +51,7 @@ type Outcome = {
 /** A drill that a restart has interrupted is cancelled: it says nothing about its snapshot, and raises no alert. */
 export const stoppedText = "Snapkeep stopped during the drill. No cluster was touched.";
 
-/** Always ends the row, because a `running` one would block all other drills. */
+/** Always gives the drill's row a final state, because a `running` row would block all other drills. */
 export async function runDrill(
   deps: DrillDeps,
   row: DrillRecord,

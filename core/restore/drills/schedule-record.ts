@@ -3,7 +3,7 @@ import { noSuch } from "#core/kernel/errors.ts";
 import { newDrillScheduleId } from "#core/kernel/ids.ts";
 import type { DrillStore, ScheduleRecord } from "./store.ts";
 
-/** A new schedule, or the changed one of this datacenter. Its first time is the next one. */
+/** Builds the datacenter's new or changed schedule. It first runs at the next scheduled time after now. */
 export async function toScheduleRecord(
   store: DrillStore,
   input: Pick<ScheduleRecord, "clusterId" | "datacenter" | "cron" | "timeZone" | "enabled">,

@@ -70,8 +70,8 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     try {
       await deps.execute({ snapshotId }, { ...systemRequest(), cause });
     } catch (error) {
-      // If another drill started first, the time stays due. Otherwise it is over, so that the log has the error once
-      // and not three times a minute.
+      // If another drill started first, the time stays due. Otherwise it counts as done, so that the log has
+      // the error once and not three times a minute.
       if (!(await drills.isBusy())) await store.setLastSlot(schedule.id, due, clock);
       throw error;
     }

@@ -46,7 +46,7 @@ export function createDrillService(deps: DrillDeps) {
     return record;
   }
 
-  /** @throws AppError with the reason why none can begin now. */
+  /** @throws AppError with the reason why no drill can start now. */
   async function assertCanStart(slot: Slot | null, tx: Tx): Promise<void> {
     jobs.assertNotStopping();
     const [runningDrill] = await store.running(tx);
@@ -173,7 +173,7 @@ export function createDrillService(deps: DrillDeps) {
       return schedule;
     },
 
-    /** Runs once at start: ends the Consul servers of a killed process and marks their drills as failed. */
+    /** Runs once at start: ends the Consul servers of a killed process and cancels their drills. */
     async cleanUpAfterCrash(): Promise<number> {
       try {
         const folders = await removeLeftovers(deps.folder);

@@ -10,7 +10,7 @@ export type DrillRecord = Drill;
 export type ScheduleRecord = DrillSchedule;
 export type DrillStore = ReturnType<typeof createDrillStore>;
 
-/** Unique, so that a run can't start twice. */
+/** Names one scheduled run. The column `slot` is unique, so the same run can't start twice. */
 export const slotName = (scheduleId: string, due: Date): string => `${scheduleId}@${due.toISOString()}`;
 
 const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
@@ -66,7 +66,7 @@ export function createDrillStore(db: Database) {
         where: { id },
         data: { lastSlotAt, lastSeenAt: new Date(clock.seenMs()) },
       }),
-    /** Allows runs after this one again, even if a wrong clock already had drills there. */
+    /** Makes the times after `lastSlotAt` due again, even if a wrong clock already ran drills for them. */
     beginAgainAt: (id: string, lastSlotAt: Date) =>
       db.transaction(async (tx) => {
         await tx.drill.updateMany({

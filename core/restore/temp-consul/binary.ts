@@ -50,7 +50,7 @@ async function isProgram(file: string): Promise<boolean> {
   }
 }
 
-/** `1.8.7`; Enterprise's `1.8.7+ent` keeps its end. */
+/** The program's version, such as `1.8.7`, or `1.8.7+ent` for Enterprise. null if it reports none. */
 function versionOf(file: string): Promise<string | null> {
   return new Promise((resolve) => {
     execFile(

@@ -41,7 +41,7 @@ export function startProcess(program: string, folder: string) {
   });
   child.stdout?.setEncoding("utf8").on("data", appendToLog);
   child.stderr?.setEncoding("utf8").on("data", appendToLog);
-  // For an unexpected exit. Its handlers can't wait.
+  // Cleans up if our process exits unexpectedly. Exit handlers can't wait, so this is synchronous.
   const onExit = () => {
     child.kill("SIGKILL");
     removeNow(folder);

@@ -110,7 +110,7 @@ async function restoreAndCompare(options: RunOptions, runState: RunState): Promi
   const identity = await compareIdentity({
     wanted: open,
     found: async () => createReadStream(restoredFile, { highWaterMark: readBytes }),
-    // Raft continues above both, so this Consul wrote all records with a higher index after the restore.
+    // Raft continues above both indexes, so any record with a higher index was written after the restore.
     sinceIndex: Math.max(liveIndex, facts.report.meta?.index ?? 0),
     endsByItself: facts.endsByItself,
     externalNodes: facts.externalNodes,

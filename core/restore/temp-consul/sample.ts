@@ -41,7 +41,7 @@ async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promi
   // slashes.
   const gets = keys.map(({ key }) => ({ KV: { Verb: "get", Key: key } }));
   const { status, text } = await api.putJson("/v1/txn?consistent", gets);
-  // A single such name makes Consul reject the whole transaction, without saying which it is.
+  // One refused key name fails the whole transaction, and Consul doesn't say which. So the batch is halved.
   if (status === 400 && consulSays("keyNameInvalid", text)) {
     const half = Math.ceil(keys.length / 2);
     if (keys.length === 1) return { read: 0, equal: 0 };

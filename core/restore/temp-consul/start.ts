@@ -15,7 +15,7 @@ const pollMs = 50;
 
 export type StartOptions = {
   readonly binary: ConsulBinary;
-  /** Made here, removed by `remove`. */
+  /** `startTempConsul` creates it, and `consul.remove` removes it. */
   readonly folder: string;
   readonly datacenter: string;
   readonly withAcl: boolean;
@@ -92,6 +92,6 @@ const selfSchema = z.object({ Stats: z.object({ raft: z.object({ applied_index: 
 
 function appliedIndexOf({ status, text }: ApiAnswer): number {
   const parsed = status === 200 ? selfSchema.safeParse(JSON.parse(text)) : null;
-  // Without it, only the archive's own index explains a difference.
+  // With 0, the comparison uses only the archive's raft index to recognize what Consul wrote later.
   return parsed?.success === true ? parsed.data.Stats.raft.applied_index : 0;
 }
