@@ -3,7 +3,7 @@ import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { evidence } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { findCluster } from "../find-cluster.ts";
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import type { CommandIo } from "../io.ts";
 import { withRecords } from "./with-records.ts";
 

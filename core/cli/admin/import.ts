@@ -8,7 +8,7 @@ import { readStart, unreadable as toUsageError } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { importCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { findCluster } from "../find-cluster.ts";
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { filesInFolder } from "../sources/files-in-folder.ts";
 import { visible } from "../visible-text.ts";

@@ -4,7 +4,7 @@ import type { ClusterView, DatacenterList } from "#core/platform/clusters/contra
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { list } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { findCluster } from "../find-cluster.ts";
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import type { CommandIo } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
 import { type Row, writeTable } from "../table.ts";

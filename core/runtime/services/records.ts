@@ -5,6 +5,7 @@ import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { followSecret } from "#core/kernel/env.ts";
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { otherProxies, readProxies } from "#core/kernel/proxies.ts";
@@ -76,7 +77,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     oidc: readOidcSettings(env),
     readClientSecret: followSecret(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
     localSignIn: env.SNAPKEEP_LOCAL_SIGN_IN,
-    findCluster: async (nameOrId) => clusterNamed(await clusters.list(), nameOrId),
+    findCluster: async (nameOrId) => findCluster(await clusters.list(), nameOrId)?.id ?? null,
     noteGroupRoles: ({ provider, userId, name, from, before, after }, tx) => {
       const target = { id: userId, label: name };
       const subject = systemSubject({ action: "person.grants", by: provider, target });
@@ -119,13 +120,4 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
 /** The server's own address, used if none is configured. */
 export function ownAddress({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
   return `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
-}
-
-/** IDs have priority over names. Otherwise, a user who renames a cluster could get roles meant for another. */
-export function clusterNamed(
-  clusters: readonly { id: string; name: string }[],
-  nameOrId: string,
-): string | null {
-  const found = clusters.find(({ id }) => id === nameOrId) ?? clusters.find(({ name }) => name === nameOrId);
-  return found?.id ?? null;
 }

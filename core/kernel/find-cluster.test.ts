@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { clusterNamed } from "./records.ts";
+import { findCluster } from "./find-cluster.ts";
 
 it("a cluster that is named like another one's id doesn't get that one's roles", () => {
   const clusters = [
     { id: "c-mine", name: "c-prod" },
     { id: "c-prod", name: "prod" },
   ];
-  expect(clusterNamed(clusters, "c-prod")).toBe("c-prod");
-  expect(clusterNamed(clusters, "prod")).toBe("c-prod");
-  expect(clusterNamed(clusters, "gone")).toBeNull();
+  expect(findCluster(clusters, "c-prod")?.id).toBe("c-prod");
+  expect(findCluster(clusters, "prod")?.id).toBe("c-prod");
+  expect(findCluster(clusters, "gone")).toBeUndefined();
 });
