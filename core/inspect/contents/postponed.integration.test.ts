@@ -84,6 +84,14 @@ it("a wiped snapshot isn't suggested while it has no index, and pages don't wait
   expect(hasIndex(id)).toBe(false);
 });
 
+it("the list doesn't suggest a wiped snapshot after a restart either", async () => {
+  await remove("");
+  await takeAsUser();
+  await startAgain();
+  const { datacenters } = await snapkeep.execute("datacenters.list", {});
+  expect(datacenters).toMatchObject([{ suggestedAt: (await snapkeep.snapshotRow(first))?.takenAt }]);
+});
+
 it("quick snapshots hide no deletion, even if Snapkeep stops while it creates their indexes", async () => {
   await fill("brief/", 20);
   const onlyHolder = await takeAsUser();

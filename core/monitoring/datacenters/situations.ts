@@ -30,7 +30,7 @@ export type FullSituation = Omit<Situation, "facts"> & {
 export type SituationDeps = LastGoodDeps & {
   snapshots: Pick<
     SnapshotService,
-    "earlyCountsOf" | "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
+    "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
   >;
   clusters: Pick<ClusterService, "client">;
   health: Pick<HealthMonitor, "datacenters">;
@@ -123,8 +123,8 @@ export function createSituations(deps: SituationDeps) {
       const { clusterId, datacenter } = situation.health;
       const dc = { clusterId, datacenter };
       const latest = good.get(keyOf(dc));
-      // The search for losses can't see a snapshot before it has its index.
-      const isUnsearched = latest !== undefined && deps.snapshots.earlyCountsOf(latest.id) !== null;
+      // The search for losses can't see a snapshot before it has been compared with the previous one.
+      const isUnsearched = latest?.recordChangesJson === null;
       if (only !== undefined || isUnsearched || mayLackRecords(situation))
         situation.toRestore = await deps.findToRestore(dc);
       if (latest === undefined) continue;

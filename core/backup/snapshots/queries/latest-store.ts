@@ -17,6 +17,8 @@ type Latest = {
   archiveBytes: number | null;
   failureCode: ErrorCode | null;
   failureText: string | null;
+  /** null: it hasn't been compared with the previous snapshot yet. */
+  recordChangesJson: string | null;
 };
 
 type Proof = { at: string; ms: number | null };
@@ -36,6 +38,7 @@ const columns = [
   "archiveBytes",
   "failureCode",
   "failureText",
+  "recordChangesJson",
 ];
 const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
 const isTaken = `"mode" <> 'file'`;
