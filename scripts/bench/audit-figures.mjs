@@ -1,13 +1,13 @@
 import { inRepo } from "../lib/paths.mjs";
 import { runNode } from "../lib/run.mjs";
 import { Trouble } from "../lib/trouble.mjs";
+import { toRow } from "./statistics.mjs";
 
 const ms = (value) => `${value.toFixed(1)} ms`;
 
 function toFigure(name, { p50, p95 }, targetMs) {
-  const verdict = p95 < targetMs ? "pass" : "miss";
-  const cells = [name, `p50 ${ms(p50)}, p95 ${ms(p95)}`, "", "", `p95 < ${targetMs} ms`, verdict];
-  return { name, cells, note: "" };
+  const target = { text: `p95 < ${targetMs} ms`, isMet: p95 < targetMs };
+  return toRow({ name, ours: `p50 ${ms(p50)}, p95 ${ms(p95)}`, target });
 }
 
 /** Reads pages of a large audit log, and adds entries to it. */

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { bundleInto } from "../lib/bundle.mjs";
 import { timed } from "./commands.mjs";
-import { median } from "./statistics.mjs";
+import { median, toRow } from "./statistics.mjs";
 
 const targetSeconds = 1.5;
 
@@ -27,10 +27,11 @@ export async function measureChanges({ runs, folder, file }, step) {
   const name = "a million keys, what changed";
   const time = `${seconds.toFixed(2)} s of one core's time`;
   return [
-    {
+    toRow({
       name,
-      cells: [name, time, "", "", `< ${targetSeconds} s`, seconds < targetSeconds ? "pass" : "miss"],
+      ours: time,
+      target: { text: `< ${targetSeconds} s`, isMet: seconds < targetSeconds },
       note: `It found ${changed} changed and ${removed} removed keys; its memory peaks at ${peakMb.toFixed(0)} MB.`,
-    },
+    }),
   ];
 }

@@ -1,6 +1,7 @@
 import { inRepo } from "../lib/paths.mjs";
 import { runNode } from "../lib/run.mjs";
 import { Trouble } from "../lib/trouble.mjs";
+import { toRow } from "./statistics.mjs";
 
 const targetPercent = 0.5;
 
@@ -10,19 +11,13 @@ function toFigure(name, { consulMs, snapkeepMs, wallMs, grownMb }) {
   const percentOf = (ms) => (100 * ms) / everyMs;
   const words = (ms) => `${ms.toFixed(0)} ms, ${percentOf(ms).toFixed(2)}%`;
   const isMet = percentOf(Math.max(consulMs, snapkeepMs)) <= targetPercent;
-  const cells = [
+  return toRow({
     name,
-    words(snapkeepMs),
-    `Consul ${words(consulMs)}`,
-    "",
-    `≤ ${targetPercent}%`,
-    isMet ? "" : "missed",
-  ];
-  return {
-    name,
-    cells,
+    ours: words(snapkeepMs),
+    rival: `Consul ${words(consulMs)}`,
+    target: { text: `≤ ${targetPercent}%`, isMet },
     note: `every ${(everyMs / 1_000).toFixed(0)} s; the fastest check took ${wallMs.toFixed(0)} ms; memory grew by ${grownMb.toFixed(0)} MB`,
-  };
+  });
 }
 
 /** The CPU time of one live check, and its share of a core while no page is open. */

@@ -1,8 +1,9 @@
 import { inRepo } from "../lib/paths.mjs";
 import { runNode } from "../lib/run.mjs";
 import { Trouble } from "../lib/trouble.mjs";
+import { toRow } from "./statistics.mjs";
 
-const figure = (name, text) => ({ name, cells: [name.slice(0, 50), text, "", "", "", ""], note: "" });
+const figure = (name, text) => toRow({ name: name.slice(0, 50), ours: text });
 
 /** Counts the alerts without an accident, and the accidents that are sent, in made-up clusters. */
 export async function measureLosses() {

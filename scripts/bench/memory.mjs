@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { Trouble } from "../lib/trouble.mjs";
 import { curl } from "./commands.mjs";
+import { toRow } from "./statistics.mjs";
 
 const memoryTargetBytes = 200_000_000;
 /** "The same": a peak is known no better than this, since the garbage collector chooses its own time. */
@@ -61,8 +62,8 @@ export async function measureManyKeys({ stage, file }) {
   const peak = await peakBytes(stage);
   const name = "a million keys, taken in: memory";
   const targetBytes = 250e6;
-  const verdict = peak < targetBytes ? "pass" : "miss";
-  return [{ name, cells: [name, megabytes(peak), "", "", `< ${megabytes(targetBytes)}`, verdict], note: "" }];
+  const target = { text: `< ${megabytes(targetBytes)}`, isMet: peak < targetBytes };
+  return [toRow({ name, ours: megabytes(peak), target })];
 }
 
 const megabytes = (bytes) => `${(bytes / 1_000_000).toFixed(0)} MB`;
@@ -75,12 +76,10 @@ export function toMemoryFigures(small, large) {
     const peakBytes = Math.max(small.peaks[operation], large.peaks[operation]);
     const peakText = ({ peaks, archiveBytes }) =>
       `${megabytes(peaks[operation])} with a ${megabytes(archiveBytes)} archive`;
-    const target = `< ${megabytes(memoryTargetBytes)}, ≤ ${memorySpread}`;
-    const verdict = peakBytes < memoryTargetBytes && ratio <= memorySpread ? "pass" : "miss";
-    return {
-      name,
-      cells: [name, peakText(large), peakText(small), ratio.toFixed(2), target, verdict],
-      note: "",
+    const target = {
+      text: `< ${megabytes(memoryTargetBytes)}, ≤ ${memorySpread}`,
+      isMet: peakBytes < memoryTargetBytes && ratio <= memorySpread,
     };
+    return toRow({ name, ours: peakText(large), rival: peakText(small), ratio: ratio.toFixed(2), target });
   });
 }

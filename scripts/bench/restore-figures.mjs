@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Trouble } from "../lib/trouble.mjs";
 import { settleDisk, timed } from "./commands.mjs";
 import { peakBytes } from "./memory.mjs";
-import { formatSeconds, toFigure } from "./statistics.mjs";
+import { formatSeconds, toFigure, toRow } from "./statistics.mjs";
 
 const lostFolder = "config/app-0/";
 const memoryTargetBytes = 250e6;
@@ -57,7 +57,7 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
   const results = await alternate(runs, sides, step);
   const of = (side, name = "ms") => results[side].map((result) => result[name]);
   const comparisons = hasLargeValues ? toLargeComparisons(of) : toComparisons(of, snapshotTargets[label]);
-  const time = (name, allMs) => ({ name, cells: [name, formatSeconds(allMs), "", "", "", ""], note: "" });
+  const time = (name, allMs) => toRow({ name, ours: formatSeconds(allMs) });
   return [
     ...comparisons.map((comparison) => toFigure({ ...comparison, name: `${label}: ${comparison.name}` })),
     time(`${label}: index after the snapshot`, of("take", "indexMs")),
@@ -94,10 +94,8 @@ function toLargeComparisons(of) {
 }
 
 function toMemoryFigure(label, bytes) {
-  const name = `${label}: memory`;
-  const verdict = bytes <= memoryTargetBytes ? "pass" : "miss";
-  const cells = [name, `${Math.round(bytes / 1e6)} MB`, "", "", `≤ ${memoryTargetBytes / 1e6} MB`, verdict];
-  return { name, cells, note: "" };
+  const target = { text: `≤ ${memoryTargetBytes / 1e6} MB`, isMet: bytes <= memoryTargetBytes };
+  return toRow({ name: `${label}: memory`, ours: `${Math.round(bytes / 1e6)} MB`, target });
 }
 
 /** A snapshot ends without its index. The first request for its contents waits until the index is stored. */

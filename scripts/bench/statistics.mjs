@@ -21,21 +21,27 @@ export function compare(ours, rival) {
   return { ratio: median(ratios), low: Math.min(...ratios), high: Math.max(...ratios) };
 }
 
-/** The line of a figure: its name, both sides, the ratio of the times and its target, if it has one. */
+/**
+ * One row of the result's table.
+ *
+ * @param {{ name: string, ours: string, rival?: string, ratio?: string, target?: { text: string, isMet: boolean } | null, note?: string }} figure
+ */
+export function toRow({ name, ours, rival = "", ratio = "", target = null, note = "" }) {
+  const outcome = target === null ? ["", ""] : [target.text, target.isMet ? "pass" : "miss"];
+  return { name, cells: [name, ours, rival, ratio, ...outcome], note };
+}
+
+/** The row of a comparison: the times of both sides, their ratio and its target, if it has one. */
 export function toFigure({ name, ours, against, rival, target = Number.POSITIVE_INFINITY, note = "" }) {
   const { ratio, low, high } = compare(ours, rival);
-  return {
+  return toRow({
     name,
-    cells: [
-      name,
-      formatSeconds(ours),
-      `${against} ${formatSeconds(rival)}`,
-      `${ratio.toFixed(2)} (${low.toFixed(2)}-${high.toFixed(2)})`,
-      ...(Number.isFinite(target) ? [`≤ ${target.toFixed(2)}`, ratio <= target ? "pass" : "miss"] : ["", ""]),
-    ],
-    isMet: ratio <= target,
+    ours: formatSeconds(ours),
+    rival: `${against} ${formatSeconds(rival)}`,
+    ratio: `${ratio.toFixed(2)} (${low.toFixed(2)}-${high.toFixed(2)})`,
+    target: Number.isFinite(target) ? { text: `≤ ${target.toFixed(2)}`, isMet: ratio <= target } : null,
     note,
-  };
+  });
 }
 
 /** Lines of a table in Markdown, which also reads well on a terminal. */

@@ -6,6 +6,7 @@ import { startPostgresqlServer } from "../../testing/postgresql-server.mjs";
 import { appFolder } from "../build.mjs";
 import { freePort } from "../lib/port.mjs";
 import { Trouble } from "../lib/trouble.mjs";
+import { toRow } from "./statistics.mjs";
 
 const patienceMs = 120_000;
 
@@ -88,12 +89,6 @@ export async function measureTakeOver({ runs, ...options }) {
   const seconds = (ms) => `${(ms / 1_000).toFixed(1)} s`;
   const [middle = 0, worst = 0] = [times[Math.floor(times.length / 2)], times.at(-1)];
   const name = "another instance takes over after kill -9";
-  const isMet = worst < 15_000;
-  return [
-    {
-      name,
-      cells: [name, `${seconds(middle)}, worst ${seconds(worst)}`, "", "", "< 15 s", isMet ? "pass" : "miss"],
-      note: "",
-    },
-  ];
+  const target = { text: "< 15 s", isMet: worst < 15_000 };
+  return [toRow({ name, ours: `${seconds(middle)}, worst ${seconds(worst)}`, target })];
 }

@@ -1,3 +1,5 @@
+import { toRow } from "../statistics.mjs";
+
 const targets = { peakBytes: 350e6, pauseMs: 100, readMs: 200, memorySpread: 1.15, growth: 10 };
 /** These read a period of the user's choice, or simulate a year. No page waits for them. */
 const longReads = ["evidence.report", "audit.export", "retention.preview", "copies.preview"];
@@ -25,8 +27,7 @@ function byTime(name, laps, { ms, cpuMs, targetMs }) {
 
 /** @param {[string, boolean] | null} target */
 function row(name, value, target = null, note = "") {
-  const verdict = target === null ? ["", ""] : [target[0], target[1] ? "pass" : "miss"];
-  return { name, cells: [name, value, "", "", ...verdict], note };
+  return toRow({ name, ours: value, target: target && { text: target[0], isMet: target[1] }, note });
 }
 
 function sizeRow(name, { sizes: { snapshots, copies, runs, auditEntries, tables }, backupBytes }) {
