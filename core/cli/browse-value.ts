@@ -20,7 +20,11 @@ type KeyMatch = {
  * as after a restore.
  * @throws UsageError if several Enterprise namespaces have the key and none is selected
  */
-export async function writeValue(archive: ArchiveFile, wantedKey: WantedKey, io: CommandIo): Promise<ExitCode> {
+export async function writeValue(
+  archive: ArchiveFile,
+  wantedKey: WantedKey,
+  io: CommandIo,
+): Promise<ExitCode> {
   const namespaces = new Map<string, KeyMatch>();
   const report = await verifyArchive(archive.open(), {
     values: true,

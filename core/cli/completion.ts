@@ -100,7 +100,9 @@ function zshFlag([name, { type, multiple, value, choices, text }]: [string, Flag
 function fish(): string {
   const line = (condition: string, rest: string) => `complete -c snapkeep -n '${condition}' ${rest}`;
   const offer = (after: string, entries: readonly Named[]) =>
-    entries.map(([name, { summary }]) => line(`__snapkeep_after ""${after}`, `-a ${name} -d ${quoted(summary)}`));
+    entries.map(([name, { summary }]) =>
+      line(`__snapkeep_after ""${after}`, `-a ${name} -d ${quoted(summary)}`),
+    );
   const calls = allActions.flatMap(([call, action]) =>
     [...flagsOf(action).map(fishFlag), ...(takesFiles(action) ? ["-F"] : [])].map((rest) =>
       line(`__snapkeep_after "*" ${call}`, rest),

@@ -56,7 +56,16 @@ export function toJsonDifference({ difference, values }: FullDifference): object
   const jsonValues = values === null ? {} : toJsonValues(values);
   if (difference.kind !== "kv") {
     const { typeName, identity, byConsul } = difference;
-    return { kind, typeName, identity, change, churn, ...(byConsul && { byConsul }), ...sides, ...jsonValues };
+    return {
+      kind,
+      typeName,
+      identity,
+      change,
+      churn,
+      ...(byConsul && { byConsul }),
+      ...sides,
+      ...jsonValues,
+    };
   }
   const { partition, namespace, parts } = difference;
   const key = Buffer.from(difference.key);

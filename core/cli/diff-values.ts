@@ -26,7 +26,9 @@ export async function* withValues(
   fingerprintOf: Fingerprinter,
 ): AsyncGenerator<{ difference: Difference; values: DifferenceValues | null }> {
   const offsets = (side: "before" | "after") =>
-    new Set(differences.flatMap((difference) => (hasValues(difference) ? (difference[side]?.offset ?? []) : [])));
+    new Set(
+      differences.flatMap((difference) => (hasValues(difference) ? (difference[side]?.offset ?? []) : [])),
+    );
   const a = createSideReader(archives[0], offsets("before"));
   const b = createSideReader(archives[1], offsets("after"));
   try {

@@ -21,7 +21,9 @@ const verdicts = {
 
 export async function writeDrill(write: Write, drillResult: DrillResult): Promise<void> {
   const { report } = drillResult;
-  await write(`${visible(drillResult.file)}: ${verdicts[drillResult.outcome]}\n  ${visible(drillResult.text)}\n`);
+  await write(
+    `${visible(drillResult.file)}: ${verdicts[drillResult.outcome]}\n  ${visible(drillResult.text)}\n`,
+  );
   await write(`  ${versionsText(drillResult)}\n`);
   await write(`  ${durationsText(drillResult, report)}\n`);
   if (report === null) return;

@@ -56,7 +56,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 type DrillQuestion = { file: string; open: ArchiveFile["open"]; binary: ConsulBinary; timeLimitMs: number };
 
-async function drill({ file, open, binary, timeLimitMs }: DrillQuestion, io: CommandIo): Promise<DrillResult> {
+async function drill(
+  { file, open, binary, timeLimitMs }: DrillQuestion,
+  io: CommandIo,
+): Promise<DrillResult> {
   const phaseTexts: Record<TempConsulPhase, string> = {
     starting: `Verifying the archive, starting Consul ${binary.version}…`,
     restoring: "Restoring…",

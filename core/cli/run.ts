@@ -58,7 +58,8 @@ async function dispatch(args: readonly string[], io: CommandIo, commands: Comman
     if (commandNames.includes(name))
       throw new UsageError(`snapkeep ${name} needs Snapkeep's database. Run it on the Snapkeep host.`);
     const suggestion = (await import("./suggestion.ts")).suggestCommand(name, commandNames);
-    const advice = suggestion === null ? `Use ${commandNames.join(", ")}.` : `Did you mean snapkeep ${suggestion}?`;
+    const advice =
+      suggestion === null ? `Use ${commandNames.join(", ")}.` : `Did you mean snapkeep ${suggestion}?`;
     throw new UsageError(`Unknown command ${visible(name)}. ${advice}`);
   }
   return await (await load()).run(rest, io);

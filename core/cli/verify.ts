@@ -49,7 +49,11 @@ function toJsonLine(file: string, { report, inspection }: InspectedArchive): str
   return `${JSON.stringify({ file, ...report, loadProblem: loadProblemOf(inspection) })}\n`;
 }
 
-async function writeReport({ out }: CommandIo, name: string, { report, inspection }: InspectedArchive): Promise<void> {
+async function writeReport(
+  { out }: CommandIo,
+  name: string,
+  { report, inspection }: InspectedArchive,
+): Promise<void> {
   const { meta, records, digests } = report;
   await out.write(`${visible(name)}: ${report.ok ? "verified" : "invalid"}\n`);
   if (!report.ok) await writeFindings(out.write, report.findings);

@@ -47,7 +47,8 @@ export async function measureCrowd({ stage }, step) {
   const p99 = waits.sort((a, b) => a - b)[Math.floor(waits.length * 0.99)] ?? 0;
   const name = `${takes} snapshots and ${downloads} downloads at once`;
   const size = `Archives of ${(row.archiveBytes / 1e6).toFixed(0)} MB; all of it took ${seconds} s.`;
-  const figure = (what, ours, text, isMet) => toRow({ name: what, ours, target: { text, isMet }, note: size });
+  const figure = (what, ours, text, isMet) =>
+    toRow({ name: what, ours, target: { text, isMet }, note: size });
   return [
     figure(`${name}: memory`, `${(peak / 1e6).toFixed(0)} MB`, "< 350 MB", peak < 350e6),
     figure(`${name}: a simple request`, `p99 ${p99.toFixed(0)} ms of ${waits.length}`, "< 500 ms", p99 < 500),

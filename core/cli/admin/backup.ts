@@ -52,7 +52,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       config === null
         ? await restoreBackup(options)
         : await restoreFromDestination({ env, config, identities, onBytes, ...choice });
-    const lines = "laterCopies" in restored ? destinationLines(restored, hasSecret) : restoredLines(restored, options);
+    const lines =
+      "laterCopies" in restored ? destinationLines(restored, hasSecret) : restoredLines(restored, options);
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
     await writeResult(io, format, restored, lines);

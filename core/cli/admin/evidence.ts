@@ -1,9 +1,9 @@
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import { readInput } from "#core/kernel/input-words.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { evidence } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { findCluster } from "#core/kernel/find-cluster.ts";
 import type { CommandIo } from "../io.ts";
 import { withRecords } from "./with-records.ts";
 
@@ -15,7 +15,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { cluster: nameOrId, json: _, ...rest } = values;
   return withRecords(async (local) => {
     const cluster = findCluster(await local.clusters.list(), nameOrId);
-    if (nameOrId !== undefined && cluster === undefined) throw new UsageError(`No cluster named ${nameOrId}.`);
+    if (nameOrId !== undefined && cluster === undefined)
+      throw new UsageError(`No cluster named ${nameOrId}.`);
     const input = readInput(evidenceInput, { ...rest, format, clusterId: cluster?.id });
     if (input.fault !== null)
       throw new UsageError(`--${input.fault.path[0] ?? "from"}: ${input.fault.words}.`);

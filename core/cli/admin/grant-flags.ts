@@ -1,7 +1,7 @@
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import { roles } from "#core/platform/access/contract.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
-import { findCluster } from "#core/kernel/find-cluster.ts";
 
 type Values = { role?: string | undefined; cluster?: string | undefined; datacenter?: string | undefined };
 

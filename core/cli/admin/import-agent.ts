@@ -1,6 +1,6 @@
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import { readAgentFile } from "#core/runtime/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
-import { findCluster } from "#core/kernel/find-cluster.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { visible } from "../visible-text.ts";
 import { withRecords } from "./with-records.ts";

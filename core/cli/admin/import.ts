@@ -1,6 +1,7 @@
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { kindOfFile } from "#core/engine/archive/index.ts";
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import { decodeText } from "#core/kernel/text-file.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
@@ -8,7 +9,6 @@ import { readStart, unreadable as toUsageError } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { importCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { findCluster } from "#core/kernel/find-cluster.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { filesInFolder } from "../sources/files-in-folder.ts";
 import { visible } from "../visible-text.ts";
@@ -57,7 +57,9 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
       for await (const result of results) {
         io.progress.hide();
         counts[result.outcome] += 1;
-        await (options.format === "json" ? io.out.write(`${JSON.stringify(result)}\n`) : writeFileResult(io, result));
+        await (options.format === "json"
+          ? io.out.write(`${JSON.stringify(result)}\n`)
+          : writeFileResult(io, result));
         // Flush after each file, because the next one can be large.
         await io.out.flush();
       }
@@ -98,7 +100,9 @@ async function writeFileResult({ out }: CommandIo, result: FileImport): Promise<
       await out.write(`${name}: skipped, already in the history as ${result.id}\n`);
       return;
     case "bad":
-      await out.write(`${name}: skipped, invalid archive. ${result.codes.join(", ")}: ${visible(result.text)}\n`);
+      await out.write(
+        `${name}: skipped, invalid archive. ${result.codes.join(", ")}: ${visible(result.text)}\n`,
+      );
       return;
     case "unreadable":
       await out.write(`${name}: skipped. ${visible(result.text)}\n`);
@@ -111,7 +115,13 @@ async function writeFileResult({ out }: CommandIo, result: FileImport): Promise<
   }
 }
 
-function summaryText({ imported, known, bad, unreadable, other }: Record<FileImport["outcome"], number>): string {
+function summaryText({
+  imported,
+  known,
+  bad,
+  unreadable,
+  other,
+}: Record<FileImport["outcome"], number>): string {
   const parts = [`${countOf(imported, "archive")} imported`];
   if (known > 0) parts.push(`${known} already in the history`);
   if (bad > 0) parts.push(`${bad} invalid`);

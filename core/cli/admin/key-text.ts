@@ -15,7 +15,10 @@ export const rotationLines = (rotation: Rotation): string[] => [
   ...resultLines(rotation),
   ...section("Backups from before a rotation need the key that was in use then:", backupLines(rotation)),
   ...section("Store the old keys off-host for as long as you keep these backups:", oldKeyLines(rotation)),
-  ...section("The old key still decrypts these secrets in old backups. Replace them now:", secretLines(rotation)),
+  ...section(
+    "The old key still decrypts these secrets in old backups. Replace them now:",
+    secretLines(rotation),
+  ),
   ...section("Also check:", checkLines(rotation)),
 ];
 

@@ -38,5 +38,7 @@ async function writeText({ count, bytes, rows }: KeptList, isReleased: boolean, 
     cells,
   );
   const summary = `${countOf(count, "snapshot")} (${bytesText(bytes)})`;
-  return out.write(isReleased ? `Released ${summary}.\n` : `To release ${summary}, run snapkeep release --yes.\n`);
+  return out.write(
+    isReleased ? `Released ${summary}.\n` : `To release ${summary}, run snapkeep release --yes.\n`,
+  );
 }

@@ -16,8 +16,12 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
     const policy = {
       twoFactor: oneOf("two-factor", values["two-factor"], twoFactorScopes, before.twoFactor),
       providerEnforcesTwoFactor:
-        oneOf("provider-enforces", providerEnforces, ["yes", "no"], before.providerEnforcesTwoFactor ? "yes" : "no") ===
-        "yes",
+        oneOf(
+          "provider-enforces",
+          providerEnforces,
+          ["yes", "no"],
+          before.providerEnforcesTwoFactor ? "yes" : "no",
+        ) === "yes",
       recentMinutes: parseMinutes("recent", values.recent, before.recentMinutes),
       idleMinutes: parseMinutes("idle", values.idle, before.idleMinutes),
     };

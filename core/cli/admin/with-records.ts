@@ -14,7 +14,10 @@ export function migrationsFolder(): string {
   const programFolder = path.dirname(fileURLToPath(import.meta.url));
   const bundledFolder = path.join(programFolder, "migrations");
   if (existsSync(bundledFolder)) return bundledFolder;
-  const project = path.basename(programFolder) === "dist" ? path.join(programFolder, "..") : path.join(programFolder, "..", "..", "..");
+  const project =
+    path.basename(programFolder) === "dist"
+      ? path.join(programFolder, "..")
+      : path.join(programFolder, "..", "..", "..");
   return path.join(project, "prisma", "migrations");
 }
 

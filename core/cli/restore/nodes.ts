@@ -51,7 +51,8 @@ export async function checkNodes(
     nodes.problem ??= sentence(toAppError(error).userMessage);
     return null;
   };
-  if (repair !== "no") Object.assign(nodes, await repairNodes(where, nodesBefore, { endSessions }).catch(recordProblem));
+  if (repair !== "no")
+    Object.assign(nodes, await repairNodes(where, nodesBefore, { endSessions }).catch(recordProblem));
   const remainingPlan = await planRepair(where, nodesBefore).catch(recordProblem);
   if (remainingPlan === null)
     return {

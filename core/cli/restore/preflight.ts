@@ -139,15 +139,16 @@ async function impactLines(
   // --without-safety is for a datacenter whose snapshots fail, which can take minutes each time.
   const { lines, total, liveIndex } =
     options.withoutSafety === null
-      ? await withScratchFile((file) => compareWithLive(file, question, preflightFacts)).catch((error: unknown) =>
-          withoutComparison(toAppError(error).message),
+      ? await withScratchFile((file) => compareWithLive(file, question, preflightFacts)).catch(
+          (error: unknown) => withoutComparison(toAppError(error).message),
         )
       : withoutComparison(
           (await findFatalProblem(target)) ?? "--without-safety skips the comparison with the live data.",
         );
   assertLoadable(lines.filter(({ name }) => name === "impact"));
   const age = ageLine({
-    ageMs: preflightFacts.createdAt === null ? 0 : Math.max(0, Date.now() - Date.parse(preflightFacts.createdAt)),
+    ageMs:
+      preflightFacts.createdAt === null ? 0 : Math.max(0, Date.now() - Date.parse(preflightFacts.createdAt)),
     snapshotIndex: facts.report.meta?.index ?? null,
     liveIndex,
     changes: total && { comesBack: total.added, reverts: total.changed, disappears: total.removed },

@@ -149,7 +149,9 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
   const sendOutcome = await send(run);
   io.progress.hide();
   const isSent = sendOutcome.state === "succeeded" || sendOutcome.state === "unknown";
-  const { token, ...outcome } = isSent ? await compareAfterRestore(run, sendOutcome) : { ...fromRefusal(sendOutcome), token: undefined };
+  const { token, ...outcome } = isSent
+    ? await compareAfterRestore(run, sendOutcome)
+    : { ...fromRefusal(sendOutcome), token: undefined };
   const where = { client: target.client, datacenter: target.datacenter, token };
   const nodeCheck = outcome.outcome === "restored" ? await checkNodes(where, before.nodes, options) : null;
   const safetyFile = safety?.file ?? null;

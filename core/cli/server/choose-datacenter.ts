@@ -13,7 +13,8 @@ export function chooseDatacenter({ datacenters, unreached }: DatacenterList, fla
     .filter((dc) => datacenter === undefined || !("datacenter" in dc) || dc.datacenter === datacenter);
   const [match, secondMatch] = matches;
   if (match !== undefined && secondMatch === undefined) return match;
-  if (candidates.length === 0) throw new UsageError("Snapkeep has no clusters yet, or this token can't see any.");
+  if (candidates.length === 0)
+    throw new UsageError("Snapkeep has no clusters yet, or this token can't see any.");
   const choices = (match === undefined ? candidates : matches).map((dc) =>
     visible(`  --cluster ${dc.clusterName}${"datacenter" in dc ? ` --datacenter ${dc.datacenter}` : ""}`),
   );

@@ -119,5 +119,8 @@ function refusalOf({ address, isLocal }: Server, { ok, status }: Response, json:
   const { title, detail } = (json ?? {}) as { title?: unknown; detail?: unknown };
   const problemText = [...new Set([title, detail])].filter((text) => typeof text === "string").join(" ");
   const notSnapkeepText = `${address} responded with ${status}, but doesn't look like Snapkeep. Check the address and the proxy.`;
-  return new RequestFailed(problemText === "" ? notSnapkeepText : visible(problemText), ok || status === 429 || status >= 500);
+  return new RequestFailed(
+    problemText === "" ? notSnapkeepText : visible(problemText),
+    ok || status === 429 || status >= 500,
+  );
 }

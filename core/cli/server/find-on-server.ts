@@ -94,7 +94,8 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
 }
 
 async function announceLatest(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {
-  if (latest === null) throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${chooseIdAdvice}`);
+  if (latest === null)
+    throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${chooseIdAdvice}`);
   await complain(
     io,
     `The latest good snapshot of ${name} is ${visible(latest.id)}, from ${formatTime(latest.takenAt)}.`,

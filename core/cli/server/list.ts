@@ -1,10 +1,10 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
+import { findCluster } from "#core/kernel/find-cluster.ts";
 import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { list } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { findCluster } from "#core/kernel/find-cluster.ts";
 import type { CommandIo } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
 import { type Row, writeTable } from "../table.ts";

@@ -64,7 +64,8 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
   return { host, env };
 }
 
-const hasSystemEntry = (table: string, name: string): boolean => runProgram(["getent", table, name]).status === 0;
+const hasSystemEntry = (table: string, name: string): boolean =>
+  runProgram(["getent", table, name]).status === 0;
 
 function findProgram(): Program {
   const root = path.resolve(realpathSync(process.argv[1] ?? ""), "..", "..");
@@ -88,7 +89,10 @@ function shellSettings(): Variables {
   const skipped = [...unknownVariables(), ...(isDataFolderGiven() ? [] : ["SNAPKEEP_DATA"])];
   const entries = Object.entries(process.env)
     .filter(([name]) => /^(?:SNAPKEEP_|CONSUL_(?:HTTP_|CA|CLIENT_|TLS_|BIN$))/.test(name))
-    .filter(([name, value = ""]) => !transientVariables.test(name) && !skipped.includes(name) && value.trim() !== "")
+    .filter(
+      ([name, value = ""]) =>
+        !transientVariables.test(name) && !skipped.includes(name) && value.trim() !== "",
+    )
     .map(([name, value = ""]) => {
       const isRelative =
         isPathSetting(name) && /^[\w.]/.test(value) && (name !== "CONSUL_BIN" || value.includes("/"));
@@ -98,7 +102,10 @@ function shellSettings(): Variables {
 }
 
 function assertFlagsApply(flags: Variables, env: Env): void {
-  const currentValues: Variables = { SNAPKEEP_PORT: String(env.SNAPKEEP_PORT), SNAPKEEP_HOST: env.SNAPKEEP_HOST };
+  const currentValues: Variables = {
+    SNAPKEEP_PORT: String(env.SNAPKEEP_PORT),
+    SNAPKEEP_HOST: env.SNAPKEEP_HOST,
+  };
   for (const [name, value] of Object.entries(flags))
     if (currentValues[name] !== value)
       throw new UsageError(
@@ -110,7 +117,10 @@ function assertFlagsApply(flags: Variables, env: Env): void {
 function assertNoEarlierData({ SNAPKEEP_DATA: target }: Env): void {
   const { SUDO_USER: sudoer, SNAPKEEP_DATA: shellFolder = ".snapkeep" } = process.env;
   const home = sudoer === undefined ? undefined : runProgram(["getent", "passwd", sudoer]).out.split(":")[5];
-  const candidates = [path.resolve(shellFolder), ...(home === undefined ? [] : [`${home}/.local/share/snapkeep`])];
+  const candidates = [
+    path.resolve(shellFolder),
+    ...(home === undefined ? [] : [`${home}/.local/share/snapkeep`]),
+  ];
   const earlierFolder = candidates.find(hasInstallation);
   if (earlierFolder === undefined) return;
   throw new UsageError(
@@ -129,6 +139,9 @@ async function assertPortFree({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env,
     server.once("error", (error: NodeJS.ErrnoException) => resolve(error.code === "EADDRINUSE"));
     server.listen(port, host, () => server.close(() => resolve(false)));
   });
-  const alternative = isNewFile ? "choose another one with --port" : `set SNAPKEEP_PORT in ${environmentFile}`;
-  if (isUsed) throw new UsageError(`Port ${port} is already in use. Stop the other process, or ${alternative}.`);
+  const alternative = isNewFile
+    ? "choose another one with --port"
+    : `set SNAPKEEP_PORT in ${environmentFile}`;
+  if (isUsed)
+    throw new UsageError(`Port ${port} is already in use. Stop the other process, or ${alternative}.`);
 }

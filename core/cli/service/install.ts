@@ -44,7 +44,8 @@ export async function run([action, ...rest]: readonly string[], io: CommandIo): 
   const firstPass = await install(flags, mayStart, io);
   if (firstPass === null) return exitCodes.found;
   // The destinations of an earlier version can only be read after the server has migrated its database.
-  const isIncomplete = firstPass.isChanged && firstPass.start?.isReady === true && firstPass.faults.length > 0;
+  const isIncomplete =
+    firstPass.isChanged && firstPass.start?.isReady === true && firstPass.faults.length > 0;
   const lastPass = isIncomplete ? await install(flags, mayStart, io) : firstPass;
   if (lastPass === null) return exitCodes.found;
   await writeLines(io, [
@@ -154,7 +155,9 @@ function isUnwritableBy(user: string, folder: string): boolean {
 /** Only reports a wrong owner and never changes it, because a wrong setting could name any folder. */
 function ownerFault({ folders }: Host, user: string): string | null {
   // systemd itself makes the user the owner of the state folder.
-  const unwritableFolder = folders.own.find((folder) => !isWithin(folder, stateFolder) && isUnwritableBy(user, folder));
+  const unwritableFolder = folders.own.find(
+    (folder) => !isWithin(folder, stateFolder) && isUnwritableBy(user, folder),
+  );
   if (unwritableFolder === undefined) return null;
   return `The user ${user} can't write to ${unwritableFolder}. If only Snapkeep uses it, run chown -R ${user}: '${unwritableFolder}', then this command again.`;
 }
@@ -163,6 +166,8 @@ function folderNotes({ folders }: Host, user: string): string[] {
   return [...new Set(folders.others)].flatMap((folder) => {
     if (!existsSync(folder))
       return [`${folder} doesn't exist. Mount or create it, then restart the service.`];
-    return isUnwritableBy(user, folder) ? [`The user ${user} can't write to ${folder}. Change its owner.`] : [];
+    return isUnwritableBy(user, folder)
+      ? [`The user ${user} can't write to ${folder}. Change its owner.`]
+      : [];
   });
 }

@@ -50,7 +50,13 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
     ...environmentSteps(host),
     ...(newUnitText === null || newUnitText === host.unitText
       ? []
-      : [{ text: `${unit === null ? "create" : "update"} ${unitFile}`, write: unitFile, content: newUnitText }]),
+      : [
+          {
+            text: `${unit === null ? "create" : "update"} ${unitFile}`,
+            write: unitFile,
+            content: newUnitText,
+          },
+        ]),
     ...folderSteps(host),
   ];
   const isChanged = changes.length > 0;

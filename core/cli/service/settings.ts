@@ -29,7 +29,9 @@ export function applyServiceSettings(args: readonly string[], needs: "all" | "fo
     return "Snapkeep is a service on this host. To work with its data, run the command with sudo.";
   Object.assign(env, settingsFor(needs, service, env));
   // An environment file from the sample of version 0.1.0 is readable only by root.
-  const unreadableFile = unit?.environmentFiles.find((file) => existsSync(file) && readIfPossible(file) === null);
+  const unreadableFile = unit?.environmentFiles.find(
+    (file) => existsSync(file) && readIfPossible(file) === null,
+  );
   return unreadableFile === undefined
     ? null
     : `This user can't read the service's settings in ${unreadableFile}. To use them, run the command as root.`;
@@ -63,11 +65,14 @@ export function settingsFor(needs: "all" | "folders", service: Variables, shell:
       : /^SNAPKEEP_(?:DATA|ARCHIVES)$|^CONSUL_BIN$/;
   // An address and a token belong together, so the two sets of Consul's variables are never mixed.
   const isReplaced = (name: string) => needs === "all" && name.startsWith("CONSUL_");
-  const isSetInShell = (name: string) => name !== "SNAPKEEP_DATA" && Boolean(shell[name] || shell[`${name}_FILE`]);
+  const isSetInShell = (name: string) =>
+    name !== "SNAPKEEP_DATA" && Boolean(shell[name] || shell[`${name}_FILE`]);
   return Object.fromEntries([
     ...Object.keys(shell)
       .filter(isReplaced)
       .map((name) => [name, ""]),
-    ...Object.entries(service).filter(([name]) => namePattern.test(name) && (isReplaced(name) || !isSetInShell(name))),
+    ...Object.entries(service).filter(
+      ([name]) => namePattern.test(name) && (isReplaced(name) || !isSetInShell(name)),
+    ),
   ]);
 }

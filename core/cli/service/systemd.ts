@@ -58,7 +58,8 @@ export function parseUnit(output: string): Unit | null {
     isEnabled: firstValue("UnitFileState").startsWith("enabled"),
     isRunning: firstValue("ActiveState") === "active",
     hasEnded:
-      ["failed", "inactive"].includes(firstValue("ActiveState")) || firstValue("SubState").startsWith("auto-restart"),
+      ["failed", "inactive"].includes(firstValue("ActiveState")) ||
+      firstValue("SubState").startsWith("auto-restart"),
     user: firstValue("User") || "root",
     workingFolder: firstValue("WorkingDirectory").replace(/^[!-]/, "") || "/",
     environment: Object.fromEntries(words("Environment").map((word) => word.split(/=(.*)/s))),
@@ -81,7 +82,8 @@ export function variablesOf(
     Object.assign(variables, parseEnvironmentFile(readIfPossible(file) ?? ""));
   for (const name of ["SNAPKEEP_DATA", "SNAPKEEP_ARCHIVES"]) {
     const folder = variables[name];
-    if (folder !== undefined && /^[\w.]/.test(folder)) variables[name] = path.resolve(unit.workingFolder, folder);
+    if (folder !== undefined && /^[\w.]/.test(folder))
+      variables[name] = path.resolve(unit.workingFolder, folder);
   }
   return variables;
 }

@@ -61,6 +61,8 @@ export function allowLines(folders: readonly string[], hidesHomes: boolean): str
   return [
     "[Service]",
     ...(hidesHomes && folders.some(isInHome) ? ["ProtectHome=tmpfs"] : []),
-    ...folders.map((folder) => `${isHidden(folder) ? "BindPaths" : "ReadWritePaths"}=${toUnitWord(`-${folder}`)}`),
+    ...folders.map(
+      (folder) => `${isHidden(folder) ? "BindPaths" : "ReadWritePaths"}=${toUnitWord(`-${folder}`)}`,
+    ),
   ];
 }

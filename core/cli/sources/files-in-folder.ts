@@ -31,7 +31,8 @@ export async function filesInFolder(root: string): Promise<FolderFile[]> {
     // Only root can read this folder of a file system.
     if (names === null) return void (path.basename(file) === "lost+found" || add());
     const siblings = new Set(names);
-    for (const childName of names) if (!isStoreMetadata(childName, siblings)) await visit(path.join(name, childName));
+    for (const childName of names)
+      if (!isStoreMetadata(childName, siblings)) await visit(path.join(name, childName));
   }
 
   await visit("");

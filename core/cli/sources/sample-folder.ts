@@ -35,7 +35,8 @@ export async function chooseInFolder(
   const sample: (Candidate | null)[] = earlier.slice(0, inMonth + 1).map(() => null);
   let positionsToRead = spreadOver(sample.length);
   for (let round = 0; ; round += 1) {
-    for (const [at, archive] of earlier.entries()) if (positionsToRead.includes(at)) sample[at] = await readCandidate(archive);
+    for (const [at, archive] of earlier.entries())
+      if (positionsToRead.includes(at)) sample[at] = await readCandidate(archive);
     const choice = chooseSnapshot(
       latestCandidate,
       sample.filter((candidate) => candidate !== null),

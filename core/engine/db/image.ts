@@ -37,7 +37,10 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
   const tryFreeze = (): Promise<boolean> =>
     // Within a transaction, no other writes happen.
     db.transaction(async () => {
-      const [checkpoint] = writer.pragma("wal_checkpoint(PASSIVE)") as { log: number; checkpointed: number }[];
+      const [checkpoint] = writer.pragma("wal_checkpoint(PASSIVE)") as {
+        log: number;
+        checkpointed: number;
+      }[];
       if (checkpoint === undefined || checkpoint.log !== checkpoint.checkpointed) return false;
       reader.exec("BEGIN");
       reader.prepare(`SELECT 1 FROM "sqlite_schema"`).get();
@@ -81,7 +84,13 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
           async read(from, to) {
             const piece = Buffer.allocUnsafe(to - from);
             for (let filledBytes = 0; filledBytes < piece.length; ) {
-              const { bytesRead } = await read(handle, piece, filledBytes, piece.length - filledBytes, from + filledBytes);
+              const { bytesRead } = await read(
+                handle,
+                piece,
+                filledBytes,
+                piece.length - filledBytes,
+                from + filledBytes,
+              );
               if (bytesRead === 0) throw new Error("the database became shorter while it was read");
               filledBytes += bytesRead;
             }

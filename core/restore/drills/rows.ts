@@ -19,7 +19,9 @@ export function toDrillRow(row: DrillRecord, livePhase: DrillPhase | null): Dril
 }
 
 export function sameVersion(version: string | null, otherVersion: string | null): boolean | null {
-  return version === null || otherVersion === null ? null : catalogVersion(version) === catalogVersion(otherVersion);
+  return version === null || otherVersion === null
+    ? null
+    : catalogVersion(version) === catalogVersion(otherVersion);
 }
 
 /** Another version of Snapkeep may have saved the report in another format. */

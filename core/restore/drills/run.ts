@@ -99,7 +99,10 @@ async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): P
     if (!signal.aborted) return withoutProof("failed", failureText(error));
     const reason: unknown = signal.reason;
     const isCancelled = isAppError(reason) && reason.code === "cancelled";
-    return withoutProof("cancelled", isCancelled ? `${reason.userMessage} No cluster was touched.` : stoppedText);
+    return withoutProof(
+      "cancelled",
+      isCancelled ? `${reason.userMessage} No cluster was touched.` : stoppedText,
+    );
   }
 }
 

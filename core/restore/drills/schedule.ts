@@ -52,7 +52,8 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     if (lastSlotAt !== null && lastSlotAt > now) {
       // The clock was set back, so the same times come again. They count as new ones, unless the last drill was just
       // now.
-      if (clock.seenMs() - (lastSeenAt?.getTime() ?? 0) > repeatGuardMs) await store.beginAgainAt(schedule.id, due);
+      if (clock.seenMs() - (lastSeenAt?.getTime() ?? 0) > repeatGuardMs)
+        await store.beginAgainAt(schedule.id, due);
       return;
     }
     // A newly saved schedule starts with the next time.

@@ -58,7 +58,8 @@ export async function runTempConsul(options: RunOptions): Promise<TempConsulResu
   } catch (error) {
     if (options.signal.aborted) throw options.signal.reason;
     const failed = { outcome: "failed" as const, report: null };
-    if (limit.aborted) return toResult({ ...failed, text: timeLimitText(options.timeLimitMs), isProof: false });
+    if (limit.aborted)
+      return toResult({ ...failed, text: timeLimitText(options.timeLimitMs), isProof: false });
     return toResult({ ...failed, ...(await failureOf(error, runState, options.binary.version)) });
   } finally {
     options.onPhase("removing");
@@ -141,7 +142,11 @@ function assertVerified({ report }: RestoreFacts): void {
     );
 }
 
-async function putSnapshot(tempConsul: TempConsul, archive: AsyncIterable<Buffer>, version: string): Promise<void> {
+async function putSnapshot(
+  tempConsul: TempConsul,
+  archive: AsyncIterable<Buffer>,
+  version: string,
+): Promise<void> {
   const { status, text } = await tempConsul.api.putStream("/v1/snapshot", archive);
   if (status !== 200) throw new DrillFailed(`Consul ${version} responded with ${status}: ${oneLine(text)}`);
 }
@@ -174,13 +179,19 @@ export function verdictOn(
     const restoredData =
       report.lost === 0 ? "all data" : "all data except the records that it drops in every restore";
     const countsText = [`${formatCount(equal)} records match`, ...movedWords(report)].join("; ");
-    return { outcome: "passed", text: `Consul ${version} restored ${restoredData}: ${countsText}.${lossesText(report)}` };
+    return {
+      outcome: "passed",
+      text: `Consul ${version} restored ${restoredData}: ${countsText}.${lossesText(report)}`,
+    };
   }
   const differences = [
     ...(matches ? [] : [`${formatCount(unexplained)} of ${formatCount(report.wanted)} records differ`]),
     ...(sampledEqual === sampled ? [] : [`${sampled - sampledEqual} of ${sampled} sampled keys differ`]),
   ];
-  return { outcome: "differs", text: `Consul ${version} restored the archive, but ${differences.join("; ")}.` };
+  return {
+    outcome: "differs",
+    text: `Consul ${version} restored the archive, but ${differences.join("; ")}.`,
+  };
 }
 
 const catalogKinds: ReadonlySet<string> = new Set([
@@ -193,7 +204,10 @@ const catalogKinds: ReadonlySet<string> = new Set([
 
 /** Expected differences prove nothing, so they are named separately. */
 function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
-  const catalogRecords = kinds.reduce((sum, counts) => sum + (catalogKinds.has(counts.kind) ? counts.moved : 0), 0);
+  const catalogRecords = kinds.reduce(
+    (sum, counts) => sum + (catalogKinds.has(counts.kind) ? counts.moved : 0),
+    0,
+  );
   const otherRecords = moved - catalogRecords;
   return [
     ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),

@@ -51,7 +51,9 @@ async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promi
     throw new DrillFailed(
       `Consul responded with ${status} when Snapkeep read the sample of keys: ${oneLine(text)}`,
     );
-  const { Results, Errors } = transactionSchema.parse(JSON.parse(text.replace(/"Flags": *(\d+)/g, '"Flags":"$1"')));
+  const { Results, Errors } = transactionSchema.parse(
+    JSON.parse(text.replace(/"Flags": *(\d+)/g, '"Flags":"$1"')),
+  );
   // A single missing key fails the whole transaction, so the others are requested again.
   const missingPositions = new Set((Errors ?? []).map((error) => error.OpIndex));
   if (missingPositions.size > 0) {

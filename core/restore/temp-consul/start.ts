@@ -48,7 +48,13 @@ export async function startTempConsul(options: StartOptions): Promise<TempConsul
   }
 }
 
-async function launchConsul({ binary, folder, datacenter, withAcl, signal }: StartOptions): Promise<TempConsul> {
+async function launchConsul({
+  binary,
+  folder,
+  datacenter,
+  withAcl,
+  signal,
+}: StartOptions): Promise<TempConsul> {
   const token = withAcl ? randomUUID() : null;
   const ports = await findFreePorts();
   try {
