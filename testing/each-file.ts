@@ -2,7 +2,10 @@
 // leave a Consul, folder or port to the next one.
 import { afterAll, expect } from "vitest";
 import { cleanUp } from "./leftovers.ts";
+import { shareQueryPlans } from "./shared-query-plans.ts";
 import { dropTestDatabases } from "./test-records.ts";
+
+await shareQueryPlans();
 
 // Otherwise, each byte is compared as a property, which takes seconds for some megabytes.
 expect.addEqualityTesters([
