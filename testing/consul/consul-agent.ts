@@ -206,8 +206,9 @@ class AgentProcess {
       command ?? this.#binary,
       [...leading, "agent", ...(this.#isDev ? ["-dev"] : []), `-config-file=${this.#configFile}`],
       // The environment is nearly empty, because the agent must not see the developer's CONSUL_* variables.
+      // With one thread, Go spends less time looking for work, which other tests need.
       {
-        env: { NODE_ENV: "test", TMPDIR: this.tmpFolder, GOGC: process.env.GOGC },
+        env: { NODE_ENV: "test", TMPDIR: this.tmpFolder, GOGC: process.env.GOGC, GOMAXPROCS: "1" },
         stdio: ["ignore", "pipe", "pipe"],
         detached: false,
       },

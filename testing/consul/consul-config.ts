@@ -56,6 +56,8 @@ export function toAgentConfig(input: AgentConfigInput): Record<string, unknown> 
     disable_update_check: true,
     // With -dev, the agent would log every request.
     log_level: "info",
+    // With -dev, it would also wake up twenty times a second for gossip, although it is usually alone.
+    ...(input.mode === "dev" ? { gossip_lan: { gossip_interval: "500ms", probe_interval: "500ms" } } : {}),
     leave_on_terminate: false,
     ...(input.acl === null ? {} : { acl: toAcl(input, input.acl) }),
     ...(input.tls === null ? {} : toTls(input.consulVersion, input.tls)),
