@@ -90,6 +90,7 @@ export default defineConfig({
           // Half of the time went into new processes that loaded the same modules. No test here changes one.
           isolate: false,
           maxWorkers: 2,
+          execArgv: nodeFlags,
           // Some try tens of thousands of damaged archives; a busy machine must not make them fail.
           testTimeout: 120_000,
         },

@@ -52,6 +52,7 @@ function runVitest(name, projects, { environment, filters }, step) {
     {
       file,
       args: [
+        ...nodeFlags,
         tool("vitest/vitest.mjs"),
         "run",
         ...projects.map((project) => `--project=${project}`),

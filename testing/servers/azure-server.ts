@@ -13,6 +13,7 @@ import {
 import { noteSecret } from "../evidence.ts";
 import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";
+import { nodeFlags } from "../node-flags.mjs";
 import { pathOfProgram } from "../programs/find-program.mjs";
 import { waitFor } from "../wait-for.ts";
 import type { Issued } from "./certificates.ts";
@@ -50,7 +51,7 @@ export async function startAzureServer(tls?: Issued): Promise<AzureServer> {
   // Without this flag, it rejects the protocol version of our library, which is newer.
   const child = spawn(
     process.execPath,
-    [program, ...listen, "--silent", "--skipApiVersionCheck", "--location", folder],
+    [...nodeFlags, program, ...listen, "--silent", "--skipApiVersionCheck", "--location", folder],
     {
       cwd: folder,
       env: { NODE_ENV: "test", PATH: process.env.PATH, AZURITE_ACCOUNTS: `${account}:${accountKey}` },
