@@ -70,7 +70,8 @@ const integrationTests = {
   // A test may hold several restores or drills, each waited for up to 90 s; a busy machine must not fail them.
   testTimeout: 240_000,
   hookTimeout: 240_000,
-  expect: { poll: { timeout: 90_000 } },
+  // A probe often costs dozens of statements, on the same processor as the work that it waits for.
+  expect: { poll: { timeout: 90_000, interval: 150 } },
   retry: process.env.CI ? 1 : 0,
 };
 

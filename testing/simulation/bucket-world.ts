@@ -47,7 +47,8 @@ export async function startBucketWorld(
     clock,
     env: { CONSUL_BIN: (await findConsul({ fetch: true })).path },
     scheduleEveryMs: 20,
-    drillScheduleEveryMs: 100,
+    // Each of these rounds reads the database.
+    drillScheduleEveryMs: 400,
   };
 
   const world = {
