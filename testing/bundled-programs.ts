@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
+import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -36,14 +36,23 @@ export default function makeProgramFolder(): () => void {
  * test of a run that needs it bundles it. The command has the same depth as its source, because it locates the
  * migrations from there.
  */
-export async function bundledProgram(name: keyof typeof programs): Promise<string> {
+export const bundledProgram = (name: keyof typeof programs): Promise<string> =>
+  bundleOnce(name, (folder) => bundle(folder, name, programs[name]));
+
+/** Puts the single-file command into a folder. Only a run with a folder for programs can share one bundle. */
+export async function installCommand(folder: string): Promise<void> {
+  if (process.env[whereTheyAre] === undefined) await bundle(folder);
+  else copyFileSync(await bundleOnce("snapkeep", bundle), path.join(folder, "snapkeep.mjs"));
+}
+
+async function bundleOnce(name: string, bundleInto: (folder: string) => Promise<void>): Promise<string> {
   const ofRun = process.env[whereTheyAre];
   if (ofRun === undefined) throw new Error("The folder for programs is created by vitest's globalSetup.");
   const folder = path.join(ofRun, name);
   if (!existsSync(folder)) {
     const partial = mkdtempSync(`${folder}-`);
     chmodSync(partial, 0o755);
-    await bundle(partial, name, programs[name]);
+    await bundleInto(partial);
     try {
       renameSync(partial, folder);
     } catch (error) {

@@ -1,8 +1,8 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
+import { runHere } from "#testing/fixtures/command-fixture.ts";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 
-let fixture: CommandFixture;
 const register = (fields: object): TestRecord => ({
   type: 0,
   value: { Node: "abc-0", Address: "10.0.0.9", Datacenter: "dc1", ...fields },
@@ -11,18 +11,17 @@ const server = (version: string) =>
   register({ Service: { ID: "consul", Service: "consul", Meta: { version } } });
 const check = register({ Check: { Node: "Abc-0", CheckID: "alive", Status: "passing" } });
 
-beforeAll(async () => {
-  fixture = await openCommandFixture();
-  await fixture.write("old.snap", writeArchive({ records: [server("1.8.7"), check] }));
-  await fixture.write("new.snap", writeArchive({ records: [server("1.21.4"), check] }));
-}, 120_000);
-afterAll(() => fixture?.close());
+const files = {
+  "old.snap": writeArchive({ records: [server("1.8.7"), check] }),
+  "new.snap": writeArchive({ records: [server("1.21.4"), check] }),
+};
+const run = (args: string[]) => runHere(folderWith(files), args);
 
 describe("a file that its own Consul can't load again", { timeout: 60_000 }, () => {
   it.each(["verify", "inspect"])(
     "is reported by %s, with the records and a solution, and stays valid",
     async (command) => {
-      const { code, out } = await fixture.runHere([command, "old.snap"]);
+      const { code, out } = await run([command, "old.snap"]);
       expect(code).toBe(0);
       expect(out).toContain("Warning: Consul 1.8.7 can't load this snapshot again.");
       expect(out).toContain("node Abc-0 / abc-0");
@@ -31,8 +30,8 @@ describe("a file that its own Consul can't load again", { timeout: 60_000 }, () 
   );
 
   it("is none for a version that can", async () => {
-    expect((await fixture.runHere(["verify", "new.snap"])).out).not.toContain("Warning");
-    const { out } = await fixture.runHere(["verify", "--format", "json", "old.snap", "new.snap"]);
+    expect((await run(["verify", "new.snap"])).out).not.toContain("Warning");
+    const { out } = await run(["verify", "--format", "json", "old.snap", "new.snap"]);
     const told = out
       .trim()
       .split("\n")
