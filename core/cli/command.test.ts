@@ -164,7 +164,7 @@ describe("snapkeep verify", slow, () => {
   });
 
   it("continues after a missing file, and exits with 2", async () => {
-    const { code, out, errors } = await fixture.run(["verify", "gone.snap", "cut.snap", "good.snap"]);
+    const { code, out, errors } = await fixture.runHere(["verify", "gone.snap", "cut.snap", "good.snap"]);
     expect(code).toBe(2);
     expect(errors).toContain("File not found: gone.snap");
     expect(out).toContain("cut.snap: invalid");
@@ -182,13 +182,13 @@ describe("snapkeep verify", slow, () => {
       { SNAPKEEP_ARCHIVES: `${fixture.folder}/data/archives` },
     ];
     for (const env of environments) {
-      expect(await fixture.run(["verify", id], { env })).toMatchObject({ code: 0, errors: "" });
+      expect(await fixture.runHere(["verify", id], { env })).toMatchObject({ code: 0, errors: "" });
     }
     expect(await fixture.run(["verify", "s-000000000000"])).toMatchObject({ code: 0 });
     const { code, errors } = await fixture.run(["verify", id]);
     expect(code).toBe(2);
     expect(errors).toContain("no snapshot with this ID in");
-    const wrong = await fixture.run(["verify", id], { env: { SNAPKEEP_PORT: "none" } });
+    const wrong = await fixture.runHere(["verify", id], { env: { SNAPKEEP_PORT: "none" } });
     expect(wrong).toMatchObject({ code: 2, out: "" });
     expect(wrong.errors).toContain("SNAPKEEP_PORT");
   });

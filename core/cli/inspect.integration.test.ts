@@ -37,7 +37,7 @@ describe("a snapshot that consul saved", () => {
     if (!isAtLeast(version, 1, 10)) {
       // Before 1.10, `consul snapshot inspect` had no JSON. Our output must contain all its words.
       const words = (await runConsul(["snapshot", "inspect", savedFile()])).trim().split(/\s+/);
-      const { out } = await fixture.run(["inspect", "a.snap", "--kv-details"]);
+      const { out } = await fixture.runHere(["inspect", "a.snap", "--kv-details"]);
       expect(out.split(/\s+/)).toEqual(expect.arrayContaining(words.slice(0, 10)));
       return;
     }
@@ -54,7 +54,7 @@ describe("a snapshot that consul saved", () => {
       ],
     ] as const) {
       const json = await runConsul(["snapshot", "inspect", ...theirs, "-format=json", savedFile()]);
-      const { code, out, errors } = await fixture.run(["inspect", ...ours, "--format", "json", "a.snap"]);
+      const { code, out, errors } = await fixture.runHere(["inspect", ...ours, "--format", "json", "a.snap"]);
       expect({ code, errors }).toEqual({ code: 0, errors: "" });
       expect(out).toBe(json);
     }
@@ -66,21 +66,21 @@ describe("a snapshot that consul saved", () => {
       "GET",
       "/v1/acl/tokens",
     );
-    const { out } = await fixture.run(["browse", "a.snap", "--records", "tokens", "--format", "json"]);
+    const { out } = await fixture.runHere(["browse", "a.snap", "--records", "tokens", "--format", "json"]);
     const { records } = JSON.parse(out) as { records: { identity: string }[] };
     expect(records.map(({ identity }) => identity).sort()).toEqual(
       tokens.map(({ AccessorID }) => AccessorID).sort(),
     );
     expect(out).not.toContain(server.managementToken);
-    expect((await fixture.run(["browse", "a.snap", "--get", "größe/\u001b[31m"])).out).toBe("y");
+    expect((await fixture.runHere(["browse", "a.snap", "--get", "größe/\u001b[31m"])).out).toBe("y");
   });
 
   it("differs from the next one only in the changes between them", async () => {
     await fixture.write("same.snap", await fetchArchive(server.target()));
-    expect(await fixture.run(["diff", "a.snap", "same.snap"])).toMatchObject({ code: 0, errors: "" });
+    expect(await fixture.runHere(["diff", "a.snap", "same.snap"])).toMatchObject({ code: 0, errors: "" });
     await writeKey(server.target(), "web/<a>&b", "another");
     await fixture.write("next.snap", await fetchArchive(server.target()));
-    const { code, out } = await fixture.run(["diff", "a.snap", "next.snap"]);
+    const { code, out } = await fixture.runHere(["diff", "a.snap", "next.snap"]);
     expect(code).toBe(1);
     expect(out).toMatch(/^~ kv +web\/<a>&b {2}value 1 B → 7 B\n\n.*: 1 listed\n/);
   });
@@ -106,10 +106,10 @@ describe("browse --export", () => {
     await runConsul(["kv", "put", "-flags=18446744073709551615", "export/flags"], server.target());
     const before = await consulExport();
     await save("export.snap");
-    const { code, out } = await fixture.run(["browse", "export.snap", "/export/", "--export"]);
+    const { code, out } = await fixture.runHere(["browse", "export.snap", "/export/", "--export"]);
     expect({ code, out }).toEqual({ code: 0, out: before });
     await runConsul(["kv", "delete", "-recurse", "export/"], server.target());
-    expect((await fixture.run(["browse", "export.snap", "none/", "--export"])).out).toBe(
+    expect((await fixture.runHere(["browse", "export.snap", "none/", "--export"])).out).toBe(
       await consulExport(),
     );
     await fixture.write("keys.json", out);
@@ -118,7 +118,7 @@ describe("browse --export", () => {
   });
 
   it("names the keys that the import can't write, and gives it nothing of a damaged archive", async () => {
-    const { code, out, errors } = await fixture.run(["browse", "a.snap", "größe/", "--export"]);
+    const { code, out, errors } = await fixture.runHere(["browse", "a.snap", "größe/", "--export"]);
     expect({ code, out }).toEqual({ code: 1, out: "[]\n" });
     expect(errors).toMatch(/Left out 1 key .*\n {2}größe\/.*isn't printable/);
     const stdin = (await fetchArchive(server.target())).subarray(0, -20);

@@ -50,12 +50,15 @@ const env = (more: Record<string, string> = {}): Record<string, string> => ({
   ...more,
 });
 let restores = 0;
-/** Gives each safety snapshot its own name, because the default names only differ by the second. */
-function restore(args: string[], more: Record<string, string> = {}) {
+/**
+ * Gives each safety snapshot its own name, because the default names only differ by the second.
+ * @param run `fixture.run` for the bundle in a process of its own, which each exit code gets at least once.
+ */
+function restore(args: string[], more: Record<string, string> = {}, run = fixture.runHere) {
   restores += 1;
   const isTold = args.some((arg) => arg.includes("safety"));
   const safety = isTold ? [] : ["--safety-out", `safety-${restores}.snap`];
-  return fixture.run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
+  return run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
 }
 const found = (out: string): RestoreResult => JSON.parse(out) as RestoreResult;
 const putRequests = () => proxy.requests.filter(({ method }) => method === "PUT");
@@ -92,7 +95,7 @@ describe("snapkeep restore", () => {
   it("takes a safety snapshot, restores, compares, and reports each step", async () => {
     await mark("marked-whole");
     const kept = `safety-whole-${restores}.snap`;
-    const { code, out, errors } = await restore(["--safety-out", kept]);
+    const { code, out, errors } = await restore(["--safety-out", kept], {}, fixture.run);
     expect({ code, errors }).toMatchObject({ code: 0 });
     expect(out).toMatch(
       /^dc1: restored\n {2}Consul responded with 200, and a new snapshot confirms that dc1 has the restored data: /,
@@ -106,7 +109,7 @@ describe("snapkeep restore", () => {
     expect(await isReplaced("marked-whole")).toBe(true);
     const safety = path.join(fixture.folder, kept);
     expect(statSync(safety).mode & 0o777).toBe(0o600);
-    expect((await fixture.run(["browse", kept, "--get", "marked-whole"])).out).toBe("after the snapshot");
+    expect((await fixture.runHere(["browse", kept, "--get", "marked-whole"])).out).toBe("after the snapshot");
     const now = await fetchArchive(server.target());
     const identity = await compareIdentity({
       wanted: async () => [archive] as unknown as AsyncIterable<Buffer>,
@@ -160,7 +163,7 @@ describe("snapkeep restore", () => {
 
 describe("nothing is sent", () => {
   it("of an archive that does not verify", async () => {
-    const { code, out, errors } = await fixture.run(["restore", "cut.snap", "--confirm", "dc1"], {
+    const { code, out, errors } = await fixture.runHere(["restore", "cut.snap", "--confirm", "dc1"], {
       env: env(),
     });
     expect({ code, out }).toEqual({ code: 1, out: "" });
@@ -183,7 +186,7 @@ describe("nothing is sent", () => {
     expect(leaderless.errors).toMatch(
       /No cluster leader\. .* Start enough of its servers .*\. Nothing was sent to Consul\.\n$/,
     );
-    const alone = await restore([], { CONSUL_HTTP_ADDR });
+    const alone = await restore([], { CONSUL_HTTP_ADDR }, fixture.run);
     expect(alone).toMatchObject({ code: 1, out: "" });
     expect(alone.errors).toMatch(/Can't connect to \S+: connection refused\. Nothing was sent to Consul\./);
   });
@@ -205,7 +208,7 @@ describe("nothing is sent", () => {
   });
 
   it("for the name of another datacenter, or without one in a script", async () => {
-    const wrong = await fixture.run(["restore", "a.snap", "--confirm", "dc2"], { env: env() });
+    const wrong = await fixture.runHere(["restore", "a.snap", "--confirm", "dc2"], { env: env() });
     expect(wrong).toMatchObject({ code: 2, out: "" });
     expect(wrong.errors).toContain("'dc2' doesn't match dc1. Nothing was sent to Consul.");
     const silent = await fixture.run(["restore", "a.snap"], { env: env() });
@@ -229,7 +232,7 @@ describe("nothing is sent", () => {
     const unknown = writeArchive({ records: [{ type: 60, value: { A: 1 } }] });
     await fixture.write("unknown-type.snap", unknown);
     const args = ["restore", "unknown-type.snap", "--confirm", "dc1"];
-    const { code, errors } = await fixture.run(args, { env: env() });
+    const { code, errors } = await fixture.runHere(args, { env: env() });
     expect(code).toBe(1);
     expect(errors).toMatch(
       /Consul [\d.]+ can't load this snapshot: Unknown record types: .*type 60.* Nothing was sent to Consul\.\n$/,
@@ -354,7 +357,7 @@ describe("after the first byte, only the comparison says how it ended", () => {
   it("the same without a safety snapshot: unproven, with 3", async () => {
     await mark("marked-unsafe");
     await proxy.use({ kind: "cut-request", when: { afterBytes: 1_000 } }, put);
-    const { code, out } = await restore(["--without-safety", "a test", "--json"]);
+    const { code, out } = await restore(["--without-safety", "a test", "--json"], {}, fixture.run);
     expect({ code, told: found(out) }).toMatchObject({
       code: 3,
       told: { outcome: "unproven", verdict: "neither" },

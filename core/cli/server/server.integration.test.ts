@@ -22,15 +22,15 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([server?.stop(), consul?.stop(), fixture?.close()]));
 
-const onHost = (...args: string[]) => fixture.run(args, { env: { SNAPKEEP_DATA: server.dataFolder } });
+const onHost = (...args: string[]) => fixture.runHere(args, { env: { SNAPKEEP_DATA: server.dataFolder } });
 const withToken = (token: string, ...args: string[]) =>
-  fixture.run([...args, "--address", server.origin], { env: { SNAPKEEP_TOKEN: token } });
+  fixture.runHere([...args, "--address", server.origin], { env: { SNAPKEEP_TOKEN: token } });
 
 describe("snapkeep take and list", () => {
   it("list refuses an unknown datacenter, but not a known one without snapshots", async () => {
     // The server may not have found dc1 yet.
     await expect
-      .poll(() => onHost("list", "--datacenter", "dc1"))
+      .poll(() => onHost("list", "--datacenter", "dc1"), { interval: 500 })
       .toMatchObject({ code: 0, out: "", errors: expect.stringContaining("No snapshots found.") });
     expect(await onHost("list", "--datacenter", "dc9", "--json")).toMatchObject({
       code: 2,
