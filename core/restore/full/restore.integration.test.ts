@@ -127,13 +127,14 @@ describe("refused before anything is sent or written down", () => {
   it("the wrong name, no reason, a missing snapshot or cluster", async () => {
     const stored = async () => (await fixture.snapkeep().execute("restores.list", {})).rows.length;
     const before = await stored();
+    const input = await fixture.input();
     for (const confirmDatacenter of ["dc2", "", "DC1"]) {
-      expect(await refusal(fixture.begin({ confirmDatacenter }))).toBe(
+      expect(await refusal(fixture.begin({ ...input, confirmDatacenter }))).toBe(
         "invalid_input: This doesn't match the datacenter name",
       );
     }
     for (const reason of ["", "   ", "no"]) {
-      expect(await refusal(fixture.begin({ reason }))).toBe("invalid_input: Enter a reason");
+      expect(await refusal(fixture.begin({ ...input, reason }))).toBe("invalid_input: Enter a reason");
     }
     expect(await refusal(fixture.begin({ snapshotId: "s-missing" }))).toMatch(/^not_found: /);
     expect(await refusal(fixture.begin({ clusterId: "c-missing" }))).toBe(
