@@ -193,10 +193,12 @@ function fillLog(db: Sqlite.Database): void {
   const insert = db.prepare(
     `INSERT INTO "AuditEntry" ("entry", "at", "actorKind", "actorName", "role", "address", "door", "action", "target",
      "outcome", "requestId", "correlationId", "reason") VALUES (?, '2020-01-01T00:00:00.000+00:00', 'system', 'x', 'x', 'x', 'cli',
-     'x', 'x', 'ok', 'x', 'x', ?)`,
+     'x', 'x', 'ok', 'x', ?, ?)`,
   );
   db.transaction(() => {
-    for (let entry = last + 1; entry <= last + 2_000; entry += 1) insert.run(entry, "x".repeat(20_000));
+    // Each has its own correlation ID, because inserting or listing an entry reads all others with the same one.
+    for (let entry = last + 1; entry <= last + 2_000; entry += 1)
+      insert.run(entry, `x-${entry}`, "x".repeat(20_000));
   }).immediate();
 }
 
