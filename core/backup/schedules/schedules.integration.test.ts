@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
@@ -169,26 +169,25 @@ describe("a scheduled snapshot interrupted by SIGKILL", () => {
     ["with all verified but not yet in its place is taken again", "commit:before", 2],
     ["with the archive in its place but not in the records is kept", "commit:after", 1],
   ] as const)("%s", async (_when, point, asked) => {
-    let snapkeep = await startKillableServer({ consulAddress: proxy.address });
-    const { dataFolder } = snapkeep;
+    const victim = await startKillableServer({ consulAddress: proxy.address });
+    const { dataFolder } = victim;
     const seen = proxy.requests.length;
     const takes = () => proxy.requests.slice(seen).filter(({ url }) => url.startsWith("/v1/snapshot"));
-    const hold = await snapkeep.holdNext(point satisfies HoldPoint);
-    await snapkeep.execute("schedules.save", hourly);
+    const hold = await victim.holdNext(point satisfies HoldPoint);
+    await victim.execute("schedules.save", hourly);
     // As if the schedule had been saved yesterday, so it is due at once.
     const yesterday = new Date(Date.now() - 24 * hourMs).toISOString();
     await askRecords(dataFolder, `UPDATE "Schedule" SET "updatedAt" = '${yesterday}'`);
-    await snapkeep.execute("schedules.save", { ...hourly, datacenter: "other", enabled: false });
+    await victim.execute("schedules.save", { ...hourly, datacenter: "other", enabled: false });
     await hold.reached;
-    await snapkeep.kill();
-    snapkeep = await startKillableServer({ consulAddress: proxy.address, dataFolder });
+    await victim.kill();
+    const snapkeep = await startRuntime({ consulAddress: proxy.address, dataFolder });
+    onTestFinished(snapkeep.remove);
     const run = await waitForRun(snapkeep, "verified");
     expect(takes()).toHaveLength(asked);
     const kept = (await snapkeep.execute("snapshots.list", {})).rows.filter(
       (row) => row.state === "verified",
     );
     expect(kept.map(({ id }) => id)).toEqual([run.snapshotId]);
-    await snapkeep.kill();
-    snapkeep.removeData();
   });
 });

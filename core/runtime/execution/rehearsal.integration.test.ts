@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -13,7 +14,6 @@ import { copyDataFolder } from "#testing/fixtures/copy-fixture.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { startRecordsCommand } from "#testing/records-command.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openLocal } from "../commands/local.ts";
 
@@ -45,8 +45,8 @@ const start = (name: string, settings = env) =>
     clock,
     env: settings,
   });
-const backup = async (name: string, args: string[]) =>
-  (await startRecordsCommand(path.join(fixture, name), ["backup", ...args], env)).ended;
+const backup = (name: string, args: string[]) =>
+  runInProcess(path.join(fixture, name), ["backup", ...args], env);
 async function pass(ms: number, ...instances: TestRuntime[]): Promise<void> {
   passedMs += ms;
   for (const { runtime } of instances) {

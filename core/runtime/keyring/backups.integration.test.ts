@@ -3,11 +3,11 @@ import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { startRecordsCommand } from "#testing/records-command.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { rotateKey } from "./rotate.ts";
 
@@ -65,7 +65,7 @@ async function backUpAround(name: string, before: Variables, after: Variables, i
   async function restore(to: string, its: Variables, args: string[] = []) {
     const folder = path.join(fixture, `${name}-${to}`);
     const all = ["backup", "--restore", disk, ...(isEncrypted ? ["--recovery-key", kit] : []), ...args];
-    const { code, out, errors } = await (await startRecordsCommand(folder, all, its)).ended;
+    const { code, out, errors } = await runInProcess(folder, all, its);
     expect({ code, errors }).toEqual({ code: 0, errors: "" });
     const restored = await start(folder, its);
     try {
