@@ -6,13 +6,14 @@ import { builtProgram } from "#testing/built-program.ts";
 import { keepLog, noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
+import { nodeFlags } from "#testing/node-flags.mjs";
 import { waitFor } from "#testing/wait-for.ts";
 
 const main = builtProgram("main");
 
 /** The built server with these settings. `said` contains all of its output. */
 function start(env: Record<string, string>) {
-  const child = spawn(process.execPath, [main], {
+  const child = spawn(process.execPath, [...nodeFlags, main], {
     stdio: ["ignore", "pipe", "pipe"],
     env: { PATH: process.env.PATH ?? "", NODE_ENV: "production", ...env },
   });

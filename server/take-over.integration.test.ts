@@ -5,6 +5,7 @@ import { builtProgram } from "#testing/built-program.ts";
 import { keepLog } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild } from "#testing/leftovers.ts";
+import { nodeFlags } from "#testing/node-flags.mjs";
 import { startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -12,7 +13,7 @@ const main = builtProgram("main");
 
 /** Starts the built server. */
 function start(port: number, env: Record<string, string>) {
-  const child = spawn(process.execPath, [main], {
+  const child = spawn(process.execPath, [...nodeFlags, main], {
     stdio: ["ignore", "pipe", "pipe"],
     env: { PATH: process.env.PATH ?? "", NODE_ENV: "production", SNAPKEEP_PORT: String(port), ...env },
   });
