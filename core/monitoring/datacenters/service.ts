@@ -47,7 +47,7 @@ export function createDatacenterService(deps: Deps) {
     list: async (viewer: Rights | null, limit?: number) => fleetOf(await situations.all(viewer), limit),
     /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
     async kinds(viewer: Rights | null): Promise<(dc: Datacenter) => VerdictKind> {
-      const { situations: all } = await situations.all(viewer);
+      const { situations: all } = await situations.allAtOnce(viewer);
       const kinds = new Map(all.map((known) => [keyOf(known.health), verdictOf(known).kind]));
       return (dc) => kinds.get(keyOf(dc)) ?? "unknown";
     },

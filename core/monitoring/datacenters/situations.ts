@@ -68,7 +68,7 @@ export function createSituations(deps: SituationDeps) {
     return { list, seen, unreached, labelOf: labelsAmong([...list.datacenters, ...list.unreached]) };
   }
 
-  async function read(viewer: Rights | null, only?: Datacenter) {
+  async function read(viewer: Rights | null, only?: Datacenter, suggestsSnapshots = true) {
     const { list, seen, unreached, labelOf } = await listFor(viewer);
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
@@ -124,7 +124,7 @@ export function createSituations(deps: SituationDeps) {
       const dc = { clusterId, datacenter };
       const latest = good.get(keyOf(dc));
       // The search for losses can't see a snapshot before it has been compared with the previous one.
-      const isUnsearched = latest?.recordChangesJson === null;
+      const isUnsearched = suggestsSnapshots && latest?.recordChangesJson === null;
       if (only !== undefined || isUnsearched || mayLackRecords(situation))
         situation.toRestore = await deps.findToRestore(dc);
       if (latest === undefined) continue;
@@ -144,6 +144,8 @@ export function createSituations(deps: SituationDeps) {
 
   return {
     all: (viewer: Rights | null) => read(viewer),
+    /** For a caller that suggests no snapshot, and so needn't wait for the index of a new one. */
+    allAtOnce: (viewer: Rights | null) => read(viewer, undefined, false),
     /** @throws AppError `not_found` */
     of: async (viewer: Rights | null, dc: Datacenter) =>
       (await read(viewer, dc)).situations[0] as FullSituation,
