@@ -17,26 +17,26 @@ type Fleet = {
   sizes: ReadonlyMap<string, number>;
 };
 
-function rowOf(known: FullSituation): FleetRow {
-  const { clusterId, clusterName, datacenter } = known.health;
-  const { kind, tone, isInTrouble, label, headline, headlineParts } = verdictOf(known);
+function rowOf(situation: FullSituation): FleetRow {
+  const { clusterId, clusterName, datacenter } = situation.health;
+  const { kind, tone, isInTrouble, label, headline, headlineParts } = verdictOf(situation);
   return {
     clusterId,
     clusterName,
     datacenter,
     verdict: { kind, tone, isInTrouble, label, headline, headlineParts },
-    facts: known.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
-    lastGoodAt: known.lastVerifiedAt,
-    suggestedAt: known.toRestore && suggestedOf(known.toRestore).takenAt,
+    facts: situation.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
+    lastGoodAt: situation.lastVerifiedAt,
+    suggestedAt: situation.toRestore && suggestedOf(situation.toRestore).takenAt,
   };
 }
 
 const gapsOf = ({ facts }: FleetRow): number => facts.filter(({ state }) => state === "gap").length;
 
 /** Saved alerts follow a new snapshot with a delay, in which they would contradict the row of their datacenter. */
-function isOutdated({ condition }: AlertView, known: FullSituation | undefined): boolean {
-  if (!known?.lastGood) return false;
-  const { overdueMs } = conditionOf(known.health, known.lastGood.takenAt, known.nowMs);
+function isOutdated({ condition }: AlertView, situation: FullSituation | undefined): boolean {
+  if (!situation?.lastGood) return false;
+  const { overdueMs } = conditionOf(situation.health, situation.lastGood.takenAt, situation.nowMs);
   return condition === "no-snapshot" || (condition === "overdue" && overdueMs === null);
 }
 
@@ -47,8 +47,8 @@ export function fleetOf({ situations, unreached, alerts, sizes }: Fleet, limit?:
     .sort((a, b) => worstFirst(a.verdict, b.verdict) || gapsOf(b) - gapsOf(a));
   const counts = countTones(rows.map(({ verdict }) => verdict));
   const heard = alerts.filter(({ silence }) => silence === null);
-  const known = new Map(situations.map((one) => [keyOf(one.health), one]));
-  const current = heard.filter((alert) => !isOutdated(alert, known.get(keyOf(alert))));
+  const situationOf = new Map(situations.map((one) => [keyOf(one.health), one]));
+  const current = heard.filter((alert) => !isOutdated(alert, situationOf.get(keyOf(alert))));
   const groups = groupAlerts(current, situations, sizes);
   return {
     summary: summaryOf(counts, unreached),

@@ -22,20 +22,20 @@ type Deps = SituationDeps &
   Parameters<typeof createKeyTimeline>[0] &
   Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch"> };
 
-function rowOf(known: FullSituation): DatacenterRow {
-  const { health, facts, lastGoodForPrograms: lastGood } = known;
+function rowOf(situation: FullSituation): DatacenterRow {
+  const { health, facts, lastGoodForPrograms: lastGood } = situation;
   const { clusterId, clusterName, datacenter } = health;
-  const verdict = withSnapshotToRestore(verdictOf(known), known);
+  const verdict = withSnapshotToRestore(verdictOf(situation), situation);
   return { clusterId, clusterName, datacenter, verdict, facts, health, lastGood };
 }
 
-function pageOf(known: FullSituation): DatacenterPage {
-  const { live, health, quorum, toRestore } = known;
+function pageOf(situation: FullSituation): DatacenterPage {
+  const { live, health, quorum, toRestore } = situation;
   const loss = leadingLoss(live);
-  const needed = rebuildOf(known)?.snapshot ?? (loss?.isRestorable ? loss.snapshot : undefined);
+  const needed = rebuildOf(situation)?.snapshot ?? (loss?.isRestorable ? loss.snapshot : undefined);
   const pickedId = needed?.snapshotId ?? (toRestore && suggestedOf(toRestore).id);
-  const steps = stepsOf(health, quorum, connectAndRestore(known));
-  return { ...rowOf(known), now: nowOf(known), steps, pickedId, toRestore };
+  const steps = stepsOf(health, quorum, connectAndRestore(situation));
+  return { ...rowOf(situation), now: nowOf(situation), steps, pickedId, toRestore };
 }
 
 /** The verdicts of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */
@@ -47,8 +47,8 @@ export function createDatacenterService(deps: Deps) {
     list: async (viewer: Rights | null, limit?: number) => fleetOf(await situations.all(viewer), limit),
     /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
     async kinds(viewer: Rights | null): Promise<(dc: Datacenter) => VerdictKind> {
-      const { situations: all } = await situations.allAtOnce(viewer);
-      const kinds = new Map(all.map((known) => [keyOf(known.health), verdictOf(known).kind]));
+      const all = await situations.allWithoutChoice(viewer);
+      const kinds = new Map(all.map((situation) => [keyOf(situation.health), verdictOf(situation).kind]));
       return (dc) => kinds.get(keyOf(dc)) ?? "unknown";
     },
     get: async (viewer: Rights | null, dc: Datacenter) => pageOf(await situations.of(viewer, dc)),

@@ -23,6 +23,8 @@ import type { Situation } from "./situation.ts";
 export type FullSituation = Omit<Situation, "facts"> & {
   facts: Fact[];
   lastVerifiedAt: string | null;
+  /** `lastGood` hasn't been compared with the previous snapshot yet, so the search for losses can't see it. */
+  awaitsComparison: boolean;
   /** The `lastGood` of the API, which can be earlier than the one that the verdict goes by. */
   lastGoodForPrograms: DatacenterRow["lastGood"];
 };
@@ -50,8 +52,13 @@ const notChecked: Situation["live"] = {
 };
 
 /** A list can't read the history of hundreds of datacenters, and the search for losses has seen the rest. */
-const mayLackRecords = ({ live, laterCopy }: FullSituation): boolean =>
-  live.losses.length > 0 || live.large !== null || laterCopy !== undefined;
+const mayLackRecords = ({ live, laterCopy, awaitsComparison }: FullSituation): boolean =>
+  live.losses.length > 0 || live.large !== null || laterCopy !== undefined || awaitsComparison;
+
+const datacenterOf = ({ health: { clusterId, datacenter } }: FullSituation): Datacenter => ({
+  clusterId,
+  datacenter,
+});
 
 /** Collects what is stored about datacenters. Those without a loss or a found copy add no query. */
 export function createSituations(deps: SituationDeps) {
@@ -68,7 +75,7 @@ export function createSituations(deps: SituationDeps) {
     return { list, seen, unreached, labelOf: labelsAmong([...list.datacenters, ...list.unreached]) };
   }
 
-  async function read(viewer: Rights | null, only?: Datacenter, suggestsSnapshots = true) {
+  async function read(viewer: Rights | null, only?: Datacenter) {
     const { list, seen, unreached, labelOf } = await listFor(viewer);
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
@@ -111,6 +118,7 @@ export function createSituations(deps: SituationDeps) {
         lastGoodForPrograms: null,
         laterCopy: latest?.id === lastGood?.id ? undefined : latest,
         toRestore: latest === undefined ? null : onlyLatest(latest),
+        awaitsComparison: lastGood?.recordChangesJson === null,
         lastVerifiedAt: verified.get(keyOf(health))?.takenAt ?? null,
         denial: denial ?? health.tokenProblem ?? null,
         live: liveOf.get(keyOf(health)) ?? notChecked,
@@ -120,13 +128,8 @@ export function createSituations(deps: SituationDeps) {
       };
     });
     for (const situation of situations) {
-      const { clusterId, datacenter } = situation.health;
-      const dc = { clusterId, datacenter };
+      const dc = datacenterOf(situation);
       const latest = good.get(keyOf(dc));
-      // The search for losses can't see a snapshot before it has been compared with the previous one.
-      const isUnsearched = suggestsSnapshots && latest?.recordChangesJson === null;
-      if (only !== undefined || isUnsearched || mayLackRecords(situation))
-        situation.toRestore = await deps.findToRestore(dc);
       if (latest === undefined) continue;
       const { id, takenAt, archiveBytes } = await findLastGood(deps, dc, latest);
       situation.lastGoodForPrograms = { id, takenAt, archiveBytes };
@@ -137,18 +140,30 @@ export function createSituations(deps: SituationDeps) {
     return { situations, unreached, alerts, sizes };
   }
 
+  /** Checks whether an earlier snapshot is more complete than the latest. This can wait for an index. */
+  async function chooseToRestore(situation: FullSituation): Promise<void> {
+    situation.toRestore = await deps.findToRestore(datacenterOf(situation));
+  }
+
   async function ask(dc: Datacenter, since: string | null): Promise<void> {
     const quorum = await readQuorum(await deps.clusters.client(dc.clusterId), dc.datacenter, clock.nowMs());
     quorums.set(keyOf(dc), { quorum, since, atMs: clock.monotonicMs() });
   }
 
   return {
-    all: (viewer: Rights | null) => read(viewer),
-    /** For a caller that suggests no snapshot, and so needn't wait for the index of a new one. */
-    allAtOnce: (viewer: Rights | null) => read(viewer, undefined, false),
+    async all(viewer: Rights | null) {
+      const fleet = await read(viewer);
+      for (const situation of fleet.situations.filter(mayLackRecords)) await chooseToRestore(situation);
+      return fleet;
+    },
+    /** For a caller that suggests no snapshot. Its `toRestore` is always the latest, so it waits for no index. */
+    allWithoutChoice: async (viewer: Rights | null) => (await read(viewer)).situations,
     /** @throws AppError `not_found` */
-    of: async (viewer: Rights | null, dc: Datacenter) =>
-      (await read(viewer, dc)).situations[0] as FullSituation,
+    async of(viewer: Rights | null, dc: Datacenter): Promise<FullSituation> {
+      const situation = (await read(viewer, dc)).situations[0] as FullSituation;
+      await chooseToRestore(situation);
+      return situation;
+    },
     labels: async (viewer: Rights | null) => (await listFor(viewer)).labelOf,
     lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(keyOf(dc)) ?? null,
     suggested: async (dc: Datacenter) => (await deps.snapshots.lastSuggested([dc])).get(keyOf(dc)) ?? null,

@@ -375,7 +375,14 @@ it.each([
   (condition, takenAt, count) => {
     const lastGood = takenAt === null ? null : { id: "s-1", takenAt, archiveBytes: 1 };
     const situations = [
-      { ...fine, facts: [], lastGood, lastGoodForPrograms: lastGood, lastVerifiedAt: takenAt },
+      {
+        ...fine,
+        facts: [],
+        lastGood,
+        lastGoodForPrograms: lastGood,
+        lastVerifiedAt: takenAt,
+        awaitsComparison: false,
+      },
     ];
     const alerts = [
       { clusterId: "c-1", datacenter: "dc1", condition, detail: "", silence: null } as AlertView,
