@@ -1,4 +1,5 @@
 import { heldWords } from "#core/backup/destinations/names.ts";
+import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { destination } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -41,7 +42,7 @@ async function confirm(args: readonly string[], io: CommandIo): Promise<ExitCode
   const [nameOrId = ""] = names(positionals, 1, 1, "the destination");
   return withRecords(async (local) => {
     const { destinations } = await local.plan("copies.destinations", {});
-    const match = destinations.find(({ id, name }) => name === nameOrId || id === nameOrId);
+    const match = findByIdOrName(destinations, nameOrId);
     if (match === undefined) throw new UsageError(`No destination named ${nameOrId}.`);
     await local.plan("copies.confirmDestination", { id: match.id });
     await io.out.write(

@@ -1,4 +1,4 @@
-import { findCluster } from "#core/kernel/find-cluster.ts";
+import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { readInput } from "#core/kernel/input-words.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
@@ -14,7 +14,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = formatOf(values, evidence.flags);
   const { cluster: nameOrId, json: _, ...rest } = values;
   return withRecords(async (local) => {
-    const cluster = findCluster(await local.clusters.list(), nameOrId);
+    const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
     if (nameOrId !== undefined && cluster === undefined)
       throw new UsageError(`No cluster named ${nameOrId}.`);
     const input = readInput(evidenceInput, { ...rest, format, clusterId: cluster?.id });

@@ -1,4 +1,4 @@
-import { findCluster } from "#core/kernel/find-cluster.ts";
+import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { roles } from "#core/platform/access/contract.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
@@ -14,7 +14,7 @@ export async function readGrant(local: LocalRuntime, values: Values) {
     return { role, clusterId: null, datacenter: null };
   }
   const clusters = await local.clusters.list();
-  const cluster = findCluster(clusters, values.cluster);
+  const cluster = findByIdOrName(clusters, values.cluster);
   if (cluster === undefined) {
     const names = clusters.map(({ name }) => name).join(", ");
     throw new UsageError(

@@ -1,4 +1,4 @@
-import { findCluster } from "#core/kernel/find-cluster.ts";
+import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { readAgentFile } from "#core/runtime/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
@@ -13,7 +13,7 @@ export async function importAgent(file: string, options: Options, io: CommandIo)
   const writeLine = (json: object, text: string) =>
     io.out.write(`${format === "json" ? JSON.stringify(json) : visible(text)}\n`);
   return withRecords(async (local) => {
-    const existingCluster = findCluster(await local.clusters.list(), options.cluster);
+    const existingCluster = findByIdOrName(await local.clusters.list(), options.cluster);
     const cluster = existingCluster?.name ?? options.cluster;
     const { settings, lines, leftOut } = readAgentFile(file, cluster, existingCluster);
     for (const line of lines) await writeLine(line, `${line.key}: ${line.verdict}. ${line.text}`);

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { kindOfFile } from "#core/engine/archive/index.ts";
-import { findCluster } from "#core/kernel/find-cluster.ts";
+import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { decodeText } from "#core/kernel/text-file.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
@@ -86,7 +86,7 @@ async function isSameFolder(folder: string, otherFolder: string): Promise<boolea
 
 /** Finds a cluster by name or ID. Otherwise uses the name alone, because the cluster may no longer exist. */
 async function clusterOf(local: LocalRuntime, nameOrId: string | undefined) {
-  const cluster = findCluster(await local.clusters.list(), nameOrId);
+  const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
   return { clusterId: cluster?.id ?? null, clusterName: cluster?.name ?? nameOrId ?? "imported" };
 }
 

@@ -1,3 +1,4 @@
+import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { user } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -51,7 +52,7 @@ async function runForUser(
 
 async function findUser(local: Local, nameOrId: string): Promise<{ id: string; name: string }> {
   const { people: users } = await local.execute("people.list", {});
-  const match = users.find((user) => user.name === nameOrId || user.id === nameOrId);
+  const match = findByIdOrName(users, nameOrId);
   if (match === undefined) throw new UsageError(`No user named ${nameOrId}.`);
   return match;
 }

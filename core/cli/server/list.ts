@@ -1,6 +1,6 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
-import { findCluster } from "#core/kernel/find-cluster.ts";
+import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { list } from "../commands/server.ts";
@@ -60,7 +60,7 @@ async function assertKnownDatacenter(api: Api, query: URLSearchParams): Promise<
 
 async function readClusterId(api: Api, nameOrId: string): Promise<string> {
   const { clusters } = await api<{ clusters: ClusterView[] }>("/clusters");
-  const cluster = findCluster(clusters, nameOrId);
+  const cluster = findByIdOrName(clusters, nameOrId);
   if (cluster !== undefined) return cluster.id;
   const choices = clusters.map(({ name }) => name).join(", ") || "none yet";
   throw new UsageError(visible(`No cluster named ${nameOrId}. Clusters: ${choices}.`));

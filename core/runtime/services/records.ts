@@ -5,7 +5,7 @@ import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { followSecret } from "#core/kernel/env.ts";
-import { findCluster } from "#core/kernel/find-cluster.ts";
+import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { otherProxies, readProxies } from "#core/kernel/proxies.ts";
@@ -77,7 +77,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     oidc: readOidcSettings(env),
     readClientSecret: followSecret(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
     localSignIn: env.SNAPKEEP_LOCAL_SIGN_IN,
-    findCluster: async (nameOrId) => findCluster(await clusters.list(), nameOrId)?.id ?? null,
+    findCluster: async (nameOrId) => findByIdOrName(await clusters.list(), nameOrId)?.id ?? null,
     noteGroupRoles: ({ provider, userId, name, from, before, after }, tx) => {
       const target = { id: userId, label: name };
       const subject = systemSubject({ action: "person.grants", by: provider, target });
