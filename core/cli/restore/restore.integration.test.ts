@@ -56,11 +56,11 @@ let restores = 0;
  */
 function restore(args: string[], more: Record<string, string> = {}, run = fixture.runHere) {
   restores += 1;
-  const isTold = args.some((arg) => arg.includes("safety"));
-  const safety = isTold ? [] : ["--safety-out", `safety-${restores}.snap`];
+  const hasSafetyFlag = args.some((arg) => arg.includes("safety"));
+  const safety = hasSafetyFlag ? [] : ["--safety-out", `safety-${restores}.snap`];
   return run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
 }
-const found = (out: string): RestoreResult => JSON.parse(out) as RestoreResult;
+const resultOf = (out: string): RestoreResult => JSON.parse(out) as RestoreResult;
 const putRequests = () => proxy.requests.filter(({ method }) => method === "PUT");
 /** A key that isn't in the snapshot, so it disappears exactly when the data is replaced. */
 const mark = (name: string) => writeKey(server.target(), name, "after the snapshot");
@@ -124,20 +124,20 @@ describe("snapkeep restore", () => {
   it("names the safety snapshot by datacenter and time by default, and prints everything as JSON", async () => {
     const args = ["restore", "a.snap", "--confirm", "dc1", "--json", "-dc", "dc1"];
     const { code, out } = await fixture.run(args, { env: env() });
-    const told = found(out);
+    const result = resultOf(out);
     expect(code).toBe(0);
-    expect(told).toMatchObject({ datacenter: "dc1", outcome: "restored", consulStatus: 200 });
-    expect(["snapshot", "both"]).toContain(told.verdict);
-    expect(path.basename(told.safetyFile ?? "")).toMatch(/^before-restore-dc1-\d{8}T\d{6}Z\.snap$/);
-    expect(existsSync(told.safetyFile ?? "")).toBe(true);
-    expect(told.report).toMatchObject({ matches: true, unexplained: 0 });
+    expect(result).toMatchObject({ datacenter: "dc1", outcome: "restored", consulStatus: 200 });
+    expect(["snapshot", "both"]).toContain(result.verdict);
+    expect(path.basename(result.safetyFile ?? "")).toMatch(/^before-restore-dc1-\d{8}T\d{6}Z\.snap$/);
+    expect(existsSync(result.safetyFile ?? "")).toBe(true);
+    expect(result.report).toMatchObject({ matches: true, unexplained: 0 });
   });
 
   it("continues without a safety snapshot only with a reason", async () => {
     const without = await restore(["--without-safety", "the disk is full", "--json"]);
-    expect({ code: without.code, told: found(without.out) }).toMatchObject({
+    expect({ code: without.code, result: resultOf(without.out) }).toMatchObject({
       code: 0,
-      told: { outcome: "restored", safetyFile: null, removed: null, verdict: "snapshot" },
+      result: { outcome: "restored", safetyFile: null, removed: null, verdict: "snapshot" },
     });
     expect(without.errors).toContain("No safety snapshot: the disk is full");
     expect(without.errors).not.toContain("in the safety snapshot");
@@ -186,9 +186,11 @@ describe("nothing is sent", () => {
     expect(leaderless.errors).toMatch(
       /No cluster leader\. .* Start enough of its servers .*\. Nothing was sent to Consul\.\n$/,
     );
-    const alone = await restore([], { CONSUL_HTTP_ADDR }, fixture.run);
-    expect(alone).toMatchObject({ code: 1, out: "" });
-    expect(alone.errors).toMatch(/Can't connect to \S+: connection refused\. Nothing was sent to Consul\./);
+    const withoutServer = await restore([], { CONSUL_HTTP_ADDR }, fixture.run);
+    expect(withoutServer).toMatchObject({ code: 1, out: "" });
+    expect(withoutServer.errors).toMatch(
+      /Can't connect to \S+: connection refused\. Nothing was sent to Consul\./,
+    );
   });
 
   it("if another name is typed in the terminal; the right one continues", { tags: "linux" }, async () => {
@@ -248,10 +250,10 @@ describe("nothing is sent", () => {
     expect(errors).toMatch(/Missing: .*"sessions".*"workloads" \(1 workload loses its/);
     expect((await restore(["--strict", "--accept", "workload"])).code).toBe(2);
     const names = [...errors.matchAll(/^Warning: .* \[(\w+)\]$/gm)].map(([, name]) => name);
-    const told = found((await restore(["--strict", "--accept", names.join(), "--json"])).out);
-    expect(told.outcome).toBe("restored");
-    expect(told.warnings.map(({ name }) => name)).toContain("workloads");
-    expect(told.nextSteps).toContainEqual(expect.stringMatching(/^Restart 1 workload .*: checkout\./));
+    const result = resultOf((await restore(["--strict", "--accept", names.join(), "--json"])).out);
+    expect(result.outcome).toBe("restored");
+    expect(result.warnings.map(({ name }) => name)).toContain("workloads");
+    expect(result.nextSteps).toContainEqual(expect.stringMatching(/^Restart 1 workload .*: checkout\./));
   });
 
   it.each([
@@ -321,9 +323,9 @@ describe("after the first byte, only the comparison says how it ended", () => {
     await mark("marked-500");
     await proxy.use({ kind: "answer-after-upload", status: 500, text: "timeout" }, put);
     const { code, out } = await restore(["--json"]);
-    expect({ code, told: found(out) }).toMatchObject({
+    expect({ code, result: resultOf(out) }).toMatchObject({
       code: 0,
-      told: { outcome: "restored", consulStatus: 500, verdict: "snapshot" },
+      result: { outcome: "restored", consulStatus: 500, verdict: "snapshot" },
     });
     expect(await isReplaced("marked-500")).toBe(true);
   });
@@ -332,11 +334,11 @@ describe("after the first byte, only the comparison says how it ended", () => {
     await mark("marked-lost");
     await proxy.use({ kind: "cut-request", when: "after-body" }, put);
     const { code, out } = await restore(["--json"]);
-    expect({ code, told: found(out) }).toMatchObject({
+    expect({ code, result: resultOf(out) }).toMatchObject({
       code: 0,
-      told: { outcome: "restored", consulStatus: null, verdict: "snapshot" },
+      result: { outcome: "restored", consulStatus: null, verdict: "snapshot" },
     });
-    expect(found(out).text).toMatch(
+    expect(resultOf(out).text).toMatch(
       /^Consul's response was lost, and a new snapshot confirms that dc1 has the restored data/,
     );
     expect(await isReplaced("marked-lost")).toBe(true);
@@ -346,9 +348,9 @@ describe("after the first byte, only the comparison says how it ended", () => {
     await mark("marked-cut");
     await proxy.use({ kind: "cut-request", when: { afterBytes: 1_000 } }, put);
     const { code, out, errors } = await restore(["--json"]);
-    expect({ code, told: found(out) }).toMatchObject({
+    expect({ code, result: resultOf(out) }).toMatchObject({
       code: 1,
-      told: { outcome: "unchanged", consulStatus: null, verdict: "safety", nextSteps: [] },
+      result: { outcome: "unchanged", consulStatus: null, verdict: "safety", nextSteps: [] },
     });
     expect(errors).toContain("The datacenter currently has its previous data. Checking again");
     expect(await isReplaced("marked-cut")).toBe(false);
@@ -358,11 +360,11 @@ describe("after the first byte, only the comparison says how it ended", () => {
     await mark("marked-unsafe");
     await proxy.use({ kind: "cut-request", when: { afterBytes: 1_000 } }, put);
     const { code, out } = await restore(["--without-safety", "a test", "--json"], {}, fixture.run);
-    expect({ code, told: found(out) }).toMatchObject({
+    expect({ code, result: resultOf(out) }).toMatchObject({
       code: 3,
-      told: { outcome: "unproven", verdict: "neither" },
+      result: { outcome: "unproven", verdict: "neither" },
     });
-    expect(found(out).text).toContain("and there is no safety snapshot to compare with");
+    expect(resultOf(out).text).toContain("and there is no safety snapshot to compare with");
     expect(await isReplaced("marked-unsafe")).toBe(false);
   });
 
@@ -378,9 +380,9 @@ describe("after the first byte, only the comparison says how it ended", () => {
     await proxy.use({ kind: "cut-request", when: { afterBytes: 1_000 } }, put);
     const args = ["restore", "large.snap", "--confirm", "dc1", "--safety-out", "before-large.snap", "--json"];
     const { code, out, errors } = await fixture.run(args, { env: env() });
-    expect({ code, told: found(out) }).toMatchObject({
+    expect({ code, result: resultOf(out) }).toMatchObject({
       code: 1,
-      told: { outcome: "unchanged", verdict: "safety" },
+      result: { outcome: "unchanged", verdict: "safety" },
     });
     expect(errors).toContain("The datacenter currently has its previous data. Checking again in 3 s…");
   });
@@ -390,9 +392,9 @@ describe("after the first byte, only the comparison says how it ended", () => {
     // With the pauses, the sixth attempt is about nine seconds after the first. The preflight makes one more.
     await proxy.use(denied, { method: "GET", path: "/v1/snapshot", times: 7 });
     const { code, out, errors } = await restore(["--without-safety", "a test", "--json"]);
-    expect({ code, told: found(out) }).toMatchObject({
+    expect({ code, result: resultOf(out) }).toMatchObject({
       code: 0,
-      told: { outcome: "restored", consulStatus: 200, verdict: "snapshot" },
+      result: { outcome: "restored", consulStatus: 200, verdict: "snapshot" },
     });
     expect(errors).toContain("Retrying…");
   });
@@ -401,9 +403,9 @@ describe("after the first byte, only the comparison says how it ended", () => {
     await mark("marked-refused");
     await proxy.use({ kind: "answer-at-once", status: 403, text: "Permission denied" }, put);
     const { code, out } = await restore(["--json"]);
-    expect({ code, told: found(out) }).toMatchObject({
+    expect({ code, result: resultOf(out) }).toMatchObject({
       code: 1,
-      told: { outcome: "unchanged", consulStatus: 403, verdict: "safety" },
+      result: { outcome: "unchanged", consulStatus: 403, verdict: "safety" },
     });
     expect(await isReplaced("marked-refused")).toBe(false);
   });
@@ -412,9 +414,9 @@ describe("after the first byte, only the comparison says how it ended", () => {
     await mark("marked-lie");
     await proxy.use({ kind: "answer-at-once", status: 200, text: "" }, put);
     const { code, out } = await restore(["--json"]);
-    expect({ code, told: found(out) }).toMatchObject({
+    expect({ code, result: resultOf(out) }).toMatchObject({
       code: 3,
-      told: { outcome: "unproven", consulStatus: 200, verdict: "safety" },
+      result: { outcome: "unproven", consulStatus: 200, verdict: "safety" },
     });
     expect(await isReplaced("marked-lie")).toBe(false);
   });
@@ -437,21 +439,21 @@ describe("a fresh cluster whose bootstrap token is not in the snapshot", () => {
     const args = ["restore", "a.snap", "--confirm", "dc1", "--json"];
     const bootstrap = fresh.managementToken ?? "";
     const without = await fixture.run(args, { env: freshEnv() });
-    expect({ code: without.code, told: found(without.out) }).toMatchObject({
+    expect({ code: without.code, result: resultOf(without.out) }).toMatchObject({
       code: 3,
-      told: { outcome: "unproven", consulStatus: 200, verdict: null },
+      result: { outcome: "unproven", consulStatus: 200, verdict: null },
     });
-    expect(found(without.out).text).toMatch(
+    expect(resultOf(without.out).text).toMatch(
       /^Consul responded with 200, but dc1 could not be compared .*ACL not found.* use a token from the snapshot/,
     );
-    expect(found(without.out).nextSteps.join("\n")).toContain("bootstrap token of a new cluster");
+    expect(resultOf(without.out).nextSteps.join("\n")).toContain("bootstrap token of a new cluster");
     expect(`${without.out}${without.errors}`).not.toContain(bootstrap);
 
     const again = { ...freshEnv(), CONSUL_HTTP_TOKEN: server.managementToken ?? "" };
     const withToken = await fixture.run([...args, "--token-after", "old-token"], { env: again });
-    expect({ code: withToken.code, told: found(withToken.out) }).toMatchObject({
+    expect({ code: withToken.code, result: resultOf(withToken.out) }).toMatchObject({
       code: 0,
-      told: { outcome: "restored" },
+      result: { outcome: "restored" },
     });
     // A denial is believed after 30 s.
   }, 120_000);
@@ -465,13 +467,13 @@ it.each([
   restores += 1;
   const args = ["restore", "a.snap", "--confirm", "dc1", "--safety-out", `safety-${signal}-${restores}.snap`];
   const running = fixture.start(args, { env: env() });
-  let told = "";
+  let stderr = "";
   running.child.stderr.on("data", (chunk: Buffer) => {
-    told += chunk.toString("utf8");
+    stderr += chunk.toString("utf8");
   });
   await waitFor("the archive to be sent", async () => {
-    if (running.child.exitCode !== null) throw new StopWaiting(new Error(told));
-    return told.includes("Sent. Consul is applying") ? true : null;
+    if (running.child.exitCode !== null) throw new StopWaiting(new Error(stderr));
+    return stderr.includes("Sent. Consul is applying") ? true : null;
   });
   running.child.kill(signal);
   const { code, errors } = await running.ended;
@@ -486,7 +488,7 @@ it("many keys come back whole", async () => {
   const { code, out } = await fixture.run(["restore", "many.snap", "--confirm", "dc1", "--json"], {
     env: env(),
   });
-  expect({ code, told: found(out) }).toMatchObject({ code: 0, told: { outcome: "restored" } });
-  const { report } = found(out);
+  expect({ code, result: resultOf(out) }).toMatchObject({ code: 0, result: { outcome: "restored" } });
+  const { report } = resultOf(out);
   expect(report?.kinds.find(({ kind }) => kind === "kv")?.equal).toBeGreaterThan(2_000);
 });
