@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
-import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { runHere } from "#testing/fixtures/run-here.ts";
 
 const key = kvsEntry("app/team", Buffer.from("v"), 9);
 const withKey = (fields: object) => writeArchive({ records: [{ type: 2, value: { ...key, ...fields } }] });

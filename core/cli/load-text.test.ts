@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
-import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { runHere } from "#testing/fixtures/run-here.ts";
 
 const register = (fields: object): TestRecord => ({
   type: 0,

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
-import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { runHere } from "#testing/fixtures/run-here.ts";
 
 const archive = writeArchive({ records: [{ type: 2, value: kvsEntry("app/name", Buffer.from("shop"), 9) }] });
 const run = (line: string, content: Buffer) => runHere(folderWith({ "a.snap": content }), line.split(" "));

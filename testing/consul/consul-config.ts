@@ -56,7 +56,7 @@ export function toAgentConfig(input: AgentConfigInput): Record<string, unknown> 
     disable_update_check: true,
     // With -dev, the agent would log every request.
     log_level: "info",
-    // With -dev, it would also wake up twenty times a second for gossip, although it is usually alone.
+    // With -dev, it would also wake up twenty times a second for gossip, although it usually has no peers.
     ...(input.mode === "dev" ? { gossip_lan: { gossip_interval: "500ms", probe_interval: "500ms" } } : {}),
     leave_on_terminate: false,
     ...(input.acl === null ? {} : { acl: toAcl(input, input.acl) }),

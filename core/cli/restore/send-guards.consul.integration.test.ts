@@ -4,9 +4,9 @@ import { afterEach, beforeAll, expect, it, vi } from "vitest";
 import { fetchArchive } from "#testing/consul-http.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import type { Fault, FaultScope } from "#testing/faults/fault-types.ts";
-import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { runHere } from "#testing/fixtures/run-here.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 type Situation = {

@@ -4,8 +4,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vite
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
-import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { runHere } from "#testing/fixtures/run-here.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";

@@ -2,8 +2,8 @@ import { randomBytes } from "node:crypto";
 import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
-import { runHere } from "#testing/fixtures/command-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import { runHere } from "#testing/fixtures/run-here.ts";
 
 type Files = Record<string, Uint8Array | string>;
 
