@@ -27,11 +27,12 @@ const earlierMax = 10;
 const keysMax = 200;
 /** The limit per result: a tenth of a second. */
 const comparedMax = 150_000;
-/** The limit for one datacenter. A request starts no further one after it, because the user is typing. */
+/** A request starts no further datacenter after this time, because the user is typing. Its cursor says where to go on. */
 const budgetMs = 1_000;
-const searchMs = 100;
+/** The most that an index allows. A search that stopped early would wrongly say that a key doesn't exist. */
+const searchMs = 60_000;
 
-type Search = { q: string; limit: number; untilMs: number };
+type Search = { q: string; limit: number };
 
 /** Finds keys by a part of their name in the latest snapshot of each datacenter, and removed keys in earlier ones. */
 export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
@@ -45,9 +46,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
   ): Promise<KeyPath[]> {
     const hits = new Map<string, KeyPath>();
     const searchIn = async (index: ContentsIndex, prefix: Uint8Array, pattern: string) => {
-      // The latest snapshot is searched however late it is, or a busy host would say that a key doesn't exist.
-      const isLate = index !== latest && clock.monotonicMs() > search.untilMs;
-      if (hits.size >= search.limit || isLate) return;
+      if (hits.size >= search.limit) return;
       const { items } = await index.kv.search({ prefix, pattern, limit: keysMax, budgetMs: searchMs });
       for (const item of items) {
         const hit = toHit(item, search.q);
@@ -89,8 +88,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     const rows: FoundKey[] = [];
     let nextCursor: string | null = null;
     for (const dc of datacenters) {
-      const search = { q, limit, untilMs: clock.monotonicMs() + budgetMs };
-      rows.push(...((await findIn(dc, search, reach).catch(nullIfDamaged)) ?? []));
+      rows.push(...((await findIn(dc, { q, limit }, reach).catch(nullIfDamaged)) ?? []));
       if (clock.monotonicMs() <= endMs || dc === datacenters.at(-1)) continue;
       nextCursor = keyOf(dc);
       break;

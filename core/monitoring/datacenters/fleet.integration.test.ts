@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import type { FoundKey, FoundKeys } from "#core/inspect/changes/contract.ts";
 import { systemClock } from "#core/kernel/clock.ts";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
@@ -51,6 +52,21 @@ it("finds a key in the last of many datacenters, also if that takes several requ
   expect((await snapkeep.execute("changes.findKeys", { q: "only/", datacenter: "site-21" })).rows).toEqual(
     [],
   );
+});
+
+it("finds the last key of a snapshot, however slow the host is", async () => {
+  await seedKeys({ client: consul.target(), count: 600 });
+  await writeKey(consul.target(), "zz/needle", "x");
+  const datacenter = "site-22";
+  await snapkeep.take({ datacenter });
+  let nowMs = performance.now();
+  const slowClock = vi.spyOn(performance, "now").mockImplementation(() => {
+    nowMs += 200;
+    return nowMs;
+  });
+  onTestFinished(() => slowClock.mockRestore());
+  const { rows } = await snapkeep.execute("changes.findKeys", { q: "needle", datacenter });
+  expect(rows).toMatchObject([{ text: "zz/needle" }]);
 });
 
 it("names the token if Consul doesn't know it or denies snapshots, and groups its alerts", async () => {
