@@ -5,7 +5,7 @@ import { configOfAddress } from "#core/engine/storage/index.ts";
 import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { bytesText, countOf } from "#core/kernel/words.ts";
 import {
   type BackupOptions,
   type DestinationRestore,
@@ -18,7 +18,7 @@ import { formatOf, names, parseArguments } from "../arguments.ts";
 import { backup } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
-import { formatBytes, formatTime } from "../numbers.ts";
+import { formatTime } from "../numbers.ts";
 import { readRecoveryKeys } from "../sources/recovery-key.ts";
 import { visible } from "../visible-text.ts";
 import { parseChoice } from "./backup-choice.ts";
@@ -114,7 +114,7 @@ function writtenLines(file: string, written: Written, withArchives: boolean): st
     ? `database and ${countOf(written.archives, "archive")}`
     : "database without archives";
   return [
-    `${file}: ${contents}, ${formatBytes(written.bytes)}. It contains secrets. Store it where only you can read it.`,
+    `${file}: ${contents}, ${bytesText(written.bytes)}. It contains secrets. Store it where only you can read it.`,
     ...(written.missing === 0
       ? []
       : [`It is incomplete: the archive folder is missing ${countOf(written.missing, "archive")}.`]),

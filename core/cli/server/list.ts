@@ -1,12 +1,12 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
+import { bytesText } from "#core/kernel/words.ts";
 import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { list } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
-import { formatBytes } from "../numbers.ts";
 import { type Row, writeTable } from "../table.ts";
 import { visible } from "../visible-text.ts";
 import { type Api, connect } from "./connect.ts";
@@ -77,7 +77,7 @@ function toCells(row: SnapshotRow): Row {
     ...[row.id, takenAt, row.clusterName, row.datacenter ?? "", state.join(", ")].map((text) =>
       visible(text),
     ),
-    { right: row.archiveBytes === null ? "" : formatBytes(row.archiveBytes) },
+    { right: row.archiveBytes === null ? "" : bytesText(row.archiveBytes) },
     visible(row.note),
   ];
 }

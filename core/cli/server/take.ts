@@ -2,12 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { sentence } from "#core/kernel/sentence.ts";
+import { bytesText } from "#core/kernel/words.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { take } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
-import { formatBytes } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
 import { chooseDatacenter } from "./choose-datacenter.ts";
 import { type Api, connect } from "./connect.ts";
@@ -75,7 +75,7 @@ export function judgeSnapshot(
   const isStaleOnRequest = state === "stale" && snapshot.mode === "stale";
   if (state !== "verified" && !isStaleOnRequest)
     return { isGood: false, text: `${name} isn't good (${state}). ${failureText ?? ""}`.trim() };
-  const size = formatBytes(archiveBytes ?? 0);
+  const size = bytesText(archiveBytes ?? 0);
   const text = isStaleOnRequest
     ? `${name} is stale, ${size}. The archive is intact, but may lack recent writes.`
     : `${name} is verified, ${size}.`;
