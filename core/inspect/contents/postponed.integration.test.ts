@@ -4,6 +4,7 @@ import { beforeEach, expect, it } from "vitest";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import {
+  check,
   fill,
   first,
   letClockTick,
@@ -14,6 +15,7 @@ import {
   stored,
 } from "#testing/fixtures/loss-fixture.ts";
 import { clusterId, systemCaller } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 
 prepareLossFixture();
 
@@ -74,10 +76,13 @@ it("a user's snapshot ends without its index, has the fields of a scheduled one,
   ]);
 });
 
-it("a wiped snapshot isn't suggested while it has no index, and pages don't wait for that", async () => {
+it("a wiped snapshot is neither suggested nor green while it has no index, and pages don't wait for that", async () => {
+  await check();
+  expect((await snapkeep.execute("datacenters.get", dc)).now.tone).toBe("good");
   await remove("");
   const id = await takeAsUser();
-  const { toRestore } = await snapkeep.execute("datacenters.get", dc);
+  const { toRestore, now } = await snapkeep.execute("datacenters.get", dc);
+  expect(now).toMatchObject({ tone: "neutral", title: "Not checked yet" });
   expect(toRestore).toMatchObject({ pick: "complete", latest: { id }, complete: { id: first } });
   const { datacenters } = await snapkeep.execute("datacenters.list", {});
   expect(datacenters).toMatchObject([{ suggestedAt: toRestore?.complete?.takenAt }]);
@@ -88,6 +93,20 @@ it("the list doesn't suggest a wiped snapshot after a restart either", async () 
   await remove("");
   await takeAsUser();
   await startAgain();
+  const { datacenters } = await snapkeep.execute("datacenters.list", {});
+  expect(datacenters).toMatchObject([{ suggestedAt: (await snapkeep.snapshotRow(first))?.takenAt }]);
+});
+
+it("the list doesn't suggest a wiped snapshot between its summary and the search for losses", async () => {
+  await remove("");
+  const id = await takeAsUser();
+  await askRecords(
+    snapkeep.dataFolder,
+    'UPDATE "Snapshot" SET "recordChangesJson" = ? WHERE "id" = ?',
+    JSON.stringify({ added: 0, changed: 0, removed: 180, isFirst: false }),
+    id,
+  );
+  expect((await stored()).losses).toEqual([]);
   const { datacenters } = await snapkeep.execute("datacenters.list", {});
   expect(datacenters).toMatchObject([{ suggestedAt: (await snapkeep.snapshotRow(first))?.takenAt }]);
 });

@@ -23,8 +23,8 @@ import type { Situation } from "./situation.ts";
 export type FullSituation = Omit<Situation, "facts"> & {
   facts: Fact[];
   lastVerifiedAt: string | null;
-  /** `lastGood` hasn't been compared with the previous snapshot yet, so the search for losses can't see it. */
-  awaitsComparison: boolean;
+  /** `lastGood` hasn't been searched for losses yet, so `live` doesn't know what it lacks. */
+  awaitsSearch: boolean;
   /** The `lastGood` of the API, which can be earlier than the one that the verdict goes by. */
   lastGoodForPrograms: DatacenterRow["lastGood"];
 };
@@ -36,7 +36,7 @@ export type SituationDeps = LastGoodDeps & {
   >;
   clusters: Pick<ClusterService, "client">;
   health: Pick<HealthMonitor, "datacenters">;
-  losses: Pick<Losses, "all" | "of">;
+  losses: Pick<Losses, "all" | "of" | "searchedUntil">;
   alerts: Pick<AlertService, "open">;
   protection: Pick<ProtectionService, "factsOf">;
   findToRestore: FindToRestore;
@@ -52,8 +52,8 @@ const notChecked: Situation["live"] = {
 };
 
 /** A list can't read the history of hundreds of datacenters, and the search for losses has seen the rest. */
-const mayLackRecords = ({ live, laterCopy, awaitsComparison }: FullSituation): boolean =>
-  live.losses.length > 0 || live.large !== null || laterCopy !== undefined || awaitsComparison;
+const mayLackRecords = ({ live, laterCopy, awaitsSearch }: FullSituation): boolean =>
+  live.losses.length > 0 || live.large !== null || laterCopy !== undefined || awaitsSearch;
 
 const datacenterOf = ({ health: { clusterId, datacenter } }: FullSituation): Datacenter => ({
   clusterId,
@@ -80,6 +80,8 @@ export function createSituations(deps: SituationDeps) {
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
     const nowMs = clock.nowMs();
+    // This comes first, so that the losses include all that a finished search has found.
+    const searchedUntil = await losses.searchedUntil();
     const [good, suggested, verified, attempts, proven, lives, alerts] = await Promise.all([
       deps.snapshots.lastGood(wanted),
       deps.snapshots.lastSuggested(wanted),
@@ -118,7 +120,7 @@ export function createSituations(deps: SituationDeps) {
         lastGoodForPrograms: null,
         laterCopy: latest?.id === lastGood?.id ? undefined : latest,
         toRestore: latest === undefined ? null : onlyLatest(latest),
-        awaitsComparison: lastGood?.recordChangesJson === null,
+        awaitsSearch: (lastGood?.seenAt ?? "") > (searchedUntil.get(keyOf(health)) ?? ""),
         lastVerifiedAt: verified.get(keyOf(health))?.takenAt ?? null,
         denial: denial ?? health.tokenProblem ?? null,
         live: liveOf.get(keyOf(health)) ?? notChecked,
@@ -142,7 +144,12 @@ export function createSituations(deps: SituationDeps) {
 
   /** Checks whether an earlier snapshot is more complete than the latest. This can wait for an index. */
   async function chooseToRestore(situation: FullSituation): Promise<void> {
-    situation.toRestore = await deps.findToRestore(datacenterOf(situation));
+    const { live, awaitsSearch } = situation;
+    const toRestore = await deps.findToRestore(datacenterOf(situation));
+    situation.toRestore = toRestore;
+    // The counts of a new snapshot can show a wipe before the search does. The verdict must not be green meanwhile.
+    if (awaitsSearch && toRestore?.complete && live.check.problem === null)
+      situation.live = { ...live, check: { ...live.check, state: "waiting" } };
   }
 
   async function ask(dc: Datacenter, since: string | null): Promise<void> {

@@ -381,7 +381,7 @@ it.each([
         lastGood,
         lastGoodForPrograms: lastGood,
         lastVerifiedAt: takenAt,
-        awaitsComparison: false,
+        awaitsSearch: false,
       },
     ];
     const alerts = [

@@ -13,12 +13,12 @@ type Latest = {
   source: SnapshotSource;
   byName: string;
   takenAt: string;
+  /** Snapkeep's running time when it was taken, which a wrong clock doesn't change. */
+  seenAt: string | null;
   verifiedAt: string | null;
   archiveBytes: number | null;
   failureCode: ErrorCode | null;
   failureText: string | null;
-  /** null: it hasn't been compared with the previous snapshot yet. */
-  recordChangesJson: string | null;
 };
 
 type Proof = { at: string; ms: number | null };
@@ -38,7 +38,6 @@ const columns = [
   "archiveBytes",
   "failureCode",
   "failureText",
-  "recordChangesJson",
 ];
 const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
 const isTaken = `"mode" <> 'file'`;
@@ -55,6 +54,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
   const row = dialect.jsonObject({
     ...Object.fromEntries(columns.map((name) => [name, `"${name}"`])),
     takenAt: dialect.jsonTime('"takenAt"'),
+    seenAt: dialect.jsonTime('"seenAt"'),
     verifiedAt: dialect.jsonTime('"verifiedAt"'),
   });
 
@@ -69,9 +69,14 @@ export function createLatestStore({ prisma, dialect }: Database) {
         params: [time, toPairs(datacenters)],
       });
       return new Map(
-        rows.map(({ clusterId, datacenter, takenAt, verifiedAt, ...rest }) => [
+        rows.map(({ clusterId, datacenter, takenAt, seenAt, verifiedAt, ...rest }) => [
           keyOf({ clusterId, datacenter }),
-          { ...rest, takenAt: toIso(takenAt), verifiedAt: verifiedAt === null ? null : toIso(verifiedAt) },
+          {
+            ...rest,
+            takenAt: toIso(takenAt),
+            seenAt: seenAt && toIso(seenAt),
+            verifiedAt: verifiedAt && toIso(verifiedAt),
+          },
         ]),
       );
     };

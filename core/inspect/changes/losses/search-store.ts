@@ -76,6 +76,13 @@ export function createSearchStore({ prisma }: Database) {
       });
       return rows.reverse().map(toTaken);
     },
+    /** By `keyOf`: the `seenAt` of the last snapshot that was searched in each datacenter. */
+    async searchedUntil(): Promise<Map<string, string>> {
+      const rows = await prisma.lossReport.findMany({
+        select: { clusterId: true, datacenter: true, searchedAt: true },
+      });
+      return new Map(rows.map((row) => [keyOf(row), row.searchedAt?.toISOString() ?? ""]));
+    },
     noteSearched: (dc: Datacenter, searchedAt: Date) => putReport(dc, { searchedAt }),
     /** Notes the large loss that a snapshot shows, or the restore that explains its low counts. */
     async noteShown(id: string, removalId: string | null): Promise<void> {

@@ -31,6 +31,7 @@ export function createLosses(deps: Deps) {
 
     /** Whether every snapshot of the datacenter has been searched for losses. */
     isSearched: async (dc: Datacenter) => (await store.unsearched(dc, clock.seenMs())).length === 0,
+    searchedUntil: store.searchedUntil,
 
     /** The summaries from which `createRoutine` learns. */
     history: store.history,
