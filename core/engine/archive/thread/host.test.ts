@@ -219,6 +219,16 @@ describe("a thread that has finished its job", () => {
     expect(await verify(archive).isOk).toBe(true);
   });
 
+  it("ends itself after an abort, because ending it from outside could crash the process", async () => {
+    const started = await watchThreads();
+    const thread = openArchiveThread({ kind: "verify", index });
+    await thread.sources[0].write(large.subarray(0, -9));
+    const ended = Promise.all(started.map((worker) => once(worker, "exit")));
+    thread.abort();
+    // After `terminate`, the exit code would be 1.
+    expect(await ended).toEqual([[0]]);
+  });
+
   it("is replaced if it has ended while it waited", async () => {
     const started = await watchThreads();
     await verify(archive).isOk;

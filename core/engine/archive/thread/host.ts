@@ -1,6 +1,6 @@
 import { MessageChannel } from "node:worker_threads";
 import type { FromThread, JobOrder, ThreadJob, ThreadResults, ToThread } from "./messages.ts";
-import { returnThread, takeThread } from "./pool.ts";
+import { endThread, returnThread, takeThread } from "./pool.ts";
 import { createThreadSource, type ThreadSource } from "./source.ts";
 
 export type ArchiveThread<Result> = {
@@ -96,7 +96,7 @@ function assign(job: ThreadJob, onLost: (reason: unknown) => void) {
     worker.off("error", onLost).off("exit", onExit);
     port.close();
     if (isReusable) returnThread(worker);
-    else void worker.terminate();
+    else endThread(worker);
   };
   return { port, release };
 }

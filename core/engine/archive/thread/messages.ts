@@ -36,6 +36,7 @@ export type ThreadJob = VerifyJob | CompareJob | FactsJob;
 
 /** Starts a job. All further messages about it go through its port. */
 export type JobOrder = { readonly job: ThreadJob; readonly port: MessagePort };
+export type ThreadOrder = JobOrder | "end";
 
 export type VerifyJobResult = {
   readonly report: VerifyReport;

@@ -1,5 +1,6 @@
 import type { Worker } from "node:worker_threads";
 import { startThread } from "#core/kernel/start-thread.ts";
+import type { ThreadOrder } from "./messages.ts";
 
 /** Long enough for the next step of a restore or the next datacenter of a schedule. */
 export const idleMs = 10_000;
@@ -16,10 +17,22 @@ export function takeThread(): Worker {
 
 /** Keeps a thread that has finished its job for the next one. It doesn't keep the process running. */
 export function returnThread(worker: Worker): void {
-  const endIdle = (): void => void removeIdle()?.terminate();
+  const endIdle = (): void => {
+    const previous = removeIdle();
+    if (previous !== undefined) endThread(previous);
+  };
   endIdle();
   worker.unref();
   idle = { worker, timer: setTimeout(endIdle, idleMs).unref() };
+}
+
+/**
+ * Tells a thread to end itself between two steps of its work. `terminate` could interrupt it while it sets up zlib, and
+ * Node then aborts the whole process with "close before init".
+ */
+export function endThread(worker: Worker): void {
+  const order: ThreadOrder = "end";
+  worker.postMessage(order);
 }
 
 function removeIdle(): Worker | undefined {

@@ -5,7 +5,7 @@ import { startCompareJob } from "./compare-job.ts";
 import { startFactsJob } from "./facts-job.ts";
 import { createFollower } from "./follower.ts";
 import type { Job } from "./job.ts";
-import type { FromThread, JobOrder, ThreadJob, ToThread } from "./messages.ts";
+import type { FromThread, JobOrder, ThreadJob, ThreadOrder, ToThread } from "./messages.ts";
 import { createThreadOutput, type ThreadOutput } from "./output.ts";
 import { createUsedBlocks } from "./used-blocks.ts";
 import { startVerifyJob } from "./verify-job.ts";
@@ -59,4 +59,5 @@ function run({ job: wanted, port }: JobOrder): void {
 }
 
 if (parentPort === null) throw new Error("This is the program of a thread.");
-parentPort.on("message", run);
+// In a thread, `process.exit` only ends that thread.
+parentPort.on("message", (order: ThreadOrder) => (order === "end" ? process.exit() : run(order)));
