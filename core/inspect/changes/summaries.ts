@@ -136,6 +136,8 @@ export function createSummaries(deps: SummariesDeps) {
       if (due.length === 0 || stopping.signal.aborted) return;
       for (const snapshot of due.slice(0, atOnce)) {
         if (stopping.signal.aborted) return;
+        // This comes first, so that a request to retry also counts if it comes during the attempt.
+        unreadable.set(snapshot.id, clock.monotonicMs() + againMs);
         const isDone = await summarize(snapshot).catch((error: unknown) => {
           log.info(
             { err: error, snapshotId: snapshot.id },
@@ -143,8 +145,9 @@ export function createSummaries(deps: SummariesDeps) {
           );
           return false;
         });
-        const againAtMs = clock.monotonicMs() + againMs;
-        if (!isDone) unreadable.set(snapshot.id, nextMakingMs > nowMs ? nextMakingMs : againAtMs);
+        if (isDone) unreadable.delete(snapshot.id);
+        else if (unreadable.has(snapshot.id) && nextMakingMs > nowMs)
+          unreadable.set(snapshot.id, nextMakingMs);
       }
       for (const dc of new Map(due.slice(0, atOnce).map((one) => [keyOf(one), one])).values())
         await search(dc);
@@ -200,6 +203,10 @@ export function createSummaries(deps: SummariesDeps) {
     retryUnreadable(): void {
       unreadable.clear();
       isNews = true;
+    },
+    /** The same for the summary of one snapshot. */
+    retry(snapshotId: string): void {
+      if (unreadable.delete(snapshotId)) isNews = true;
     },
     work,
     start: rounds.start,

@@ -20,6 +20,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     store: stores.lossRows,
     summarize: (): Promise<void> => summarizer.work(),
     onDownloadEnd: (): void => summarizer.retryUnreadable(),
+    onSearched: (id): void => summarizer.retry(id),
     datacenters: health.lastKnown,
     restoredIn: stores.restores.lastReplacing,
     restoredFrom: deps.ownWrites.restoredFrom,

@@ -47,6 +47,10 @@ async function uncheckedRows() {
   return rows.filter(({ kind }) => kind === "unchecked");
 }
 
+/** The summary is written again in the round after the search. */
+const expectAllChecked = () =>
+  expect.poll(() => snapkeep.runtime.summarize().then(uncheckedRows), patience).toEqual([]);
+
 it.each([true, false])(
   "finds what was deleted while the earlier snapshot was only in a destination (searched before: %s)",
   async (wasSearched) => {
@@ -55,7 +59,7 @@ it.each([true, false])(
     await expect
       .poll(async () => (await stored()).losses, patience)
       .toMatchObject([{ count: 20, snapshot: { snapshotId: first } }]);
-    expect(await uncheckedRows()).toEqual([]);
+    await expectAllChecked();
   },
 );
 
@@ -65,6 +69,7 @@ it("finds it, too, if the archive was downloaded before the search needed it", a
   await expect.poll(() => snapkeep.archiveFiles(), patience).toEqual([`${first}.snap`]);
   await take();
   await expect.poll(async () => (await stored()).losses, patience).toMatchObject([{ count: 20 }]);
+  await expectAllChecked();
 });
 
 it("says that the period wasn't checked if no copy is readable, and goes on", async () => {

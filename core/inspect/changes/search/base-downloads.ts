@@ -61,7 +61,7 @@ export function createBaseDownloads(
       if (!(await lacksIndex(snapshotId))) return false;
       if (!isRemoteOnly(await snapshots.get(snapshotId))) {
         // The copy job downloads a datacenter's latest archive, too, but creates no index.
-        if ((await openIndex(deps, snapshotId, stopping)) !== null) deps.onDownloadEnd();
+        await openIndex(deps, snapshotId, stopping);
         return false;
       }
       const download = { snapshotId, untilMs: clock.monotonicMs() + patienceMs };

@@ -19,6 +19,8 @@ export type SearchDeps = ObserverDeps &
     restoredFrom: (dc: Datacenter, since: Date, until: Date) => Promise<readonly string[]>;
     /** Writes the summaries of new snapshots, which say what is usual and routine. */
     summarize: () => Promise<void>;
+    /** The search may have read an earlier index that the summary of this snapshot had to do without. */
+    onSearched: (snapshotId: string) => void;
     log: Logger;
   };
 
@@ -97,6 +99,7 @@ export function createSearch(deps: SearchDeps) {
         if (stopping.signal.aborted) return false;
         if (!(await searchSnapshot(dc, snapshot, last))) continue;
         await store.noteSearched(dc, snapshot.seenAt);
+        deps.onSearched(snapshot.id);
         last = snapshot;
       }
       return true;
