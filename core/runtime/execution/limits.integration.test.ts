@@ -133,6 +133,8 @@ it("thirty calls of a read that grows with the number of datacenters cost no mor
   const { clusterId } = world;
   await snapkeep.execute("retention.save", { clusterId, last: 9 });
   await snapkeep.execute("schedules.save", { clusterId, cron: "0 4 1 1 *", enabled: false });
+  // Some reads end early until another one has found the datacenter, and would then seem to grow.
+  for (const name of reads) await ask(name);
   const before = new Map<OperationName, number>();
   for (const name of reads) before.set(name, await queriesOf(name, 1));
   const added = 20;
