@@ -60,7 +60,7 @@ const datacenterOf = ({ health: { clusterId, datacenter } }: FullSituation): Dat
   datacenter,
 });
 
-/** Collects what is stored about datacenters. Those without a loss or a found copy add no query. */
+/** Collects what is stored about datacenters. In a list, only those that may lack records add queries. */
 export function createSituations(deps: SituationDeps) {
   const { losses, clock } = deps;
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
