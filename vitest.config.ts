@@ -3,14 +3,22 @@ import { LongestFirst } from "./testing/longest-first.ts";
 import { nodeFlags } from "./testing/node-flags.mjs";
 
 const integration = "**/*.integration.test.{ts,mjs}";
-/**
- * Integration tests that also run on PostgreSQL: those that delete archives and copies, and those about what the two
- * databases do differently.
- */
+/** Too slow for every commit. Only `npm test -- --long` runs them. */
+const long = "**/*.long.integration.test.ts";
+
+/** Integration tests that CI also runs on PostgreSQL: the guards, and those about what the databases do differently. */
 const onBoth = [
   "core/**/*guards",
-  "core/platform/access/policy",
   "core/platform/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
+  "core/backup/snapshots/history/large-history",
+  "core/runtime/database/moved-database",
+  // Only its first story, unless TEST_LONG is set.
+  "core/runtime/never-lose",
+].map((name) => `${name}.integration.test.ts`);
+
+/** CI runs these on SQLite, and `npm test -- --long` repeats them on PostgreSQL. */
+const repeatedOnPostgresql = [
+  "core/platform/access/policy",
   "core/inspect/changes/{changes,growth}",
   "core/inspect/changes/losses/large",
   "core/inspect/changes/search/ages",
@@ -20,10 +28,10 @@ const onBoth = [
   "core/monitoring/evidence/year",
   "core/restore/full/choice/choice",
   "core/backup/retention/{holds,retention}",
-  "core/runtime/{execution/limited-roles,database/moved-database,never-lose}",
+  "core/runtime/{execution/limited-roles,never-lose}",
   "core/runtime/keyring/rotate",
   "core/backup/schedules/schedules",
-  "core/backup/snapshots/{delete,history/large-history}",
+  "core/backup/snapshots/delete",
 ].map((name) => `${name}.integration.test.ts`);
 
 /** The integration tests of `npm test`: the guards and the main job. They need no program but Consul. */
@@ -103,7 +111,7 @@ export default defineConfig({
           include: [integration],
           globalSetup: ["testing/bundled-programs.ts"],
           ...integrationTests,
-          exclude: [...excluded, ...needBuild, ...quick],
+          exclude: [...excluded, ...needBuild, ...quick, long],
           env: { ...withoutBuild },
         },
       },
@@ -137,6 +145,26 @@ export default defineConfig({
           globalSetup: ["testing/on-postgresql.ts"],
           ...integrationTests,
           env: { ...withoutBuild },
+        },
+      },
+      {
+        test: {
+          name: "long",
+          sequence: { groupOrder: 3 },
+          include: [long],
+          globalSetup: ["testing/bundled-programs.ts"],
+          ...integrationTests,
+          env: { ...withoutBuild, TEST_LONG: "1" },
+        },
+      },
+      {
+        test: {
+          name: "long-postgresql",
+          sequence: { groupOrder: 3 },
+          include: repeatedOnPostgresql,
+          globalSetup: ["testing/on-postgresql.ts"],
+          ...integrationTests,
+          env: { ...withoutBuild, TEST_LONG: "1" },
         },
       },
     ],

@@ -70,7 +70,7 @@ await runMain(async () => {
   const runs = [
     ...seeds.map((seed) => ({
       name: `Seed ${seed}`,
-      args: ["--project=!postgresql", ...files],
+      args: ["--project=!*postgresql", ...files],
       env: { SOAK_SEED: String(seed) },
       again: [`--from ${seed} --seeds 1`, ...(filters.length === 0 ? [".test."] : filters)].join(" "),
     })),

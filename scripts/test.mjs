@@ -1,6 +1,7 @@
 // npm test: runs the static checks, the unit tests, the guards and the main job, whatever the state of the checkout.
 // Continues after a failure; the last line has the result.
-// --all             everything, as in CI
+// --all             what CI runs for every commit
+// --long            the rest: *.long.integration.test.ts, and more files on PostgreSQL
 // --fast            format, lint, types, architecture, dead code, migrations, wording, unit (npm run check)
 // --only <step>     a single step by its ID, with optional filters: --only unit core/engine/archive
 
@@ -110,8 +111,9 @@ async function preparePrograms(chosen, filters) {
 async function main() {
   const startedAt = Date.now();
   const args = process.argv.slice(2);
-  // npm keeps the option of `npm test --all` for itself.
-  if (args.length === 0 && process.env.npm_config_all === "true") args.push("--all");
+  // npm keeps the options of `npm test --all` and `npm test --long` for itself.
+  for (const option of ["all", "long"])
+    if (args.length === 0 && process.env[`npm_config_${option}`] === "true") args.push(`--${option}`);
   const { chosen, filters } = planTests(args, checks);
   checkNode();
   const programs = await preparePrograms(chosen, filters);

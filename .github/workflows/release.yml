@@ -13,6 +13,18 @@ defaults:
     shell: bash
 
 jobs:
+  all:
+    name: All tests
+    uses: ./.github/workflows/suite.yml
+    with:
+      suite: all
+
+  long:
+    name: Long tests
+    uses: ./.github/workflows/suite.yml
+    with:
+      suite: long
+
   build:
     name: Package and image for ${{ matrix.arch }}
     strategy:
@@ -25,10 +37,10 @@ jobs:
     env:
       ARCH: ${{ matrix.arch }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
       - name: Check that the tag is the version of the package
@@ -58,9 +70,9 @@ jobs:
           mkdir files
           cp "release/$name.tgz" "files/$name-linux-$ARCH.tgz"
           cp "release/$name.cdx.json" "files/$name-linux-$ARCH.cdx.json"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
-          name: ${{ matrix.arch }}
+          name: release-${{ matrix.arch }}
           path: |
             files
             image-*.tar
@@ -70,7 +82,7 @@ jobs:
   # Only this job can write, and it runs no code of the dependencies.
   publish:
     name: Publish
-    needs: build
+    needs: [all, long, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -80,8 +92,9 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
+          pattern: release-*
           merge-multiple: true
       - name: Write the checksums
         working-directory: files

@@ -10,6 +10,10 @@ import { checkCalmDays } from "#testing/simulation/ordinary-calm.ts";
 import { stories } from "#testing/simulation/ordinary-steps.ts";
 import { newModel } from "#testing/simulation/ordinary-truths.ts";
 import { startOrdinaryWorld } from "#testing/simulation/ordinary-world.ts";
+import { isOnPostgresql } from "#testing/test-records.ts";
+
+/** CI plays one story on PostgreSQL. `npm test -- --long` runs the whole file there. */
+const playsAll = !isOnPostgresql || process.env.TEST_LONG === "1";
 
 let consul: SingleServer;
 beforeAll(async () => {
@@ -59,7 +63,7 @@ async function shrink(story: Story, first: Failure): Promise<Failure> {
 }
 
 describe("in any order of actions and misfortunes, no archive is lost, every problem is reported, and work resumes", () => {
-  it.each(told.map((steps) => ({ steps })))(
+  it.each((playsAll ? told : told.slice(0, 1)).map((steps) => ({ steps })))(
     "story %$",
     async ({ steps }) => {
       const failure = await play(steps);
@@ -71,35 +75,36 @@ describe("in any order of actions and misfortunes, no archive is lost, every pro
   );
 });
 
-describe("with a bucket that has versions", () => {
-  let s3: S3Server;
-  beforeAll(async () => {
-    s3 = await startS3Server();
-  });
-  afterAll(() => s3?.stop());
+if (playsAll)
+  describe("with a bucket that has versions", () => {
+    let s3: S3Server;
+    beforeAll(async () => {
+      s3 = await startS3Server();
+    });
+    afterAll(() => s3?.stop());
 
-  it("no archive is lost, and no alert is resolved while its fault lasts", async () => {
-    const world = await startBucketWorld(consul, s3, "all in the bucket");
-    onTestFinished(world.end);
-    for (const step of fc.sample(bucketStory, { numRuns: 1, unbiased: true }).flat()) await step(world);
-    await checkAllArchives(world);
-  });
-
-  it("a calm month of daily snapshots through the API sends no message", async () => {
-    const world = await startBucketWorld(consul, s3, "as suggested");
-    onTestFinished(world.end);
-    await liveMonthWithoutSchedule(world);
-    expect(world.messages).toEqual([]);
-  });
-
-  it.each(["quarter", "hourly", "daily", "weekly"] as const)(
-    "a calm month with the setup's plan and the preset %s sends no message",
-    async (repeat) => {
-      const world = await startBucketWorld(consul, s3, "as suggested", octoberMs);
+    it("no archive is lost, and no alert is resolved while its fault lasts", async () => {
+      const world = await startBucketWorld(consul, s3, "all in the bucket");
       onTestFinished(world.end);
-      await liveCalmMonth(world, repeat);
+      for (const step of fc.sample(bucketStory, { numRuns: 1, unbiased: true }).flat()) await step(world);
+      await checkAllArchives(world);
+    });
+
+    it("a calm month of daily snapshots through the API sends no message", async () => {
+      const world = await startBucketWorld(consul, s3, "as suggested");
+      onTestFinished(world.end);
+      await liveMonthWithoutSchedule(world);
       expect(world.messages).toEqual([]);
-    },
-    isSoaking ? 7_200_000 : 1_200_000,
-  );
-});
+    });
+
+    it.each(["quarter", "hourly", "daily", "weekly"] as const)(
+      "a calm month with the setup's plan and the preset %s sends no message",
+      async (repeat) => {
+        const world = await startBucketWorld(consul, s3, "as suggested", octoberMs);
+        onTestFinished(world.end);
+        await liveCalmMonth(world, repeat);
+        expect(world.messages).toEqual([]);
+      },
+      isSoaking ? 7_200_000 : 1_200_000,
+    );
+  });

@@ -194,4 +194,11 @@ export const checks = [
     programs: ["consul", "postgresql", ...s3],
     run: vitest("postgresql"),
   },
+  {
+    id: "long",
+    name: "long tests",
+    after: ["packages"],
+    programs: ["consul", "postgresql", ...s3],
+    run: vitest("long", "long-postgresql"),
+  },
 ];

@@ -7,6 +7,7 @@ const slowSteps = ["postgresql-migrations", "build", "integration", "e2e", "post
 const runs = new Map([
   [undefined, ["packages", "quick", ...sourceSteps]],
   ["--all", ["packages", "drivers", ...sourceSteps, ...slowSteps]],
+  ["--long", ["packages", "long"]],
   ["--fast", ["packages", ...sourceSteps]],
 ]);
 
@@ -29,7 +30,7 @@ export function planTests([option, ...rest], steps) {
   const ids = runs.get(option);
   if (ids === undefined || rest.length > 0)
     throw new Trouble(
-      `Unknown option "${ids ? rest[0] : option}". Use --all, --fast or --only <step> [file].`,
+      `Unknown option "${ids ? rest[0] : option}". Use --all, --long, --fast or --only <step> [file].`,
     );
   return { chosen: steps.filter((step) => ids.includes(step.id)), filters: [] };
 }

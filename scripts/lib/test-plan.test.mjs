@@ -8,8 +8,8 @@ it("npm test needs no build, and no program but Consul", () => {
   expect(chosen.map(({ id }) => id)).not.toContain("build");
 });
 
-it("--all only leaves out the step that its integration tests include", () => {
-  const { chosen } = planTests(["--all"], checks);
+it("--all and --long only leave out the step that the integration tests include", () => {
+  const chosen = ["--all", "--long"].flatMap((option) => planTests([option], checks).chosen);
   expect(checks.filter((check) => !chosen.includes(check)).map(({ id }) => id)).toEqual(["quick"]);
 });
 
