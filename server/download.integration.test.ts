@@ -29,12 +29,12 @@ beforeAll(async () => {
     clock: { ...systemClock, nowMs: () => Date.now() + offsetMs },
   });
   server = await openTestServer(snapkeep.runtime);
-  small = await snapkeep.take();
+  small = await snapkeep.takeIndexed();
   bytes = readFileSync(snapkeep.archivePath(small.id));
   const values = Array.from({ length: 60 }, (_, index) => index);
   for (const index of values)
     await writeKey(consul.target(), `big/${index}`, seedBytes(`big/${index}`, 500_000));
-  big = await snapkeep.take();
+  big = await snapkeep.takeIndexed();
   await callConsul(consul.target(), "DELETE", "/v1/kv/big/?recurse");
 });
 
@@ -275,7 +275,7 @@ describe("a download that broke off", () => {
 
 describe("an archive missing in the folder", () => {
   it("between the ticket and the download is answered 404, and the log has an outcome", async () => {
-    const row = await snapkeep.take();
+    const row = await snapkeep.takeIndexed();
     const url = await ticketFor(row.id);
     const correlationId = await lastIntent(row.id);
     await snapkeep.execute("snapshots.delete", { id: row.id });
@@ -287,7 +287,7 @@ describe("an archive missing in the folder", () => {
 
 describe("an archive that was cut on the disk", () => {
   it("is sent unchanged, under another name and without the original checksum", async () => {
-    const row = await snapkeep.take();
+    const row = await snapkeep.takeIndexed();
     const url = await ticketFor(row.id);
     truncateSync(snapkeep.archivePath(row.id), 1_000);
     const answer = await get(url);

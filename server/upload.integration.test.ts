@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { request } from "node:http";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import type { BeginUploadInput, SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -272,6 +273,35 @@ async function openUpload(bytes: number) {
   return { id: snapshotId, outgoing, status, waitForBytes };
 }
 
+/** Only for the running test. Others keep the usual timeout, so that a busy machine doesn't exceed it. */
+async function useIdleTimeout(idleMs: number): Promise<void> {
+  const patient = { snapkeep, server };
+  snapkeep = await startRuntime({
+    consulAddress: consul.server.httpAddress,
+    env: { SNAPKEEP_IDLE_TIMEOUT_MS: String(idleMs) },
+  });
+  server = await openTestServer(snapkeep.runtime);
+  onTestFinished(async () => {
+    await server.close();
+    await snapkeep.remove();
+    ({ snapkeep, server } = patient);
+  });
+}
+
+it("an upload can take longer than the idle timeout while its bytes keep arriving", async () => {
+  await useIdleTimeout(5_000);
+  const { outgoing, status, waitForBytes } = await openUpload(fromConsul.length);
+  const slowBytes = 60;
+  outgoing.write(fromConsul.subarray(0, -slowBytes));
+  await waitForBytes(1);
+  for (const byte of fromConsul.subarray(-slowBytes)) {
+    await sleep(100);
+    outgoing.write(Buffer.of(byte));
+  }
+  outgoing.end();
+  expect(await status).toBe(201);
+});
+
 describe("an upload that doesn't come to its end", () => {
   const halfBytes = () => fromConsul.subarray(0, fromConsul.length >> 1);
 
@@ -298,24 +328,12 @@ describe("an upload that doesn't come to its end", () => {
   });
 
   it("because the sender sends nothing for too long leaves nothing", async () => {
-    // Others keep the usual timeout, so that a busy machine doesn't exceed it.
-    const patient = { snapkeep, server };
-    snapkeep = await startRuntime({
-      consulAddress: consul.server.httpAddress,
-      env: { SNAPKEEP_IDLE_TIMEOUT_MS: "1000" },
-    });
-    server = await openTestServer(snapkeep.runtime);
-    try {
-      const { id, outgoing, status } = await openUpload(fromConsul.length);
-      outgoing.write(halfBytes());
-      await expectNothingLeft(id, /timed out/);
-      outgoing.destroy();
-      await status;
-    } finally {
-      await server.close();
-      await snapkeep.remove();
-      ({ snapkeep, server } = patient);
-    }
+    await useIdleTimeout(1_000);
+    const { id, outgoing, status } = await openUpload(fromConsul.length);
+    outgoing.write(halfBytes());
+    await expectNothingLeft(id, /timed out/);
+    outgoing.destroy();
+    await status;
   });
 
   it("because the store failed shows the reason in the browser, even while data is being sent", async () => {

@@ -59,8 +59,6 @@ export interface TestRuntimeOptions {
   archiveChecksEveryMs?: number;
   liveChecksEveryMs?: number;
   backupsEveryMs?: number;
-  /** As in production, the snapshots of users and tokens get their index later. Default: at once, like scheduled ones. */
-  postponesIndexes?: boolean;
 }
 
 export type TestRuntime = Awaited<ReturnType<typeof startRuntime>>;
@@ -83,14 +81,15 @@ export function testEnv(options: TestRuntimeOptions, dataFolder: string): Record
 
 /**
  * The files in the archive folder including partials, sorted by name. Leaves out the mark of the folder, and indexes
- * next to their archive.
+ * next to their archive, which the background may be writing at any moment.
  */
 export function listArchiveFiles(dataFolder: string): string[] {
   try {
     const all = readdirSync(path.join(dataFolder, "archives"));
     const names = all.filter((name) => name !== storeMark).sort();
+    const indexSuffix = /\.contents(-partial)?$/;
     return names.filter(
-      (name) => !names.includes(name.replace(/\.contents$/, ".snap")) || !name.endsWith(".contents"),
+      (name) => !indexSuffix.test(name) || !names.includes(name.replace(indexSuffix, ".snap")),
     );
   } catch {
     return [];
@@ -129,8 +128,6 @@ export async function startRuntime(options: TestRuntimeOptions) {
     backupsEveryMs: options.backupsEveryMs ?? 24 * 3_600_000,
     // Only on request, because other tests count the requests to Consul.
     liveChecksEveryMs: options.liveChecksEveryMs ?? 24 * 3_600_000,
-    // Only on request, because a round in the background would read archives while other tests damage or pause them.
-    indexesAtOnce: options.postponesIndexes !== true,
     ...(options.clock === undefined ? {} : { clock: options.clock }),
     ...(options.aroundStore === undefined ? {} : { aroundStore: options.aroundStore }),
     ...(options.drillScheduleEveryMs === undefined
@@ -205,9 +202,11 @@ export function createAsk(
     });
   }
 
-  async function beginTake(input: Partial<TakeInput> = {}): Promise<string> {
-    return (await execute("snapshots.take", { clusterId, datacenter: "dc1", ...input })).id;
+  async function beginTake(input: Partial<TakeInput> = {}, caller?: Caller): Promise<string> {
+    return (await execute("snapshots.take", { clusterId, datacenter: "dc1", ...input }, caller)).id;
   }
+
+  const take = async (input: Partial<TakeInput> = {}) => waitForSnapshot(await beginTake(input));
 
   return {
     execute,
@@ -215,7 +214,17 @@ export function createAsk(
     waitForSnapshot,
     /** Starts a snapshot of dc1 by default. @returns its ID. */
     beginTake,
-    take: async (input: Partial<TakeInput> = {}) => waitForSnapshot(await beginTake(input)),
+    /** A user's snapshot. The background reads its archive within 15 seconds, to create the index. */
+    take,
+    /** A user's snapshot that has been looked into, so that the background has no reason to read its archive. */
+    async takeIndexed(input: Partial<TakeInput> = {}): Promise<SnapshotDetail> {
+      const snapshot = await take(input);
+      if (snapshot.state !== "failed") await execute("contents.summary", { id: snapshot.id });
+      return snapshot;
+    },
+    /** A snapshot as a schedule takes it. Its index is stored with the archive, and hasn't been opened. */
+    takeScheduled: async (input: Partial<TakeInput> = {}) =>
+      waitForSnapshot(await beginTake(input, systemCaller)),
     listRows: async () => (await execute("snapshots.list", { limit: 200 })).rows,
     /** The latest 200 entries of the audit log, oldest first. */
     auditRows: async (): Promise<AuditEntry[]> => {

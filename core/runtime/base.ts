@@ -32,8 +32,6 @@ export type TestIntervals = {
   backupsEveryMs?: number;
   /** How often to look for live checks and second looks that are due. */
   liveChecksEveryMs?: number;
-  /** A user's snapshot gets its index in the same pass, like a scheduled one, and not at a later round. */
-  indexesAtOnce?: boolean;
 };
 
 export type RuntimeOptions = TestIntervals & {

@@ -31,14 +31,14 @@ async function addBucket(name: string, endpoint: string): Promise<void> {
 
 it("a destination gets copies and the database while a repair and a backup wait for a silent one", async () => {
   await addBucket("far", `http://127.0.0.1:${link.port}`);
-  const lost = await snapkeep.take();
+  const lost = await snapkeep.takeIndexed();
   await snapkeep.runtime.copy();
   link.cut();
   const archive = readFileSync(snapkeep.archivePath(lost.id));
   rmSync(snapkeep.archivePath(lost.id));
   await expect(snapkeep.execute("snapshots.download", { id: lost.id })).rejects.toThrow("missing");
   await addBucket("near", s3.endpoint);
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeIndexed();
 
   const copied = snapkeep.runtime.copy();
   const copies = async () => (await snapkeep.execute("copies.list", { snapshotId: id })).rows;

@@ -29,7 +29,6 @@ async function main(): Promise<void> {
     migrationsFolder,
     clock,
     aroundStore: hold.around,
-    indexesAtOnce: process.env.POSTPONES_INDEXES !== "true",
     lease: lease ?? undefined,
   });
   const server = await openTestServer(runtime);

@@ -71,7 +71,6 @@ class ServerLine {
         NODE_ENV: "test",
         PATH: process.env.PATH,
         CLOCK_AHEAD_MS: String(options.aheadMs ?? 0),
-        POSTPONES_INDEXES: String(options.postponesIndexes === true),
         ...testEnv(options, dataFolder),
       },
       stdio: ["ignore", "pipe", "pipe", "ipc"],

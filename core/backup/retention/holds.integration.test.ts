@@ -49,7 +49,7 @@ beforeEach(async () => {
   renameSync(folder, `${folder}.away`);
   for (let count = 0; count < 6; count += 1) {
     passedMs += hourMs;
-    ids.push((await snapkeep.take()).id);
+    ids.push((await snapkeep.takeIndexed()).id);
   }
 });
 afterEach(async () => {
@@ -94,7 +94,7 @@ it("if there is no space for the next snapshot, the oldest ones that no rule kee
 it("snapshots protected by a failed attempt are deleted last, and the latest good one never", async () => {
   await proxy.use({ kind: "answer-at-once", status: 500, text: "No leader" }, { path: "/v1/snapshot" });
   passedMs += hourMs;
-  const failed = await snapkeep.take();
+  const failed = await snapkeep.takeIndexed();
   passedMs += 15 * dayMs;
   await snapkeep.runtime.sweep();
   expect(await left()).toEqual([...ids, failed.id]);

@@ -52,7 +52,6 @@ export function createNewSnapshots(deps: {
   takesAtOnce: number;
   isUnreachable: TakeDeps["isUnreachable"];
   earlyCounts: EarlyCounts;
-  indexesAtOnce?: boolean | undefined;
 }) {
   const { store, archives, outcomes, jobs, mountCheck, clusters, audit, clock, log, fingerprintKey } = deps;
   const turns = createJobQueue(deps.takesAtOnce);
@@ -82,7 +81,7 @@ export function createNewSnapshots(deps: {
     id: string,
     { source, onOutline }: { source: SnapshotSource; onOutline?: OnOutline },
   ): OnOutline | undefined {
-    if (onOutline === undefined && (source === "schedule" || deps.indexesAtOnce === true)) return undefined;
+    if (onOutline === undefined && source === "schedule") return undefined;
     return (outline) => {
       deps.earlyCounts.set(id, outline.counts);
       onOutline?.(outline);

@@ -56,8 +56,6 @@ export type SnapshotServiceDeps = {
   recordsFault: () => string | null;
   /** Only for tests. */
   checksEveryMs?: number | undefined;
-  /** Only for tests. */
-  indexesAtOnce?: boolean | undefined;
 };
 
 export type SnapshotService = ReturnType<typeof createSnapshotService>;

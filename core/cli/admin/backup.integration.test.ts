@@ -40,11 +40,11 @@ beforeAll(async () => {
   folder = makeTempFolder("snapkeep-backup-");
   file = path.join(folder, "snapkeep.tar");
   snapkeep = await start(path.join(folder, "data"));
-  await snapkeep.take();
+  await snapkeep.takeIndexed();
   // The stop writes an anchor of the audit log.
   await snapkeep.stop();
   snapkeep = await start(snapkeep.dataFolder);
-  await snapkeep.take();
+  await snapkeep.takeIndexed();
 });
 afterAll(async () => {
   await snapkeep?.stop();

@@ -86,7 +86,7 @@ async function livedOnce(): Promise<Left> {
   const ids: string[] = [];
   for (const name of ["first", "second", "third"]) {
     await writeKey(old.target(), "last-write", name);
-    ids.push((await snapkeep.take()).id);
+    ids.push((await snapkeep.takeIndexed()).id);
   }
   const rows = await snapkeep.listRows();
   const copies = newFolder();

@@ -41,7 +41,7 @@ beforeAll(async () => {
   taken = [];
   for (const name of ["one", "two", "three"]) {
     await writeKey(consul.target(), `mark/${name}`, `as of ${name}`);
-    taken.push(await old.take());
+    taken.push(await old.takeIndexed());
   }
   await old.stop();
   oldArchives = path.join(old.dataFolder, "archives");

@@ -17,7 +17,7 @@ afterAll(async () => {
 });
 
 it("an index that several need at the same moment is made once, for all of them", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeScheduled();
   await unlink(snapkeep.archivePath(id).replace(/\.snap$/, ".contents"));
   const asked = Array.from({ length: 4 }, () => snapkeep.execute("contents.search", { id, pattern: "k" }));
   for (const { rows } of await Promise.all(asked)) expect(rows).toHaveLength(1);

@@ -26,7 +26,7 @@ beforeAll(async () => {
   await callConsul(consul.target(), "PUT", "/v1/txn", Buffer.from(JSON.stringify([set])));
   for (let number = 0; number < 250; number++) await put(`many/${String(number).padStart(3, "0")}`, "x");
   snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress });
-  id = (await snapkeep.take()).id;
+  id = (await snapkeep.takeScheduled()).id;
 });
 afterAll(async () => {
   await snapkeep?.remove();

@@ -36,7 +36,7 @@ beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
   for (const key of [deep, ...long]) await write("set", key);
   snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress });
-  id = (await snapkeep.take()).id;
+  id = (await snapkeep.takeScheduled()).id;
 });
 afterAll(async () => {
   await snapkeep?.remove();
@@ -71,7 +71,7 @@ it("a key with 60,000 folder levels is only missing once it is deleted, and come
   expect(await losses()).toEqual([]);
   await write("delete", deep);
   expect(await losses()).toMatchObject([{ count: 1 }]);
-  await snapkeep.take();
+  await snapkeep.takeScheduled();
   await snapkeep.runtime.summarize();
   const { missing } = await snapkeep.execute("changes.list", dc);
   expect(missing?.places).toMatchObject([{ keys: 1, text: expect.stringMatching(note) }]);

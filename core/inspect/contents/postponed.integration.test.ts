@@ -14,7 +14,7 @@ import {
   startAgain,
   stored,
 } from "#testing/fixtures/loss-fixture.ts";
-import { clusterId, systemCaller } from "#testing/runtime.ts";
+import { clusterId } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 
 prepareLossFixture();
@@ -44,18 +44,16 @@ const aroundStore = (store: RemovableStore): RemovableStore => ({
 const indexFile = (id: string) => snapkeep.archivePath(id).replace(/snap$/, "contents");
 const hasIndex = (id: string) => existsSync(indexFile(id));
 const takeAsUser = async () => (await snapkeep.take()).id;
-const takeAsSchedule = async () =>
-  snapkeep.waitForSnapshot((await snapkeep.execute("snapshots.take", dc, systemCaller)).id);
 
 beforeEach(async () => {
   [reading, mayRead] = [createGate(), createGate()];
   letClockTick();
-  await startAgain({ postponesIndexes: true, aroundStore });
+  await startAgain({ aroundStore });
 });
 
 it("a user's snapshot ends without its index, has the fields of a scheduled one, and can be read at once", async () => {
   const manual = await snapkeep.take();
-  const scheduled = await takeAsSchedule();
+  const scheduled = await snapkeep.takeScheduled();
   expect([hasIndex(manual.id), hasIndex(scheduled.id)]).toEqual([false, true]);
   const filledFields = (snapshot: object) =>
     Object.entries(snapshot).flatMap(([name, value]) => (value === null ? [] : name));
@@ -120,7 +118,7 @@ it("quick snapshots hide no deletion, even if Snapkeep stops while it creates th
   await startAgain({ aroundStore, liveChecksEveryMs: 20 });
   await snapkeep.execute("clusters.datacenters", {});
   // The live check waits for the indexes, and could then skip to this snapshot, which has one.
-  await takeAsSchedule();
+  await snapkeep.takeScheduled();
   await reading.opened;
   await snapkeep.stop();
   const files = readdirSync(path.join(snapkeep.dataFolder, "archives"));

@@ -142,7 +142,7 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
     ["with a changed byte", false],
     ["that is known to be corrupt, although it matches its checksum", true],
   ])("still blocks an archive %s", async (_, isKnown) => {
-    const { id: snapshotId } = await snapkeep.take({ ...dc, token: tokens.management });
+    const { id: snapshotId } = await snapkeep.takeIndexed({ ...dc, token: tokens.management });
     const bytes = readFileSync(snapkeep.archivePath(snapshotId));
     bytes.writeUInt8(bytes.readUInt8(200) ^ 1, 200);
     writeFileSync(snapkeep.archivePath(snapshotId), bytes);

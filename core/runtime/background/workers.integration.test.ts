@@ -110,7 +110,7 @@ it("the stop doesn't wait while the search for losses reads a whole archive", as
      FROM "Snapshot" WHERE "id" = ?`,
     old.id,
   );
-  await snapkeep.take();
+  await snapkeep.takeScheduled();
   await waitFor("the search to read the archive", async () => {
     if (isReading) return true;
     vi.advanceTimersByTime(minuteMs);

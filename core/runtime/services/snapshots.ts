@@ -45,7 +45,6 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     takesAtOnce: env.SNAPKEEP_TAKES_AT_ONCE,
     isUnreachable: health.isUnreachable,
     checksEveryMs: options.archiveChecksEveryMs,
-    indexesAtOnce: options.indexesAtOnce,
   });
   const contents = createContentsService({ ...deps, snapshots });
   const lossReports = createLossReports({ ...deps, store: stores.lossRows, datacenters: health.lastKnown });

@@ -93,7 +93,7 @@ describe("a bucket in trouble", () => {
     ],
   ])("that %s has no copy until it has a good one", async (_words, method, fault, text) => {
     await proxy.use(fault, { method, path: `/${bucket}/` });
-    const taken = await snapkeep.take();
+    const taken = await snapkeep.takeIndexed();
     expect(taken.state).toBe("verified");
     expect(await copies()).toMatchObject([{ state: "waiting", text: expect.stringMatching(text) }]);
     await proxy.clear();
@@ -117,24 +117,24 @@ describe("a bucket in trouble", () => {
   ])("that works again after a day of refusing %s", async (_, requests, alertsLeft) => {
     await copies();
     await proxy.use(refusal(403, "AccessDenied"), { ...requests, path: `/${bucket}/` });
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     await copies();
     const outage = await alertsAfter(25 * hourMs);
     expect(outage).toEqual([expect.stringContaining("Copies to far have failed")]);
     await proxy.clear();
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     expect(await alertsAfter(0)).toEqual(outage.slice(0, alertsLeft));
     expect(await alertsAfter(hourMs)).toEqual([]);
   });
 
   it("that refuses once is asked again at once", async () => {
     await proxy.use(refusal(503, "SlowDown"), { method: "PUT", path: `/${bucket}/`, times: 1 });
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     expect(await copies()).toMatchObject([{ state: "good" }]);
   });
 
   it("that can't be read is no reason to call a copy damaged, nor to put a bad one in an archive's place", async () => {
-    const taken = await snapkeep.take();
+    const taken = await snapkeep.takeIndexed();
     expect(await copies()).toMatchObject([{ state: "good" }]);
     await proxy.use({ kind: "cut-response", at: { afterBytes: 1_000 }, ending: "reset" }, { method: "GET" });
     nowMs += 31 * dayMs;
@@ -149,7 +149,7 @@ describe("a bucket in trouble", () => {
   });
 
   it("that keeps refusing a copy stops counting it, and an alert names the cause until it can be read", async () => {
-    const { id } = await snapkeep.take();
+    const { id } = await snapkeep.takeIndexed();
     await copies();
     const titles = async () => {
       await snapkeep.runtime.watch();
@@ -175,7 +175,7 @@ describe("a bucket in trouble", () => {
 
   it("that can't be listed still gets copies, and an alert says that nothing is deleted", async () => {
     await proxy.use(refusal(403, "AccessDenied"), { method: "GET", path: /\/far-away\/(\?|$)/ });
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     expect(await copies()).toMatchObject([{ state: "good" }]);
     nowMs += dayMs;
     await copies();
@@ -187,14 +187,14 @@ describe("a bucket in trouble", () => {
 
   it("whose address answers everything with a page is put on hold", async () => {
     await proxy.use({ kind: "answer-at-once", status: 200, text: "<html>Sign in</html>", headers: {} });
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     expect(await copies()).toMatchObject([
       { state: "waiting", text: expect.stringContaining("marker file") },
     ]);
   });
 
   it("that fails for one copy is still used for the others", async () => {
-    const [one, two] = [await snapkeep.take(), await snapkeep.take()];
+    const [one, two] = [await snapkeep.takeIndexed(), await snapkeep.takeIndexed()];
     await copies();
     await proxy.use(refusal(403, "AccessDenied"), { method: "GET", path: new RegExp(one.id) });
     nowMs += 31 * dayMs;

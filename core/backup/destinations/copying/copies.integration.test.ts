@@ -63,7 +63,7 @@ function onlyFile(root: string): string {
 
 describe("a folder", () => {
   it("whose disk is unmounted while a copy begins doesn't count as having it", async () => {
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     nowMs += 1_000;
     const id = await add({ kind: "folder", path: folder });
     await snapkeep.runtime.copy();
@@ -91,10 +91,10 @@ describe("a folder", () => {
   });
 
   it("gets a copy of every new snapshot, with a readable name, but none of older ones", async () => {
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     nowMs += 1_000;
     const id = await add({ kind: "folder", path: folder });
-    const taken = await snapkeep.take();
+    const taken = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     expect(await copies()).toMatchObject([{ snapshotId: taken.id, state: "good", leftAt: null }]);
     const file = onlyFile(folder);
@@ -110,9 +110,9 @@ describe("a folder", () => {
   });
 
   it("gets only the latest existing snapshot on request, and none of another datacenter", async () => {
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     nowMs += 1_000;
-    const latest = await snapkeep.take();
+    const latest = await snapkeep.takeIndexed();
     nowMs += 1_000;
     const id = await add({ kind: "folder", path: folder });
     const copyLatestOf = async (datacenter: string) => {
@@ -134,7 +134,7 @@ describe("a folder", () => {
   it("gets a copy of a snapshot taken after the clock was set back", async () => {
     await add({ kind: "folder", path: folder });
     wrongMs = -100 * dayMs;
-    const { id } = await snapkeep.take();
+    const { id } = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     expect(await copies()).toMatchObject([{ snapshotId: id, state: "good" }]);
   });
@@ -142,7 +142,7 @@ describe("a folder", () => {
   it("that isn't mounted doesn't stop snapshots, is reported, and gets its copies once it is mounted", async () => {
     const away = path.join(folder, "mount");
     const id = await add({ kind: "folder", path: away });
-    expect((await snapkeep.take()).state).toBe("verified");
+    expect((await snapkeep.takeIndexed()).state).toBe("verified");
     await snapkeep.runtime.copy();
     expect(await copies()).toMatchObject([
       { state: "waiting", text: expect.stringContaining("Check that it is mounted.") },
@@ -158,7 +158,7 @@ describe("a folder", () => {
 
   it("whose copy rots is found out by reading it again, and repaired from the archive", async () => {
     await add({ kind: "folder", path: folder });
-    const { archiveSha256 } = await snapkeep.take();
+    const { archiveSha256 } = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     const file = onlyFile(folder);
     writeFileSync(file, readFileSync(file).reverse());
@@ -174,7 +174,7 @@ describe("a folder", () => {
 
   it("repairs a missing archive here", async () => {
     await add({ kind: "folder", path: folder });
-    const { id, archiveSha256 } = await snapkeep.take();
+    const { id, archiveSha256 } = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     rmSync(snapkeep.archivePath(id));
     await expect(snapkeep.execute("snapshots.archive", { id })).rejects.toThrow();
@@ -186,7 +186,7 @@ describe("a folder", () => {
 
   it("keeps a deleted snapshot for a month, from which it can be brought back", async () => {
     await add({ kind: "folder", path: folder });
-    const { id, archiveSha256 } = await snapkeep.take();
+    const { id, archiveSha256 } = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     await snapkeep.execute("snapshots.delete", { id });
     await snapkeep.runtime.copy();
@@ -201,7 +201,7 @@ describe("a folder", () => {
     });
     nowMs += 31 * dayMs;
     // The latest good copy of a datacenter always stays.
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     nowMs += dayMs;
     await snapkeep.runtime.copy();
@@ -210,7 +210,7 @@ describe("a folder", () => {
 
   it("gets its copy again if that was renamed", async () => {
     await add({ kind: "folder", path: folder });
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     const file = onlyFile(folder);
     renameSync(file, `${file}.moved`);
@@ -224,7 +224,7 @@ describe("a folder", () => {
 describe("encryption", () => {
   it("counts as on once the kit's key was typed back; then a copy opens with that key and consul alone", async () => {
     const id = await add({ kind: "folder", path: folder });
-    const { archiveSha256 } = await snapkeep.take();
+    const { archiveSha256 } = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     const clear = onlyFile(folder);
     const { recoveryKey } = await snapkeep.execute("copies.beginKeys", { id });
@@ -258,7 +258,7 @@ describe("encryption", () => {
       await snapkeep.execute("copies.confirmKeys", { id, recoveryKey });
     };
     await encrypt();
-    const taken = await snapkeep.take();
+    const taken = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     await encrypt();
     rmSync(snapkeep.archivePath(taken.id));
@@ -287,7 +287,7 @@ describe("a bucket", () => {
   it("gets copies that are read back, and gives them back", async () => {
     const id = await add(config());
     await snapkeep.execute("copies.test", { id });
-    const taken = await snapkeep.take();
+    const taken = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     expect(await copies()).toMatchObject([{ snapshotId: taken.id, state: "good", text: null }]);
     rmSync(snapkeep.archivePath(taken.id));
@@ -304,7 +304,7 @@ describe("a bucket", () => {
     await snapkeep.execute("copies.removeDestination", { id: clear });
     const id = await add(config({ bucket: "locked-backups", lockDays: 60 }));
     await snapkeep.execute("copies.test", { id });
-    const taken = await snapkeep.take();
+    const taken = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     const [copy] = await copies();
     expect((Date.parse(copy?.lockedUntil ?? "") - Date.now()) / dayMs).toBeCloseTo(60, 1);

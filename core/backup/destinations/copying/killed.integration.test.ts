@@ -66,14 +66,14 @@ describe("a process that is killed", () => {
     const held = Object.entries(steps).map(([step, { method, at }]) =>
       proxy.hold(at, { method, path: pathOf(step) }),
     );
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     await killWhile(await Promise.all(held));
     const found = await copies();
     expect(found.map(({ state }) => state)).toEqual(Object.keys(steps).map(() => "good"));
   });
 
   it("while it repairs an archive has it afterwards, whole", async () => {
-    const taken = await snapkeep.take();
+    const taken = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     const file = snapkeep.archivePath(taken.id);
     const held = await proxy.hold("answer", { method: "GET" });
@@ -86,9 +86,9 @@ describe("a process that is killed", () => {
 
   it("while it deletes a copy whose time is over has no row of it afterwards", async () => {
     await add("short", { outliveDays: 0 });
-    const taken = await snapkeep.take();
+    const taken = await snapkeep.takeIndexed();
     // The latest good copy always stays.
-    await snapkeep.take();
+    await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     const held = await proxy.hold("answer", { method: "DELETE", path: pathOf("short") });
     await snapkeep.execute("snapshots.delete", { id: taken.id });

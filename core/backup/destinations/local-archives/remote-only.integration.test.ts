@@ -47,7 +47,7 @@ beforeEach(async () => {
   destinationId = (await snapkeep().execute("copies.saveDestination", saved)).id;
   await snapkeep().execute("copies.copyOlder", { id: destinationId });
   nowMs += 8 * dayMs;
-  const newest = await snapkeep().take();
+  const newest = await snapkeep().takeIndexed();
   await snapkeep().runtime.copy();
   expect(here()).toBe(false);
   expect(existsSync(snapkeep().archivePath(newest.id))).toBe(true);

@@ -45,7 +45,7 @@ const forgetCheck = (id: string) =>
 /** Takes a snapshot that is due for a check after the next start. */
 async function takeUnchecked() {
   await startAgain(() => undefined, { SNAPKEEP_CHECK_GB_PER_DAY: "0" });
-  const taken = await snapkeep.take();
+  const taken = await snapkeep.takeScheduled();
   await forgetCheck(taken.id);
   return taken;
 }
@@ -62,7 +62,7 @@ const changeByte = (file: string) => {
 };
 
 it("a truncated archive is shown as corrupt when first used, and as good again once it is complete", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeScheduled();
   const file = snapkeep.archivePath(id);
   const whole = readFileSync(file);
   truncateSync(file, Math.floor(whole.length / 2));
@@ -79,7 +79,7 @@ it("a truncated archive is shown as corrupt when first used, and as good again o
 });
 
 it("the background check finds a single changed byte, and doesn't read a new archive again", async () => {
-  const { id, verifiedAt } = await snapkeep.take();
+  const { id, verifiedAt } = await snapkeep.takeScheduled();
   const other = await takeUnchecked();
   await startAgain(() => changeByte(snapkeep.archivePath(other.id)));
   const row = await stateOf(other.id, "corrupt");
@@ -97,7 +97,7 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
   expect(await refusal(snapkeep.execute("restores.startPreflight", target))).toBe(
     `not_found: ${id}.snap is missing from the archive folder. If you put it back, Snapkeep verifies it and uses it again.`,
   );
-  const { id: later } = await snapkeep.take();
+  const { id: later } = await snapkeep.takeScheduled();
   await forgetCheck(later);
   await waitFor("the later one to be read", async () => {
     const { checkedAt } = await snapkeep.execute("snapshots.get", { id: later });
@@ -116,7 +116,7 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
 });
 
 it("an archive that is found while it is copied back is good again once it is complete", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeScheduled();
   const file = snapkeep.archivePath(id);
   const bytes = readFileSync(file);
   await startAgain(() => renameSync(file, `${file}.aside`));
@@ -145,7 +145,7 @@ it("a damaged index is created again", async () => {
 });
 
 it("a missing archive folder leaves the history unchanged, stops new snapshots, and is used again once it is back", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeScheduled();
   const archives = path.join(snapkeep.dataFolder, "archives");
   await startAgain(() => renameSync(archives, `${archives}-away`));
   expect(await snapkeep.snapshotRow(id)).toMatchObject({ state: "verified" });
@@ -162,14 +162,14 @@ it("a missing archive folder leaves the history unchanged, stops new snapshots, 
   );
   rmSync(archives, { recursive: true, force: true });
   renameSync(`${archives}-away`, archives);
-  expect(await snapkeep.take()).toMatchObject({ state: "verified" });
+  expect(await snapkeep.takeScheduled()).toMatchObject({ state: "verified" });
   expect((await snapkeep.execute("snapshots.summary", {})).store.state).not.toBe("missing");
 });
 
 it("after losing the archive folder, the administrator can confirm to start with an empty one", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeScheduled();
   const archives = path.join(snapkeep.dataFolder, "archives");
   await startAgain(() => rmSync(archives, { recursive: true }), { SNAPKEEP_NEW_ARCHIVES: "true" });
   await expect.poll(() => snapkeep.snapshotRow(id)).toMatchObject({ state: "corrupt" });
-  expect(await snapkeep.take()).toMatchObject({ state: "verified" });
+  expect(await snapkeep.takeScheduled()).toMatchObject({ state: "verified" });
 });

@@ -35,8 +35,8 @@ afterAll(async () => {
 });
 
 describe("the index beside an archive", () => {
-  it("is there once the snapshot is, and goes with it", async () => {
-    const { id } = await snapkeep.take();
+  it("is stored with a scheduled snapshot, and deleted with it", async () => {
+    const { id } = await snapkeep.takeScheduled();
     expect(files()).toEqual([`${id}.contents`, `${id}.snap`]);
     await snapkeep.execute("snapshots.delete", { id });
     expect(files()).toEqual([]);
@@ -44,7 +44,7 @@ describe("the index beside an archive", () => {
 
   it("never makes a snapshot fail: without space for it the archive is kept, and the index is created when needed", async () => {
     onContents = "fails";
-    const { id, state } = await snapkeep.take();
+    const { id, state } = await snapkeep.takeScheduled();
     expect(state).toBe("verified");
     expect(files()).toEqual([`${id}.snap`]);
     onContents = "writes";
@@ -54,7 +54,7 @@ describe("the index beside an archive", () => {
   });
 
   it("is swept at the start when its archive never came, and left alone when it did", async () => {
-    const { id } = await snapkeep.take();
+    const { id } = await snapkeep.takeScheduled();
     const stray = (name: string) => writeFileSync(path.join(snapkeep.dataFolder, "archives", name), "half");
     stray("s-gone.contents");
     stray("s-gone.contents-partial");
@@ -67,7 +67,7 @@ describe("the index beside an archive", () => {
   it("is created after a kill if it was postponed, although archive checks are off", async () => {
     await snapkeep.stop();
     const options = { consulAddress: consul.server.httpAddress, dataFolder: snapkeep.dataFolder };
-    const victim = await startKillableServer({ ...options, postponesIndexes: true });
+    const victim = await startKillableServer(options);
     const snapshots = [await victim.take(), await victim.take(), await victim.take()];
     await victim.kill();
     snapkeep = await startRuntime(options);

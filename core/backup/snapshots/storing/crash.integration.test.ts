@@ -50,8 +50,8 @@ beforeAll(async () => {
     env: { SNAPKEEP_TAKES_AT_ONCE: "10" },
   });
   dataFolder = victim.dataFolder;
-  safe = await victim.take();
-  const doomed = { before: (await victim.take()).id, after: (await victim.take()).id };
+  safe = await victim.takeIndexed();
+  const doomed = { before: (await victim.takeIndexed()).id, after: (await victim.takeIndexed()).id };
   takes = {
     "commit:before": await heldAt("commit:before", () => victim.beginTake()),
     "commit:after": await heldAt("commit:after", () => victim.beginTake()),
@@ -193,7 +193,7 @@ describe("after a SIGKILL and a restart", () => {
   });
 
   it("the next snapshot works", async () => {
-    expect(await snapkeep.take()).toMatchObject({ state: "verified" });
+    expect(await snapkeep.takeIndexed()).toMatchObject({ state: "verified" });
   });
 });
 

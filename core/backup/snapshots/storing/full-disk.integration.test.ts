@@ -72,7 +72,7 @@ describe.each([
   const storedBytes = async () => (await snapkeep.execute("snapshots.list", {})).storedBytes;
 
   it("makes the snapshot fail with an explanation and leaves no file", async () => {
-    const row = await snapkeep.take();
+    const row = await snapkeep.takeIndexed();
     expect(row).toMatchObject({
       state: "failed",
       failureCode: "storage_full",
@@ -105,7 +105,7 @@ describe.each([
     const body = isLimitedByFile ? tooBig : await fetchArchive(consul.target());
     const input = { fileName: "big.snap", bytes: body.length };
     const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", input, snapkeep.user);
-    const other = await snapkeep.take();
+    const other = await snapkeep.takeIndexed();
     const answer = await exchangeRaw(`${snapkeep.origin}${url}`, {
       method: "PUT",
       headers: {
@@ -125,12 +125,12 @@ describe.each([
 
   it("doesn't stop later snapshots: smaller ones succeed, and all space is available again", async () => {
     await shrinkState();
-    const small = await snapkeep.take();
+    const small = await snapkeep.takeIndexed();
     expect(small).toMatchObject({ state: "verified" });
     await snapkeep.execute("snapshots.delete", { id: small.id });
     // Uses three quarters of the space, which needs the leftovers to be removed.
     await growState(12);
-    expect(await snapkeep.take()).toMatchObject({ state: "verified" });
+    expect(await snapkeep.takeIndexed()).toMatchObject({ state: "verified" });
     await shrinkState();
   });
 });
@@ -154,13 +154,13 @@ it("if the archive folder can't be written, the snapshot fails with the system's
     }),
   });
   const archives = path.join(snapkeep.dataFolder, "archives");
-  const row = await snapkeep.take();
+  const row = await snapkeep.takeIndexed();
   expect(row).toMatchObject({ state: "failed", failureCode: "storage_failed" });
   expect(row.failureText).toMatch(/^Can't write to the archive folder: /);
   await waitFor("Consul to be let go", async () =>
     proxy.requests.every((seen) => seen.finished) ? true : null,
   );
   rmSync(archives);
-  expect(await snapkeep.take()).toMatchObject({ state: "verified" });
+  expect(await snapkeep.takeIndexed()).toMatchObject({ state: "verified" });
   await snapkeep.remove();
 });

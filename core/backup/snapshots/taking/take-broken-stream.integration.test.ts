@@ -52,102 +52,108 @@ async function expectBroken(row: SnapshotDetail): Promise<void> {
   ]);
 }
 
-async function takeWith(fault: Fault): Promise<SnapshotDetail> {
-  await proxy.use(fault, onSnapshot);
-  return snapkeep.take();
-}
+// A user's snapshot is verified with an outline, and a scheduled one while its index is written.
+describe.each([
+  ["manual", "take"],
+  ["scheduled", "takeScheduled"],
+] as const)("in a %s snapshot,", (_source, take) => {
+  async function takeWith(fault: Fault): Promise<SnapshotDetail> {
+    await proxy.use(fault, onSnapshot);
+    return snapkeep[take]();
+  }
 
-describe("a body that is cut", () => {
-  const beforeEnd = [1, 2, 4, 8, 200].map((bytes): CutResponse["at"] => ({ beforeEndBytes: bytes }));
-  const afterStart = [0, 1, 9, 10, 600, 20_000].map((bytes): CutResponse["at"] => ({ afterBytes: bytes }));
-  const cuts = [...beforeEnd, ...afterStart].map((at) => [JSON.stringify(at), at] as const);
+  describe("a body that is cut", () => {
+    const beforeEnd = [1, 2, 4, 8, 200].map((bytes): CutResponse["at"] => ({ beforeEndBytes: bytes }));
+    const afterStart = [0, 1, 9, 10, 600, 20_000].map((bytes): CutResponse["at"] => ({ afterBytes: bytes }));
+    const cuts = [...beforeEnd, ...afterStart].map((at) => [JSON.stringify(at), at] as const);
 
-  it.each(cuts)("%s and then ends normally is never stored", async (_name, at) => {
-    await expectBroken(await takeWith({ kind: "cut-response", at, ending: "clean" }));
+    it.each(cuts)("%s and then ends normally is never stored", async (_name, at) => {
+      await expectBroken(await takeWith({ kind: "cut-response", at, ending: "clean" }));
+    });
+
+    it.each(cuts)("%s by a reset is never stored", async (_name, at) => {
+      const row = await takeWith({ kind: "cut-response", at, ending: "reset" });
+      // A reset can overtake the head of the answer; then Consul never answered at all.
+      if (row.responseStatus === null) expect(row.failureCode).toBe("consul_unreachable");
+      else await expectBroken(row);
+      expect(snapkeep.archiveFiles().filter((name) => name.startsWith(row.id))).toEqual([]);
+    });
+
+    it.each(cuts.slice(0, 5))("%s by a closed connection is never stored", async (_name, at) => {
+      const row = await takeWith({ kind: "cut-response", at, ending: "close" });
+      await expectBroken(row);
+      expect(row.failureText).toContain(
+        `The transfer from ${proxy.address} was interrupted: the connection was closed.`,
+      );
+    });
   });
 
-  it.each(cuts)("%s by a reset is never stored", async (_name, at) => {
-    const row = await takeWith({ kind: "cut-response", at, ending: "reset" });
-    // A reset can overtake the head of the answer; then Consul never answered at all.
-    if (row.responseStatus === null) expect(row.failureCode).toBe("consul_unreachable");
-    else await expectBroken(row);
-    expect(snapkeep.archiveFiles().filter((name) => name.startsWith(row.id))).toEqual([]);
-  });
-
-  it.each(cuts.slice(0, 5))("%s by a closed connection is never stored", async (_name, at) => {
-    const row = await takeWith({ kind: "cut-response", at, ending: "close" });
-    await expectBroken(row);
-    expect(row.failureText).toContain(
-      `The transfer from ${proxy.address} was interrupted: the connection was closed.`,
-    );
-  });
-});
-
-describe("an error text after a 200", () => {
-  it("behind a whole archive is found and shown", async () => {
-    const row = await takeWith({ kind: "append-to-response", text: consulsError });
-    await expectBroken(row);
-    expect(row.failureText).toContain(consulsError);
-  });
-
-  it.each([1, 100, 5_000, 30_000])(
-    "behind a body cut %i bytes before its end is found and shown",
-    async (bytes) => {
-      const cut: Fault = { kind: "cut-response", at: { beforeEndBytes: bytes }, ending: "clean" };
-      await proxy.use(cut, onSnapshot);
+  describe("an error text after a 200", () => {
+    it("behind a whole archive is found and shown", async () => {
       const row = await takeWith({ kind: "append-to-response", text: consulsError });
       await expectBroken(row);
       expect(row.failureText).toContain(consulsError);
-    },
-  );
+    });
 
-  it("that is all there is, is shown", async () => {
-    await proxy.use({ kind: "cut-response", at: { afterBytes: 0 }, ending: "clean" }, onSnapshot);
-    const row = await takeWith({ kind: "append-to-response", text: consulsError });
+    it.each([1, 100, 5_000, 30_000])(
+      "behind a body cut %i bytes before its end is found and shown",
+      async (bytes) => {
+        const cut: Fault = { kind: "cut-response", at: { beforeEndBytes: bytes }, ending: "clean" };
+        await proxy.use(cut, onSnapshot);
+        const row = await takeWith({ kind: "append-to-response", text: consulsError });
+        await expectBroken(row);
+        expect(row.failureText).toContain(consulsError);
+      },
+    );
+
+    it("that is all there is, is shown", async () => {
+      await proxy.use({ kind: "cut-response", at: { afterBytes: 0 }, ending: "clean" }, onSnapshot);
+      const row = await takeWith({ kind: "append-to-response", text: consulsError });
+      await expectBroken(row);
+      expect(row.failureText).toContain(consulsError);
+    });
+
+    it("made of zeros, or of a second archive, is refused too", async () => {
+      await expectBroken(await takeWith({ kind: "append-to-response", text: Buffer.alloc(512) }));
+      await proxy.clear();
+      const text = await fetchArchive(consul.target());
+      await expectBroken(await takeWith({ kind: "append-to-response", text }));
+    });
+  });
+
+  it("a body that was gzipped once more on its way is not taken for an archive", async () => {
+    const row = await takeWith({ kind: "gzip-response" });
     await expectBroken(row);
-    expect(row.failureText).toContain(consulsError);
+    expect(row.failureText).toMatch(/gzip/i);
   });
 
-  it("made of zeros, or of a second archive, is refused too", async () => {
-    await expectBroken(await takeWith({ kind: "append-to-response", text: Buffer.alloc(512) }));
-    await proxy.clear();
-    const text = await fetchArchive(consul.target());
-    await expectBroken(await takeWith({ kind: "append-to-response", text }));
+  describe("one bit that is turned over", () => {
+    const samples = 40;
+    it.each(Array.from({ length: samples }, (_, step) => step))(
+      "at sample %i of 40 over the whole archive is found, or changes no content",
+      async (step) => {
+        const fromEnd = step >= samples - 10;
+        const atByte = fromEnd ? step - samples : Math.floor((typicalBytes * step) / (samples - 10));
+        const sent: Uint8Array[] = [];
+        const whileLeaving = (chunk: Uint8Array) => void sent.push(Buffer.from(chunk));
+        await proxy.use({ kind: "tap-response", see: whileLeaving }, onSnapshot);
+        const row = await takeWith({ kind: "flip-response-bit", atByte, bit: step % 8 });
+        if (row.state !== "verified") return expectBroken(row);
+        const stored = readFileSync(snapkeep.archivePath(row.id));
+        expect(gunzipSync(stored).equals(gunzipSync(Buffer.concat(sent)))).toBe(true);
+      },
+    );
+
+    it.each([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])(
+      "in byte %i of the gzip header is found, or changes no content",
+      async (atByte) => {
+        const row = await takeWith({ kind: "flip-response-bit", atByte, bit: 1 });
+        if (row.state === "verified")
+          expect(gunzipSync(readFileSync(snapkeep.archivePath(row.id))).length).toBeGreaterThan(0);
+        else await expectBroken(row);
+      },
+    );
   });
-});
-
-it("a body that was gzipped once more on its way is not taken for an archive", async () => {
-  const row = await takeWith({ kind: "gzip-response" });
-  await expectBroken(row);
-  expect(row.failureText).toMatch(/gzip/i);
-});
-
-describe("one bit that is turned over", () => {
-  const samples = 40;
-  it.each(Array.from({ length: samples }, (_, step) => step))(
-    "at sample %i of 40 over the whole archive is found, or changes no content",
-    async (step) => {
-      const fromEnd = step >= samples - 10;
-      const atByte = fromEnd ? step - samples : Math.floor((typicalBytes * step) / (samples - 10));
-      const sent: Uint8Array[] = [];
-      const whileLeaving = (chunk: Uint8Array) => void sent.push(Buffer.from(chunk));
-      await proxy.use({ kind: "tap-response", see: whileLeaving }, onSnapshot);
-      const row = await takeWith({ kind: "flip-response-bit", atByte, bit: step % 8 });
-      if (row.state !== "verified") return expectBroken(row);
-      const stored = readFileSync(snapkeep.archivePath(row.id));
-      expect(gunzipSync(stored).equals(gunzipSync(Buffer.concat(sent)))).toBe(true);
-    },
-  );
-
-  it.each([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])(
-    "in byte %i of the gzip header is found, or changes no content",
-    async (atByte) => {
-      const row = await takeWith({ kind: "flip-response-bit", atByte, bit: 1 });
-      if (row.state === "verified")
-        expect(gunzipSync(readFileSync(snapkeep.archivePath(row.id))).length).toBeGreaterThan(0);
-      else await expectBroken(row);
-    },
-  );
 });
 
 it("none of all that left a file without a good row, or a good row without its file", async () => {

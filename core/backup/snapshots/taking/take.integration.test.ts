@@ -116,6 +116,24 @@ describe.each(variants)("a snapshot of %s in %s mode", (datacenter, mode) => {
   });
 });
 
+it.each([
+  ["manual", "take"],
+  ["scheduled", "takeScheduled"],
+] as const)("a %s snapshot fails if its body ends early without an error", async (_source, take) => {
+  await proxy.use(
+    { kind: "cut-response", at: { beforeEndBytes: 4 }, ending: "clean" },
+    { path: "/v1/snapshot" },
+  );
+  const row = await snapkeep[take]();
+  expect(row).toMatchObject({ state: "failed", failureCode: "consul_broken_stream" });
+  expect(snapkeep.archiveFiles().filter((name) => name.startsWith(row.id))).toEqual([]);
+});
+
+it("names no leader if Consul doesn't say which server it is", async () => {
+  await proxy.use({ kind: "answer-at-once", status: 500, text: "rpc error" }, { path: "/v1/status/leader" });
+  expect(await snapkeep.take()).toMatchObject({ state: "verified", leader: null, leaderName: null });
+});
+
 it("stores every header in the order and spelling in which it came, its value untouched", async () => {
   await proxy.use({ kind: "change-response-headers", set: { "X-Oddly-CASED": "one,  two" } });
   const { row } = await takeOverheard("dc1", "consistent");

@@ -40,7 +40,7 @@ it.each(["it is readable again", "a later one is taken"])(
   async (when) => {
     await check();
     await remove("payments/limits/");
-    const showIndex = hideIndex((await snapkeep.take()).id);
+    const showIndex = hideIndex((await snapkeep.takeScheduled()).id);
     await check();
     if (when === "it is readable again") showIndex();
     else await take();

@@ -49,7 +49,7 @@ it("a wiped snapshot is recognized without its index", async () => {
   await check();
   await remove("");
   // The latest snapshot would get a new index from its archive.
-  const archive = snapkeep.archivePath((await snapkeep.take()).id);
+  const archive = snapkeep.archivePath((await snapkeep.takeScheduled()).id);
   for (const file of [archive, archive.replace(/snap$/, "contents")]) rmSync(file);
   expect(await toRestore()).toMatchObject({ pick: "complete", complete: { id: first } });
 });
