@@ -28,7 +28,7 @@ test("filters are in the URL, survive a reload, and show the number of matches",
   second = await take(page, { datacenter: "dc1", note: "audit, second" });
   await page.goto("/audit");
   await page.getByRole("button", { name: /^Action/ }).click();
-  await page.getByRole("menuitemradio", { name: "snapshot.take", exact: true }).click();
+  await page.getByRole("menuitemradio", { name: "Take a snapshot of a datacenter", exact: true }).click();
   await page.getByRole("button", { name: /^Result/ }).click();
   await page.getByRole("menuitemradio", { name: "OK", exact: true }).click();
   await expect(page).toHaveURL(/action=snapshot\.take.*outcome=ok|outcome=ok.*action=snapshot\.take/);

@@ -15,17 +15,19 @@ type Props = {
   onChange: (value: string | null) => void;
   /** Shown if nothing is selected. */
   anyText?: string;
+  /** The width of a long list, in pixels. */
+  width?: number;
 };
 
 /** A filter: `State: any ⌄`, or blue with an × if set. */
-export function FilterChip({ label, value, options, onChange, anyText = "any" }: Props) {
+export function FilterChip({ label, value, options, onChange, anyText = "any", width = 280 }: Props) {
   const chosen = options.find((option) => option.value === value);
   return (
     <PopupChip
       label={label}
       on={value !== null}
       words={chosen?.label ?? value ?? anyText}
-      popup={hasSearch(options) ? { role: "dialog", label, width: 280 } : { role: "menu", label }}
+      popup={hasSearch(options) ? { role: "dialog", label, width } : { role: "menu", label }}
       onClear={() => onChange(null)}
     >
       {(close) => (

@@ -41,6 +41,20 @@ it("a delete removes the file and the row, and the log has its intent and its ou
   expect(new Set(rows.map((entry) => entry.correlationId)).size).toBe(1);
 });
 
+it("a file name finds its snapshot and its download, and the log knows the name and the time after a deletion", async () => {
+  const { id } = await snapkeep.take();
+  const { fileName, takenAt } = await snapkeep.execute("snapshots.get", { id });
+  await snapkeep.execute("snapshots.download", { id });
+  const search = async (q: string) => (await snapkeep.execute("audit.list", { q })).rows;
+  const download = [{ action: "snapshot.download", targetId: id, deletedSnapshot: null }];
+  expect((await snapkeep.execute("snapshots.list", { q: `${fileName}` })).rows).toMatchObject([{ id }]);
+  expect(await search(`downloaded ${fileName}`)).toMatchObject(download);
+  await remove(id);
+  expect(await search(`${fileName} download`)).toMatchObject(download);
+  expect((await search(`${fileName}`))[0]?.deletedSnapshot).toEqual({ takenAt, fileName });
+  expect(await search("consul-dc1-1-20200101T000000Z.snap")).toEqual([]);
+});
+
 it("a failed snapshot can be deleted, too, although it has no file", async () => {
   const { id } = await snapkeep.take({ datacenter: "nope" });
   await remove(id);

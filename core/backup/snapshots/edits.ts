@@ -47,7 +47,7 @@ export function createEdits(deps: {
      * finishes the deletion, and no row is left without an archive.
      * @throws AppError `conflict` if it is pinned or in progress.
      */
-    async remove(id: string): Promise<void> {
+    async remove(id: string): Promise<SnapshotRecord> {
       const snapshot = await row(id);
       if (snapshot.pinned)
         throw new AppError({
@@ -64,6 +64,7 @@ export function createEdits(deps: {
         });
       }
       await deps.deletion.removeSnapshot(id);
+      return snapshot;
     },
 
     /**

@@ -167,15 +167,19 @@ export function createSnapshotOperations(deps: {
     "snapshots.delete": operation({
       api: ["DELETE /snapshots/{id}", "Delete a snapshot and its archive"],
       input: snapshotRef,
-      output: snapshotRef,
+      output: snapshotRef.extend({ fileName: snapshotDetail.shape.fileName }),
       permission: "snapshot.delete",
       audit: "act",
       auditAction: "snapshot.delete",
+      auditFields: ["takenAt", "fileName"],
       seenWith: "snapshot.read",
       target: (_, input) => targetOf(input.id),
-      run: async (_, input) => {
-        await snapshots.remove(input.id);
-        return { id: input.id };
+      // The log's search reads the detail, but not the changes.
+      judge: ({ fileName }) => ({ outcome: "ok", ...(fileName !== null && { detail: fileName }) }),
+      run: async (context, { id }) => {
+        const deleted = await snapshots.remove(id);
+        context.changed(deleted, null);
+        return { id, fileName: deleted.fileName };
       },
     }),
     ...createTransferOperations(deps),

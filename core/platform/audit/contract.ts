@@ -59,8 +59,20 @@ export const edit = z.object({
   after: z.string(),
 });
 export type Edit = z.infer<typeof edit>;
+/** `creator` is null for a token from the command line. */
+const auditToken = z.object({ id: z.string(), name: z.string(), creator: z.string().nullable() });
+export type AuditToken = z.infer<typeof auditToken>;
+/** A failed snapshot has no file. */
+export const deletedSnapshot = z.object({ takenAt: z.iso.datetime(), fileName: z.string().nullable() });
 /** An entry in words. They are neither stored nor hashed, and can differ between versions. */
-const inWords = { sentence: z.array(sentencePart), edits: z.array(edit) };
+const inWords = {
+  sentence: z.array(sentencePart),
+  edits: z.array(edit),
+  /** The API token that acted. */
+  token: auditToken.nullable(),
+  /** Only for the deletion of a snapshot. Versions up to 1.3 didn't record it. */
+  deletedSnapshot: deletedSnapshot.nullable(),
+};
 
 /** A cluster with its current name, or with its ID if no name is known. */
 const auditCluster = z.object({ id: z.string(), name: z.string() });
@@ -72,7 +84,7 @@ const cluster = auditCluster.nullable();
 export const auditFilter = z.object({
   /**
    * Matches a phrase in target, IDs, actor, address, request, reason or detail, the words of actions and results, and
-   * the names of clusters. The last word can be incomplete.
+   * the names of clusters, of API tokens' creators and of downloaded files. The last word can be incomplete.
    */
   q: z.string().trim().max(200).optional(),
   /** Also matches an outcome without a cluster if its intent has this one. */
@@ -145,6 +157,10 @@ export type AuditEntryDetail = z.infer<typeof auditEntryDetail>;
 export const auditFacets = z.object({
   actors: z.array(z.string()),
   actions: z.array(z.string()),
+  /** Values for the filter `action` with their words: each group of actions, followed by its members. */
+  actionFilters: z.array(z.object({ value: z.string(), label: z.string() })),
+  /** The users who have created an API token. */
+  tokenCreators: z.array(z.string()),
   /** Including removed ones. */
   clusters: z.array(auditCluster),
   /** The time of the first entry, even if it is archived. null: there is none. */

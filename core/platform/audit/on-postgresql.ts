@@ -8,13 +8,14 @@ import { parseStoredRow } from "./rows.ts";
 
 const hexSql = (text: string): string => `encode(convert_to(coalesce(${text}, ''), 'UTF8'), 'hex')`;
 /** The keys of `terms.ts` for the entry `"row"`. */
-const keysSql = `('=zza' || ${hexSql(`"row"."action"`)} || ' =zzc' || ${hexSql(ownOrIntentSql("clusterId"))})::tsvector`;
+const keysSql = `('=zza' || ${hexSql(`"row"."action"`)} || ' =zzc' || ${hexSql(ownOrIntentSql("clusterId"))}
+  || CASE WHEN ("row"."actorKind" = 'token') THEN ' =zzt' || ${hexSql(`"row"."actorId"`)} ELSE '' END)::tsvector`;
 
 const added = [...hashedColumns, "hash", "seal"];
 // If the head has moved, this selects and so writes nothing. An error would end the transaction.
 const appendSql = `WITH "added" AS (INSERT INTO "AuditEntry" (${added.map((name) => `"${name}"`).join(", ")})
     SELECT ${added.map(() => "?").join(", ")} FROM "AuditHead" WHERE "id" = 1 AND "entry" = ? AND "hash" = ?
-    ON CONFLICT DO NOTHING RETURNING "entry", "action", "clusterId", "correlationId"),
+    ON CONFLICT DO NOTHING RETURNING "entry", "actorKind", "actorId", "action", "clusterId", "correlationId"),
   "searchable" AS (INSERT INTO "AuditSearch" ("entry", "words") SELECT "entry", ?::tsvector || ${keysSql} FROM "added" AS "row")
   UPDATE "AuditHead" SET "entry" = "added"."entry", "hash" = ?, "seal" = ? FROM "added" WHERE "id" = 1`;
 
@@ -49,10 +50,11 @@ export const onPostgresql: OnDatabase = {
   },
 
   phraseOf(terms, { outcome, actor = "" }, isOpen) {
-    const wanted = terms.map(({ text, keys, outcomes = [] }, at) => {
+    const wanted = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? ":*" : "";
       const texts = text === "" ? [] : [typedWords(text).join(" <-> ") + end];
-      return `(${[...texts, ...[...keys, ...outcomes].map((key) => `=${key}`)].join(" | ")})`;
+      const objects = ids.map((id) => typedWords(id).join(" <-> "));
+      return `(${[...texts, ...objects, ...[...keys, ...outcomes].map((key) => `=${key}`)].join(" | ")})`;
     });
     return [...wanted, ...marked(outcome), ...typedWords(actor)].join(" & ");
   },

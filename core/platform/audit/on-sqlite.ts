@@ -26,12 +26,13 @@ export const onSqlite: OnDatabase = {
   fillSearch: () => Promise.resolve(0),
 
   phraseOf(terms, { outcome = "", actor = "" }, isOpen) {
-    const wanted = terms.map(({ text, keys, outcomes = [] }, at) => {
+    const wanted = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? "*" : "";
       const texts = inColumns(searchedColumns, text).map((phrase) => phrase + end);
       const named = keys.flatMap((key) => inColumns(["keys"], key));
       const results = outcomes.flatMap((result) => inColumns(["outcome"], result));
-      return `(${[...texts, ...named, ...results].join(" OR ")})`;
+      const objects = ids.flatMap((id) => inColumns(searchedColumns, id));
+      return `(${[...texts, ...objects, ...named, ...results].join(" OR ")})`;
     });
     return [...wanted, ...inColumns(["outcome"], outcome), ...inColumns(["actorName"], actor)].join(" AND ");
   },

@@ -4,6 +4,7 @@ import { operation } from "#core/engine/db/index.ts";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { type OperationTarget, ticketOwnerId } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import { actionFiltersOf } from "./action-filters.ts";
 import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
 import {
   activity,
@@ -17,6 +18,7 @@ import {
   auditPage,
   auditSegments,
   chainReport,
+  deletedSnapshot,
   exportInput,
   exportTicket,
   lastChainReport,
@@ -55,9 +57,19 @@ const reading = { permission: "audit.read" as const, audit: "none" as const, tar
 async function createWithWords(audit: AuditService) {
   const clusters = await audit.clusters();
   const labelOf = labelsAmong(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
-  return <Entry extends Shown & { clusterId: string | null }>(entry: Entry) => {
+  const tokens = await audit.tokens();
+  return <Entry extends Shown & { clusterId: string | null; actorId: string | null }>(entry: Entry) => {
     const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
-    return { ...entry, sentence: sentenceOf({ ...entry, cluster, labelOf }), edits: editsOf(entry) };
+    return {
+      ...entry,
+      sentence: sentenceOf({ ...entry, cluster, labelOf }),
+      edits: editsOf(entry),
+      token: tokens.find(({ id }) => id === entry.actorId) ?? null,
+      deletedSnapshot:
+        entry.action === "snapshot.delete"
+          ? (deletedSnapshot.safeParse(entry.changes?.before).data ?? null)
+          : null,
+    };
   };
 }
 
@@ -100,11 +112,17 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       output: auditFacets,
       auditAction: "audit.facets",
       ...reading,
-      run: async () => ({
-        ...(await audit.facets()),
-        clusters: await audit.clusters(),
-        beginsAt: await audit.beginsAt(),
-      }),
+      run: async () => {
+        const { actors, actions } = await audit.facets();
+        return {
+          actors,
+          actions,
+          actionFilters: actionFiltersOf(actions),
+          tokenCreators: [...new Set((await audit.tokens()).flatMap(({ creator }) => creator ?? []))],
+          clusters: await audit.clusters(),
+          beginsAt: await audit.beginsAt(),
+        };
+      },
     }),
     "audit.chain": operation({
       api: ["GET /audit/chain", "Get the last hash chain verification"],

@@ -60,6 +60,7 @@ it.each<[AuditListInput, number[]]>([
   [{ q: "PRODUCTION\u00a0zurich" }, [8, 6, 4, 2, 1]],
   [{ q: "ada downloaded Zu\u0308rich" }, [2, 1]],
   [{ q: "Who downloaded production's secrets?" }, [2, 1]],
+  [{ q: "who has a copy of production's secrets" }, [2, 1]],
   [{ q: "who revealed production’s secrets" }, [4]],
   [{ q: "grace downloaded production" }, []],
   [{ clusterId: "c-1" }, [8, 6, 4, 2, 1]],
@@ -91,4 +92,25 @@ it("a search reads the clusters once, for its words and for its rows", async () 
   const { rows } = await createReads(store).list({ q: "prod", limit: 1 });
   expect(rows).toMatchObject([{ cluster: { name: "Production Zürich" } }]);
   expect(asked.mock.calls.filter(([{ text }]) => text.includes('FROM "Cluster"'))).toHaveLength(1);
+});
+
+it("a user's name finds what her API token did, but not another user's token of the same name", async () => {
+  for (const makerName of ["carol", "dave"]) {
+    const [id, makerId] = [`k-${makerName.length}`, `u-${makerName}`];
+    const data = { id, name: "nightly", prefix: "", hash: id, grantsJson: "[]", makerId, makerName };
+    await fixture.db.prisma.apiToken.create({ data: { ...data, createdAt: new Date() } });
+    const caller = {
+      kind: "token",
+      tokenId: id,
+      name: "api:nightly",
+      role: "",
+      makerId,
+      grants: [],
+    } as const;
+    await fixture.audit.write(actOf({ caller, correlationId: id }), "ok");
+  }
+  for (const q of ["carol", "Caro", "carol pinned"])
+    expect(await list({ q })).toMatchObject([{ actorId: "k-5" }]);
+  expect(await list({ actor: "carol" })).toEqual([]);
+  expect(await fixture.audit.tokens()).toContainEqual({ id: "k-5", name: "nightly", creator: "carol" });
 });

@@ -42,5 +42,5 @@ export const otherWords = new Map([
   ["session.sign_in", signIn],
   ["session.sign_out", "logout logoff signout log logged"],
   // An archive has all secrets of its datacenter.
-  ["snapshot.download", "secret"],
+  ["snapshot.download", "secret has a copy of"],
 ]);

@@ -1,5 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { findDownloadName } from "#core/kernel/download-name.ts";
 import { countMax } from "./contract.ts";
+import { toFileTerm } from "./file-term.ts";
 import { type Direction, type Filter, toWords } from "./filter-sql.ts";
 import { leftOfSql, type Plan, type Range, rangeSql } from "./page-sql.ts";
 import type { AuditStore } from "./store.ts";
@@ -37,12 +39,12 @@ const matchMax = 3_000;
  * @param rare whether the plan's driver has at most `countMax` rows
  */
 export async function search(
-  store: Store,
+  store: AuditStore,
   filter: Filter,
   { plan, rare, names, ...page }: Page & { plan: Plan; rare: boolean; names: Names },
 ): Promise<SearchResult> {
   const [low, high] = await store.queryJson<[number | null, number | null]>(rangeSql(store.dialect, filter));
-  const terms = termsOf(filter, plan, names);
+  const terms = termsOf(filter, plan, await typedTerms(store, filter, names));
   if (low === null || high === null || terms === null)
     return { entries: [], more: false, total: 0, totalIsExact: true, offset: 0 };
   const asked = { plan, terms, range: { low, high } };
@@ -63,9 +65,15 @@ export async function search(
 /** Only the search table knows the cluster of every entry. */
 export const needsSearch = ({ q = "", clusterId = "" }: Filter): boolean => q !== "" || clusterId !== "";
 
+async function typedTerms(store: AuditStore, { q = "" }: Filter, names: Names): Promise<Term[]> {
+  const file = findDownloadName(q);
+  return file === null
+    ? toTerms(q, names)
+    : [await toFileTerm(store, file), ...toTerms(file.otherText, names)];
+}
+
 /** The filter's cluster, its actions and then its text. null: no entry can match. */
-function termsOf({ q = "", clusterId = "" }: Filter, plan: Plan, names: Names): Term[] | null {
-  const typed = q === "" ? [] : toTerms(q, names);
+function termsOf({ q = "", clusterId = "" }: Filter, plan: Plan, typed: Term[]): Term[] | null {
   const chosen = [plan.driver, ...plan.residual].find((condition) => condition?.column === "action")?.values;
   if ((q !== "" && typed.length === 0) || chosen?.length === 0) return null;
   return [

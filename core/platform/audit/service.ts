@@ -24,6 +24,7 @@ import { toEntry, toStoredTime } from "./rows.ts";
 import { createSegments } from "./segments.ts";
 import { createAuditStore, type NewAuditEntry } from "./store.ts";
 import { systemSubject } from "./system-subject.ts";
+import { knownTokens } from "./tokens.ts";
 import { verifyChain } from "./verify.ts";
 
 export type AuditSubject = ActSubject;
@@ -103,6 +104,7 @@ export function createAuditService(deps: AuditDeps) {
     facets,
     activity,
     clusters: () => knownClusters(store),
+    tokens: () => knownTokens(store),
     correlated: reads.correlated,
     beginsAt: reads.beginsAt,
     anchors,

@@ -6,6 +6,7 @@ import {
   type Tx,
   writeSetting,
 } from "#core/engine/db/index.ts";
+import type { DownloadName } from "#core/kernel/download-name.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import {
   type Columns,
@@ -190,6 +191,12 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       const query = `SELECT ${latest} AS "json" FROM "AuditEntry" WHERE "action" = 'records.restore' AND "entry" <= ${givenEntry}`;
       const [found] = await queryJson<[number | null]>(sql(query, [entry]));
       return found;
+    },
+
+    /** The IDs of the stored snapshots with this file name. */
+    async snapshotsNamed({ fileName, takenIn: [gte, lt] }: DownloadName): Promise<string[]> {
+      const where = { fileName, takenAt: { gte, lt } };
+      return (await db.prisma.snapshot.findMany({ where, select: { id: true } })).map(({ id }) => id);
     },
 
     /** Adds a row. With `tx`, it is committed or rolled back together with the change it describes. */

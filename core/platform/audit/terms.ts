@@ -1,16 +1,21 @@
-import type { AuditCluster, AuditOutcome, Told } from "./contract.ts";
+import type { AuditCluster, AuditOutcome, AuditToken, Told } from "./contract.ts";
 import { folded, toWords } from "./filter-sql.ts";
 import { otherWords, outcomesByWord } from "./search-words.ts";
 import { sentenceOf, wordingOf } from "./sentence.ts";
 
-/** An entry matches a term if it has its text, one of its keys or one of its outcomes. */
-export type Term = { text: string; keys: string[]; outcomes?: readonly AuditOutcome[] };
+/** An entry matches a term if it has its text, or one of its keys, outcomes or IDs. */
+export type Term = { text: string; keys: string[]; outcomes?: readonly AuditOutcome[]; ids?: string[] };
 /** What the words of a search can stand for. */
-export type Names = { actions: readonly string[]; clusters: readonly AuditCluster[] };
+export type Names = {
+  actions: readonly string[];
+  clusters: readonly AuditCluster[];
+  tokens: readonly AuditToken[];
+};
 
-// The search table has the action and the cluster of an entry as one word each, which no usual word begins like.
+// The search table has an entry's action, cluster and API token as one word each, which no usual word begins like.
 export const actionKey = (action: string): string => `zza${Buffer.from(action).toString("hex")}`;
 export const clusterKey = (id: string): string => `zzc${Buffer.from(id).toString("hex")}`;
+const tokenKey = (id: string): string => `zzt${Buffer.from(id).toString("hex")}`;
 
 /** The most words that can name an action or a cluster together. */
 const nameWordsMax = 6;
@@ -62,8 +67,12 @@ const wordsOf = (text: string): string[] => toWords(folded(text)).words;
 const smallWords = new Set("a an and as for from in its not of on or s that the to up was with".split(" "));
 const isSmall = (word: string): boolean => smallWords.has(word);
 
-function createKeysOf({ actions, clusters }: Names) {
-  const named = clusters.map(({ id, name }) => ({ id, name: ` ${wordsOf(name).join(" ")} ` }));
+function createKeysOf({ actions, clusters, tokens }: Names) {
+  // A user's name also stands for the API tokens that they created.
+  const named = [
+    ...clusters.map(({ id, name }) => ({ id, name, key: clusterKey(id) })),
+    ...tokens.map(({ id, creator }) => ({ id, name: creator ?? "", key: tokenKey(id) })),
+  ].map((object) => ({ ...object, name: ` ${wordsOf(object.name).join(" ")} ` }));
   return (text: string, isOpen: boolean): string[] => {
     const words = wordsOf(text);
     const fits = (known: string, word: string, at: number) =>
@@ -73,12 +82,13 @@ function createKeysOf({ actions, clusters }: Names) {
     const phrase = ` ${wordsOf(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
     return [
       ...(words.every(isSmall) ? [] : actions.filter(isMeant).map(actionKey)),
-      ...named.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ id }) => clusterKey(id)),
+      ...named.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ key }) => key),
     ];
   };
 }
 
-const blank = {
+/** An entry that says nothing but its action. */
+export const blankEntry = {
   actorKind: "person",
   actorName: "",
   target: "",
@@ -89,8 +99,8 @@ const blank = {
 } as const;
 /** Entries whose sentences have different verbs for the same action. */
 const samples: Omit<Told, "action">[] = [
-  blank,
-  { ...blank, target: " (rollback of r)", changes: { before: {}, after: {} } },
+  blankEntry,
+  { ...blankEntry, target: " (rollback of r)", changes: { before: {}, after: {} } },
 ];
 const vocabularies = new Map<string, string[]>();
 

@@ -92,20 +92,30 @@ const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] =>
   },
 ];
 
-function What({ row: { sentence, edits, detail, reason } }: { row: AuditRow }) {
+/** Who, what and why wrap. Only the evidence is cut off. */
+function What({ row }: { row: AuditRow }) {
+  const { edits, detail, reason } = row;
   // The detail of a pin only repeats its edit.
   const news = edits.some(({ label }) => label === detail) ? null : detail;
-  const more = [
-    edits.length === 0 ? "" : `(${edits.map(editText).join(" · ")})`,
-    news ?? "",
-    reason ? `Reason: ${reason}` : "",
-  ]
+  const evidence = [edits.length === 0 ? "" : `(${edits.map(editText).join(" · ")})`, news ?? ""]
     .filter((text) => text !== "")
     .map(shortDetail)
     .join(" · ");
   return (
-    <span title={`${sentence.map(({ text }) => text).join("")}\n${more}`.trim()}>
-      <Sentence parts={sentence} /> {more !== "" && <span className={`t3 fs12 ${css.more}`}>{more}</span>}
+    <span className={css.parts}>
+      <span>
+        <Sentence entry={row} />
+      </span>{" "}
+      {reason && (
+        <span className="t2">
+          Reason: <bdi>{reason}</bdi>{" "}
+        </span>
+      )}
+      {evidence !== "" && (
+        <span className={`t3 fs12 trunc ${css.evidence}`} title={evidence}>
+          {evidence}
+        </span>
+      )}
     </span>
   );
 }

@@ -28,6 +28,7 @@ const outcomeOptions = filterOutcomes.map((outcome) => ({
 export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | undefined }) {
   const { filters, change, filtered } = url;
   const { clusters, actors, actions } = useOptions(page);
+  const creator = useQuery(auditFacetsQuery).data?.tokenCreators.find((name) => name === filters.actor);
   return (
     <search className={`${bar.bar} ${css.bar}`} aria-label="Filter entries">
       <SearchField value={filters.q} onChange={(q) => change({ q })} />
@@ -47,6 +48,7 @@ export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | unde
         label="Action"
         value={filters.action}
         options={actions}
+        width={400}
         onChange={(action) => change({ action })}
       />
       <FilterChip
@@ -57,6 +59,14 @@ export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | unde
       />
       <TimeChip value={filters.time} nowMs={url.nowMs} onChange={(time) => change({ time })} />
       <MoreFilters filters={filters} onChange={change} />
+      {creator !== undefined && (
+        <Button
+          size="xs"
+          onClick={() => change({ actor: null, kind: null, q: `${creator} ${filters.q}`.trim() })}
+        >
+          Include their API tokens
+        </Button>
+      )}
       {filtered && (
         <Button size="xs" variant="ghost" onClick={() => change(noFilters)}>
           Clear filters
@@ -77,19 +87,16 @@ function countWords({ total, totalIsExact, all }: AuditPage, filtered: boolean):
   return `${totalIsExact ? "" : "more than "}${formatNumber(total)} of ${entries}`;
 }
 
-/** All names in the log. Until they are loaded, only those of the visible rows. */
+/** All names in the log. Until they are loaded, only the actors of the visible rows. */
 function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" | "actions", ChipOption[]> {
   const { data } = useQuery(auditFacetsQuery);
   const rows = page?.rows ?? [];
-  const actions = data?.actions ?? sorted(rows.map((row) => row.action));
-  const areas = sorted(actions.map((action) => `${action.split(".", 1)[0]}.`));
   return {
     clusters: (data?.clusters ?? []).map(({ id, name }) => ({ value: id, label: name })),
     actors: (data?.actors ?? sorted(rows.map((row) => row.actorName))).map(toOption),
     actions: [
       { value: restoreActions, label: "All restores", hint: "full and partial" },
-      ...areas.map((area) => ({ value: area, label: `${area}*`, hint: "all" })),
-      ...actions.map(toOption),
+      ...(data?.actionFilters ?? []),
     ],
   };
 }

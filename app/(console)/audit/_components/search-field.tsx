@@ -11,8 +11,8 @@ export function SearchField({ value, onChange }: Props) {
       <IconSearch size={14} aria-hidden />
       <input
         type="search"
-        aria-label="Search by target, action, cluster, request ID or IP"
-        placeholder="Action, result, target"
+        aria-label="Search by target, user, action, cluster, file name, request ID or IP"
+        placeholder="User, action, file name"
         autoComplete="off"
         spellCheck={false}
         data-filter-input

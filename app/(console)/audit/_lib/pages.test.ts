@@ -11,6 +11,8 @@ const row = (entry: number): AuditRow => ({
   actorName: "ops-primary",
   role: "operator",
   cluster: null,
+  token: null,
+  deletedSnapshot: null,
   signedInWith: "password",
   address: "10.44.2.9",
   userAgent: null,

@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { SqlDialect } from "#core/engine/db/index.ts";
+import { findDownloadName } from "#core/kernel/download-name.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { keptStates, type listInput } from "../contract.ts";
 
@@ -59,11 +60,15 @@ const inScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; datac
     ...(datacenter === null ? [] : [sql(`"datacenter" = ?`, datacenter)]),
   ]);
 
-/** Any part of a text, or the beginning of an id or a checksum, or a Raft index as a whole. */
+/** Any part of a text, or the beginning of an id or a checksum, or a whole Raft index or file name. */
 function textSql(dialect: SqlDialect, q: string): Sql {
   const digits = q.replace(/,/g, "");
   const checksum = q.replace(/\s/g, "");
+  const file = findDownloadName(q);
   return anyOf([
+    ...(file === null
+      ? []
+      : [sql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
     sql(`${dialect.joined(...searched)} ${dialect.like} ?`, `%${q}%`),
     sql(`"id" ${dialect.like} ?`, `${q}%`),
     ...(/^[0-9a-f]+$/i.test(checksum) ? [sql(`"archiveSha256" ${dialect.like} ?`, `${checksum}%`)] : []),

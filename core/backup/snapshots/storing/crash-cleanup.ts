@@ -131,12 +131,15 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   const openIntents = (await deps.audit.openIntents()).filter(
     (act) => act.action === "snapshot.delete" && act.target.id === row.id,
   );
-  for (const act of openIntents) await deps.audit.write(act, "ok", "finished after a restart");
+  const { takenAt, fileName } = row;
+  const changes = { before: { takenAt, fileName }, after: null };
+  const writeOutcome = (act: AuditSubject, how: string) => deps.audit.write({ ...act, changes }, "ok", how);
+  for (const act of openIntents) await writeOutcome(act, "finished after a restart");
   if (openIntents.length > 0) return;
   // So far, the audit log only says that the deletion has failed.
   const target = toSnapshotTarget(row);
   const subject = systemSubject({ action: "snapshot.delete", by: "snapkeep", target });
-  await deps.audit.write(subject, "ok", "finished after a failed attempt");
+  await writeOutcome(subject, "finished after a failed attempt");
 }
 
 function subjectOf(row: SnapshotRecord): AuditSubject {

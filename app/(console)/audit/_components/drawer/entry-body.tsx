@@ -59,7 +59,7 @@ function Headline({ detail }: { detail: AuditEntryDetail }) {
       </span>
       <div className="grow">
         <div className={css.words}>
-          <Sentence parts={detail.sentence} />
+          <Sentence entry={detail} />
         </div>
         <div className="t3 fs12">
           <time dateTime={detail.at}>{exactTime(detail.at, times)}</time>,{" "}
@@ -80,6 +80,7 @@ function exactTime(at: string, times: Times): string {
 function factsOf(detail: AuditEntryDetail): Fact[] {
   const { actorKind, role, signedInWith, address, detail: words, reason, datacenter } = detail;
   const facts: (Fact | false)[] = [
+    reason !== null && { label: "Reason", value: reason },
     words !== null && { label: "Result", value: words },
     detail.edits.length > 0 && {
       label: "Changed",
@@ -95,7 +96,6 @@ function factsOf(detail: AuditEntryDetail): Fact[] {
     ...idFacts(detail),
     { label: "Request ID", value: <Id text={detail.requestId} label="Copy request ID" /> },
     { label: "Correlation ID", value: <Id text={detail.correlationId} label="Copy correlation ID" /> },
-    reason !== null && { label: "Reason", value: reason },
     detail.reallyOf !== null && {
       label: "Actually restored",
       value: (
@@ -111,15 +111,17 @@ function factsOf(detail: AuditEntryDetail): Fact[] {
   return facts.filter((fact) => fact !== false);
 }
 
-/** The IDs behind the names. A snapshot's ID is a link if the snapshot still exists. */
-function idFacts({ targetId, snapshotId }: AuditEntryDetail): Fact[] {
+/** The IDs behind the names. A snapshot's ID is a link, except in the entry of its deletion. */
+function idFacts({ targetId, snapshotId, action, outcome }: AuditEntryDetail): Fact[] {
+  const isDeleted = action === "snapshot.delete" && outcome === "ok";
   const named = [
     { label: "Target ID", id: targetId },
     { label: "Snapshot", id: snapshotId },
   ];
   return named.flatMap(({ label, id }) => {
     if (id === null) return [];
-    if (!id.startsWith("s-")) return [{ label, value: <Id text={id} label={`Copy ${inSentence(label)}`} /> }];
+    if (isDeleted || !id.startsWith("s-"))
+      return [{ label, value: <Id text={id} label={`Copy ${inSentence(label)}`} /> }];
     return [
       {
         label,

@@ -24,7 +24,7 @@ export function RelatedPanel({ detail, onOpen }: Props) {
             </EntryLink>
             <Time at={row.at} className="t2" />
             <span className={css.words}>
-              <Sentence parts={row.sentence} />
+              <Sentence entry={row} />
             </span>
             <StateText state={row.outcome} small />
           </li>

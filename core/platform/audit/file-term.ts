@@ -1,0 +1,24 @@
+import type { DownloadName } from "#core/kernel/download-name.ts";
+import { rowsSql } from "./page-sql.ts";
+import { toEntry } from "./rows.ts";
+import type { AuditStore } from "./store.ts";
+import { actionKey, type Term } from "./terms.ts";
+
+/** Snapshots only share a name if they have the same datacenter name, raft index and second. */
+const deletionsMax = 100;
+
+/**
+ * Entries name a snapshot by its ID, so a file name stands for the IDs of its snapshots. The history knows them, and
+ * after a deletion, that entry does.
+ */
+export async function toFileTerm(store: AuditStore, name: DownloadName): Promise<Term> {
+  const { queryJson, dialect, onDatabase } = store;
+  const term = { text: name.fileName, keys: [] };
+  const phrase = onDatabase.phraseOf([term, { text: "", keys: [actionKey("snapshot.delete")] }], {}, false);
+  const range = { low: 1, high: (await store.bounds()).last ?? 0 };
+  const entries = await onDatabase.matches(queryJson, phrase, range, "older", deletionsMax);
+  const deletedIds = (await store.rows(rowsSql(dialect, entries))).flatMap(
+    (row) => toEntry(row).targetId ?? [],
+  );
+  return { ...term, ids: [...(await store.snapshotsNamed(name)), ...deletedIds] };
+}
