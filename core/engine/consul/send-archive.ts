@@ -25,6 +25,8 @@ export type Outcome = {
   consulStatus: number | null;
   /** The time limit of Consul that ended the restore, if any: `http_config.read_timeout of …`. */
   cutBy?: string;
+  /** Only for `unknown`: whether the whole archive was sent. */
+  isAllSent?: boolean;
 };
 
 export type ArchiveSource = { bytes: number; sha256: string; open: () => Promise<Readable> };
@@ -174,6 +176,7 @@ function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
     state: "unknown",
     text: `${words}${why} Part of the archive had been sent, and Consul can send this response even after it has replaced the data.`,
     consulStatus,
+    isAllSent: sent.whole,
     ...(cut === null ? {} : { cutBy: cut.cutBy }),
   };
 }
@@ -185,6 +188,7 @@ function cutOff(error: unknown, sent: Sent): Outcome {
     state: "unknown",
     text: `No response from ${sent.address}: ${why} Part of the archive had been sent, so the data may have been replaced.`,
     consulStatus: null,
+    isAllSent: sent.whole,
     ...(cut === null ? {} : { cutBy: cut.cutBy }),
   };
 }

@@ -169,6 +169,27 @@ describe("if the leader is killed, the result matches the data of the other serv
     const isReplaced = (await valueNow()) === null;
     // The result depends on the leader's progress, but it must be true.
     expect(row.verdict).toBe(isReplaced ? "snapshot" : "safety");
-    expect(row.state).toBe(isReplaced ? "succeeded" : "failed");
+    expect(row.state).toBe(isReplaced ? "succeeded" : "unknown");
+  });
+
+  it("unknown, also after comparing again, where it dies after the whole archive was sent", async () => {
+    const held = await proxy.hold({ afterBytes: 1 }, put);
+    const id = await restore(clusterId);
+    await held.reached;
+    await waitFor(
+      "the last byte",
+      async () => (await snapkeep.execute("restores.get", { id })).phase === "applying" || null,
+    );
+    await leader.kill();
+    held.release();
+    const doubted = {
+      state: "unknown",
+      verdict: "safety",
+      mayServersDiffer: true,
+      outcomeText: expect.stringContaining("A second restore makes the servers agree."),
+    };
+    expect(await ended(id)).toMatchObject(doubted);
+    await snapkeep.execute("restores.checkAgain", { id });
+    expect(await ended(id)).toMatchObject(doubted);
   });
 });

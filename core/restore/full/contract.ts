@@ -253,6 +253,8 @@ export const restoreDetail = restoreRow.extend({
   preflightId: z.string().nullable(),
   againstSnapshot: identityView.nullable(),
   againstSafety: identityView.nullable(),
+  /** The leader changed after the whole archive was sent, so only some servers may have its data. */
+  mayServersDiffer: z.boolean(),
   /** Counted from the safety snapshot after a success. null: unknown. */
   removed: removedRecords.nullable(),
   checkedAt: z.string().nullable(),

@@ -24,7 +24,7 @@ import { type CheckResult, unacceptedWarnings } from "./preflight/line.ts";
 import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { lateImpactOf } from "./run/late-impact.ts";
-import { acceptedOf } from "./run/outcome-words.ts";
+import { acceptedOf, mayServersDiffer } from "./run/outcome-words.ts";
 import { removedOf } from "./run/removed.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
 
@@ -92,6 +92,7 @@ export function toDetail(
     preflightId: row.preflightId,
     againstSnapshot: findings.snapshot,
     againstSafety: findings.safety,
+    mayServersDiffer: mayServersDiffer(row),
     removed: removedOf(row),
     checkedAt: iso(row.checkedAt),
     samples,

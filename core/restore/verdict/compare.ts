@@ -32,6 +32,8 @@ export type Examination = {
   snapshot: IdentityReport;
   /** Null: there is no safety snapshot, or it didn't have to be compared. */
   safety: IdentityReport | null;
+  /** A leader that was elected after the safety snapshot didn't have the restored data. */
+  isMissingOnNewLeader?: boolean;
 };
 
 export type CompareOptions = {
@@ -74,7 +76,9 @@ export async function compareSides(
     const { matches, moved } = await compareIdentity(both);
     return matches && moved === 0;
   };
-  return { verdict: await verdictOf(snapshot, safety, areAlike), snapshot, safety };
+  const verdict = await verdictOf(snapshot, safety, areAlike);
+  const isMissing = verdict === "safety" || verdict === "neither";
+  return { verdict, snapshot, safety, isMissingOnNewLeader: isMissing && safety.hasOtherLeader === true };
 }
 
 /**

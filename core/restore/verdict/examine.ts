@@ -88,7 +88,10 @@ export async function examine(
   const seconds = Math.round(settleMs / 1_000);
   await say(`The datacenter currently has ${dataWords[first.verdict]}. Checking again in ${seconds} s…`);
   await pause(settleMs, signal, sleep);
-  return look(settleMs);
+  const second = await look(settleMs);
+  if (!first.isMissingOnNewLeader) return second;
+  // The previous leader may be back by now. Its data says nothing about the other servers.
+  return "problem" in second ? second : { ...second, isMissingOnNewLeader: true };
 }
 
 /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */

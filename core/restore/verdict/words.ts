@@ -22,6 +22,11 @@ export type Restored = {
   /** The time limit of Consul that ended the transfer. */
   cutBy: string | null;
   hasSafety: boolean;
+  /**
+   * The whole archive was sent, and a later leader didn't have its data. Raft stores an archive on the leader first, so
+   * a leader that dies at that moment comes back with data that the others never get.
+   */
+  mayServersDiffer?: boolean;
 };
 
 /** Describes what a comparison after a restore proves, in one sentence. */
@@ -34,6 +39,11 @@ export function proofOf({ verdict, snapshot: report }: Examination, restored: Re
     end: "unproven",
     text: `${answered}${text} Check the datacenter before you do anything else.`,
   });
+  if (restored.mayServersDiffer)
+    return {
+      end: "unproven",
+      text: `${answered}, and the leader changed after the whole archive was sent. The current leader of ${datacenter} has ${dataWords[verdict]}, but other servers may have different data. A second restore makes the servers agree.`,
+    };
   switch (verdict) {
     case "snapshot":
       if (!isAnswered && !hasSafety && report.writtenSince > 0)

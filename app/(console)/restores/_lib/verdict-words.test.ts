@@ -40,6 +40,7 @@ const base: VerdictFacts = {
   openRepairs: null,
   samples: [],
   canCheckAgain: true,
+  mayServersDiffer: false,
 };
 const say = (change: Partial<VerdictFacts>) => {
   const { title, meaning } = verdictWords({ ...base, ...change }, times);

@@ -31,6 +31,7 @@ export type VerdictFacts = Pick<
   | "openRepairs"
   | "samples"
   | "canCheckAgain"
+  | "mayServersDiffer"
 >;
 type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: string };
 
@@ -255,6 +256,11 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
   const back =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
   const unknownTitle = `It is unknown whether ${dc} was ${wordsOf(row).done}`;
+  if (row.mayServersDiffer)
+    return {
+      title: `The servers of ${dc} may have different data`,
+      meaning: `The previous leader may have kept the restored data, so each election can change what applications read. A comparison only sees the current leader. Start all servers, then ${back}.`,
+    };
   switch (row.verdict) {
     case null:
       return {

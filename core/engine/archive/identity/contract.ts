@@ -41,4 +41,6 @@ export type IdentityReport = Counts & {
   readonly examples: readonly string[];
   /** The raft index that meta.json of the found archive gives. */
   readonly foundIndex: number | null;
+  /** The wanted archive is from several servers, and the found one is from another raft term. */
+  readonly hasOtherLeader?: boolean;
 };

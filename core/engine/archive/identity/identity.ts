@@ -73,7 +73,9 @@ export async function compareIdentity(options: IdentityOptions): Promise<Identit
   );
   const result = await (options.inProcess === true ? compareHere : compareInThread)(options, judge.take);
   if (result.summary === null) throw notCompared(result.reports, result.outcome);
-  return judge.report(result.summary, result.reports[1].meta?.index ?? null);
+  const [{ meta: wanted }, { meta: found }] = result.reports;
+  const hasOtherLeader = wanted !== null && wanted.servers.length > 1 && wanted.term !== found?.term;
+  return { ...judge.report(result.summary, found?.index ?? null), ...(hasOtherLeader && { hasOtherLeader }) };
 }
 
 type Take = (line: DifferenceLine) => void;

@@ -20,7 +20,13 @@ import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
 import { readLateImpact } from "./late-impact.ts";
 import { createMonitoring } from "./monitoring.ts";
-import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
+import {
+  fromExamination,
+  isProvenBefore,
+  mayServersDiffer,
+  notCompared,
+  stillProven,
+} from "./outcome-words.ts";
 import { type Counted, countRemoved, removedOf } from "./removed.ts";
 import { repairAndStoreSnapshot } from "./repair.ts";
 import { createFreshSnapshots, type FreshSnapshots, sideOf } from "./sides.ts";
@@ -149,7 +155,8 @@ export function createConclusion(deps: RunDeps) {
     const checkedAt = new Date(clock.nowMs());
     const outcome = fromExamination(row, result);
     const removed = outcome.state === "succeeded" ? counted : {};
-    const verdictJson = JSON.stringify({ snapshot, safety, ...lateImpact, ...removed });
+    const doubt = { mayServersDiffer: mayServersDiffer(row, result) };
+    const verdictJson = JSON.stringify({ snapshot, safety, ...doubt, ...lateImpact, ...removed });
     await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
     return outcome;
   }

@@ -4,7 +4,13 @@ import type { RestoreRecord } from "../store.ts";
 import { fromExamination } from "./outcome-words.ts";
 
 it("lists the changes made by Consul itself beside the matches", () => {
-  const row = { datacenter: "dc1", consulStatus: 200, safetySnapshotId: null, cutBy: null } as RestoreRecord;
+  const row = {
+    datacenter: "dc1",
+    consulStatus: 200,
+    safetySnapshotId: null,
+    cutBy: null,
+    verdictJson: null,
+  } as RestoreRecord;
   const snapshot = identityReport({ wanted: 2_009, equal: 1_999, moved: 10 });
   expect(fromExamination(row, { verdict: "snapshot", snapshot, safety: null })).toEqual({
     state: "succeeded",

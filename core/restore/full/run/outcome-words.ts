@@ -16,6 +16,10 @@ import { moment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
 
 const storedAccepted = storedJson("the accepted warnings of a restore", z.array(z.enum(preflightNames)));
+const storedDoubt = storedJson(
+  "the comparison after a restore",
+  z.object({ mayServersDiffer: z.boolean().optional() }),
+);
 
 export const auditOutcome: Record<Outcome["state"], "ok" | "failed" | "unknown"> = {
   succeeded: "ok",
@@ -48,13 +52,30 @@ const stateOf: Record<Proof["end"], Outcome["state"]> = {
 export function fromExamination(row: RestoreRecord, examination: Examination): Outcome {
   const { datacenter, consulStatus, cutBy, safetySnapshotId } = row;
   const hasSafety = safetySnapshotId !== null;
-  const { end, text } = proofOf(examination, { datacenter, consulStatus, cutBy, hasSafety });
+  const { end, text } = proofOf(examination, {
+    datacenter,
+    consulStatus,
+    cutBy,
+    hasSafety,
+    mayServersDiffer: mayServersDiffer(row, examination),
+  });
   return { state: stateOf[end], text, consulStatus };
 }
 
 /** Whether an earlier comparison has proven that nothing was replaced. */
-export function isProvenBefore({ finishedAt, verdict, consulStatus }: RestoreRecord): boolean {
-  return finishedAt !== null && verdict === "safety" && consulStatus !== 200;
+export function isProvenBefore(row: RestoreRecord): boolean {
+  const { finishedAt, verdict, consulStatus } = row;
+  return finishedAt !== null && verdict === "safety" && consulStatus !== 200 && !mayServersDiffer(row);
+}
+
+/**
+ * Whether only some servers may have the restored data. A comparison only sees the leader, so no later one can end this
+ * doubt. An election after the proof that nothing was replaced doesn't raise it.
+ */
+export function mayServersDiffer(row: RestoreRecord, examination?: Examination): boolean {
+  if (storedDoubt.readOr(row.verdictJson, {}).mayServersDiffer) return true;
+  if (!examination?.isMissingOnNewLeader || row.consulStatus === 200) return false;
+  return row.bytesSent >= row.bytesTotal && !isProvenBefore(row);
 }
 
 /**
