@@ -1,5 +1,6 @@
 // npm run soak: runs `never-lose` and all other property tests with one seed after another, and shrinks what fails.
 // Then `nth-fault` fails one database statement or file operation after the other (testing/nth-fault/README.md).
+// On Linux, `endurance` then cuts transfers for 600 cycles, and checks that they leave nothing behind.
 // --seeds <count>   how many seeds, 20 by default
 // --from <seed>     the first one, random by default
 // [filter …]        only the files whose path contains one of these
@@ -35,6 +36,12 @@ function readArguments() {
 }
 
 const vitest = [inRepo("node_modules/vitest/vitest.mjs"), "run", "--retry=0"];
+const endurance = {
+  name: "endurance",
+  args: ["--config=testing/endurance/vitest.config.ts"],
+  env: {},
+  again: "endurance",
+};
 
 /** @type {(path: string, filters: string[]) => boolean} */
 const isChosen = (path, filters) => filters.length === 0 || filters.some((filter) => path.includes(filter));
@@ -53,7 +60,8 @@ await runMain(async () => {
   const { count, first, filters } = readArguments();
   const files = propertyTests(filters);
   const databases = ["sqlite", "postgresql"].filter((name) => isChosen(`nth-fault/${name}`, filters));
-  if (files.length + databases.length === 0)
+  const hasEndurance = process.platform === "linux" && isChosen("endurance", filters);
+  if (files.length + databases.length === 0 && !hasEndurance)
     throw new Trouble(`No test of the soak matches ${filters.join(" or ")}.`);
   await findConsul({ fetch: true, say });
   const needsS3 = files.some((file) => readFileSync(inRepo(file), "utf8").includes("startS3Server"));
@@ -80,6 +88,7 @@ await runMain(async () => {
       env: {},
       again: `nth-fault/${database}`,
     })),
+    ...(hasEndurance ? [endurance] : []),
   ];
   const failed = [];
   for (const [index, run] of runs.entries()) {

@@ -4,6 +4,7 @@ import { pipeline } from "node:stream/promises";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import type { ConsulExchange } from "./consul-answers.ts";
 import { givingTo } from "./download.ts";
+import { isClosed, whenClosed } from "./when-closed.ts";
 
 type SnapshotRequest = { cluster: string | null; datacenter: string | null; isStale: boolean };
 
@@ -20,8 +21,8 @@ export async function sendSnapshot(
   request: SnapshotRequest,
 ): Promise<void> {
   const { delivery, begun, finished } = await runtime.consulApi.save(caller, request, context);
-  if (res.destroyed) return delivery.close();
-  res.once("close", () => void delivery.close());
+  if (isClosed(res)) return delivery.close();
+  whenClosed(res, () => void delivery.close());
   const pieces = delivery.pieces();
   // The response starts with the first bytes. Before that, an error can have its own response.
   const first = await pieces.next();

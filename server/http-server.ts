@@ -21,6 +21,7 @@ import { handleStream, isStream } from "./streams.ts";
 import { carryStyleAttributes } from "./style-attributes.ts";
 import { createHopsOf } from "./trusted-proxies.ts";
 import { answerUnreadable } from "./unreadable-request.ts";
+import { whenClosed } from "./when-closed.ts";
 
 /** The timeout for small request bodies, which all except streams are. */
 const bodyMsMax = 60_000;
@@ -118,5 +119,5 @@ function endSlowBody(req: IncomingMessage, res: ServerResponse, bodyMs: number):
   const timer = setTimeout(() => {
     if (!req.complete) req.destroy();
   }, bodyMs);
-  res.once("close", () => clearTimeout(timer));
+  whenClosed(res, () => clearTimeout(timer));
 }

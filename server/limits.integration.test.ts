@@ -1,13 +1,16 @@
 import { once } from "node:events";
-import { connect, type Socket } from "node:net";
+import { type AddressInfo, connect, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { type Load, limits } from "#core/kernel/limits.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
+import { usedLimits } from "#testing/used-limits.ts";
 import { changesPath } from "./changes.ts";
+import { serverWith } from "./http-server.ts";
+import { handleStream } from "./streams.ts";
 
 const endpoints = await listEndpoints();
 let snapkeep: TestRuntime;
@@ -67,6 +70,28 @@ it.each(connections)(
       code: "rate_limited",
       detail: `You already have ${each} ${words} in progress. Try again when one of them has finished.`,
     });
+  },
+);
+
+it.each(connections)(
+  "%s %s holds nothing if its client has left before it is handled",
+  async (method, path, _load, by) => {
+    const { runtime } = snapkeep;
+    const handled: Promise<void>[] = [];
+    const late = serverWith((req, res) => {
+      const left = new Promise((resolve) => req.socket.once("close", resolve));
+      handled.push(left.then(() => handleStream(runtime, req, res, testRequest())));
+    });
+    await once(late.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void late.close());
+    const credential = by === "cookie" ? `Cookie: ${server.cookie}` : `Authorization: Bearer ${token}`;
+    const request = `${method} ${path} HTTP/1.1\r\nHost: localhost\r\n${credential}\r\nContent-Length: 1\r\n\r\nx`;
+    // The second response waits behind the first, and Node never closes it.
+    connect((late.address() as AddressInfo).port, "127.0.0.1").end(request.repeat(2));
+    await expect.poll(() => handled.length).toBe(2);
+    await Promise.all(handled);
+    await expect.poll(() => usedLimits(runtime.limits)).toEqual([]);
+    expect(runtime.events.isFollowed()).toBe(false);
   },
 );
 

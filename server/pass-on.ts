@@ -4,6 +4,7 @@ import { tunnelMarks } from "#core/runtime/index.ts";
 import { forwardedHeader, type Sign } from "./forwarded.ts";
 import { endWhenSent } from "./problem.ts";
 import { createTunnelAgent } from "./tunnel.ts";
+import { isClosed, whenClosed } from "./when-closed.ts";
 
 /** Timeout for the connection to another instance. Its response has no timeout, because a download can take hours. */
 const connectMs = 3_000;
@@ -91,16 +92,17 @@ export function passOn(
   res: ServerResponse,
   forwarded: string,
 ): Promise<Outcome> {
+  // A repeated request can come after its client has left. Nothing would close it then.
+  if (isClosed(res)) return Promise.resolve("broken");
   const headers = withoutHeaders(req.rawHeaders, [...ofConnection, forwardedHeader]);
   headers.push(forwardedHeader, forwarded);
   if (!hasBody(req) && req.method !== "GET" && req.method !== "HEAD") headers.push("Content-Length", "0");
   const sent = open(peer, req, headers);
   return new Promise((resolve) => {
     let wasConnected = false;
-    const endWithClient = () => sent.destroy();
-    res.once("close", endWithClient);
+    const stopWaiting = whenClosed(res, () => sent.destroy());
     const settle = (outcome: Outcome) => {
-      if (outcome !== "answered") res.off("close", endWithClient);
+      if (outcome !== "answered") stopWaiting();
       resolve(outcome);
     };
     sent.once("socket", (socket) => {

@@ -62,6 +62,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
   }
 
   async function damage(signal: AbortSignal): Promise<string | null> {
+    signal.throwIfAborted();
     const { fault, end } = checkDatabase(file, { isAwaited: true });
     signal.addEventListener("abort", end);
     const faultText = await fault;

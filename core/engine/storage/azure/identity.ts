@@ -53,7 +53,8 @@ function inTime<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const giveUp = () => reject(new Error("No response."));
     const timer = setTimeout(giveUp, patienceMs).unref();
-    signal.addEventListener("abort", giveUp, { once: true });
+    if (signal.aborted) giveUp();
+    else signal.addEventListener("abort", giveUp, { once: true });
     void work.then(resolve, reject).finally(() => {
       clearTimeout(timer);
       signal.removeEventListener("abort", giveUp);
