@@ -1,4 +1,5 @@
 import type { ArchiveFinding, ArchiveFindingCode } from "#core/engine/archive/contract.ts";
+import { adviceFor } from "#core/engine/archive/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { type CommandIo, complain } from "./io.ts";
 import { type Row, writeTable } from "./table.ts";
@@ -13,6 +14,8 @@ export async function writeFindings(
   findings: readonly ArchiveFinding[],
 ): Promise<void> {
   await writeTable(write, ["  CODE", "WHERE", "WHAT"], findings.map(toRow));
+  const advice = findings[0] && adviceFor(findings[0].code);
+  if (advice) await write(`  ${advice}\n`);
 }
 
 /** Prints on stderr why an archive is invalid. */

@@ -169,6 +169,7 @@ const longer = writeArchive({
   })),
 });
 const withCrLf = Buffer.from(longer.toString("latin1").replaceAll("\n", "\r\n"), "latin1");
+const wrapped = writeTar({ members: () => [{ name: "backup.snap", content: right }] });
 
 const foreign: readonly [string, Buffer, ...string[]][] = [
   [
@@ -182,6 +183,14 @@ const foreign: readonly [string, Buffer, ...string[]][] = [
     Buffer.concat([Buffer.from("PK\x03\x04"), Buffer.alloc(300, 7)]),
     "NOT_A_SNAPSHOT",
     "GZIP_HEADER",
+  ],
+  ["inside a tar file", wrapped, "NOT_A_SNAPSHOT", "GZIP_HEADER"],
+  [
+    "inside a compressed tar file",
+    gzipAsGo(wrapped),
+    "NOT_A_SNAPSHOT",
+    "MEMBER_UNEXPECTED",
+    ...Array<string>(3).fill("MEMBER_MISSING"),
   ],
   ["unpacked by a browser", writeTar(), "REWRITTEN", "GZIP_HEADER"],
   ["written as UTF-16 by PowerShell", asUtf16, "REWRITTEN", "GZIP_HEADER"],

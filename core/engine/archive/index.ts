@@ -12,6 +12,7 @@ export { toPlainFields, toPlainJson } from "./records/plain-json.ts";
 export { decodeRecord, isKvRecord } from "./records/record-decoder.ts";
 export { entryItemKind, entryItemName, entryItemNames, namesOf, recordName } from "./records/record-names.ts";
 export { createVaultFinder, vaultMarks, vaultStorageOf } from "./vault-storage.ts";
+export { adviceFor } from "./verify/advice.ts";
 export { type FileKind, kindOfFile, startBytes } from "./verify/file-kind.ts";
 export { mayWrap, unwrap } from "./verify/unwrap.ts";
 export { createArchiveVerifier } from "./verify/verifier.ts";

@@ -1,11 +1,15 @@
-import type { VerifyReport } from "#core/engine/archive/index.ts";
+import { adviceFor, type VerifyReport } from "#core/engine/archive/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /** Turns a failed verification into an error with the words of its first finding. */
 export function badArchive(report: VerifyReport, from: "consul" | "upload"): AppError {
   const first = report.findings[0];
   const text = first?.text ?? "The archive failed verification.";
-  if (from === "upload") return new AppError({ code: "archive_invalid", userMessage: text });
+  if (from === "upload") {
+    const advice = first && adviceFor(first.code);
+    const userMessage = advice ? `${text.replace(/\.$/, "")}. ${advice}` : text;
+    return new AppError({ code: "archive_invalid", userMessage });
+  }
   const appended = first?.code === "APPENDED_TEXT";
   return new AppError({
     code: "consul_broken_stream",

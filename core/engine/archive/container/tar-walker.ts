@@ -211,9 +211,7 @@ function isZero(bytes: Buffer): boolean {
 /** @throws ArchiveFormatError DOUBLE_GZIP */
 function refuseGzip(firstBytes: Buffer): void {
   if (firstBytes[0] === 0x1f && firstBytes[1] === 0x8b) {
-    const text =
-      "failed reading snapshot: archive/tar: invalid tar header. The archive was gzipped twice: " +
-      "a proxy compressed it again, or it was requested with Accept-Encoding: gzip.";
+    const text = "failed reading snapshot: archive/tar: invalid tar header. The archive was gzipped twice.";
     throw new ArchiveFormatError("DOUBLE_GZIP", text, { offset: 0 });
   }
 }

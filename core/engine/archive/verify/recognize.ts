@@ -4,9 +4,6 @@ import { ArchiveFormatError } from "../format-error.ts";
 const other = (text: string) => new ArchiveFormatError("NOT_A_SNAPSHOT", text, { offset: 0 });
 const rewritten = (text: string) => new ArchiveFormatError("REWRITTEN", text, { offset: 0 });
 
-const takeAnew =
-  "The file can't be repaired. Take a new snapshot with curl.exe -o FILE or Invoke-WebRequest -OutFile FILE.";
-
 export const isTar = (start: Buffer): boolean => start.toString("latin1", 257, 262) === "ustar";
 const packed = (name: string) =>
   other(`This is ${name}, not a Consul snapshot. If it contains a snapshot, extract it first.`);
@@ -41,13 +38,15 @@ const beginnings: Beginnings = [
   // The first three bytes of a gzip file, taken for text of some code page and written as UTF-16 or UTF-8.
   [
     /^(fffe1f00....0800|feff001f....0008|(efbbbf)?1f(efbfbd|c28b|c3af|e280b9)08)/,
-    rewritten(`PowerShell's > operator saved this archive as text. ${takeAnew}`),
+    rewritten(
+      "This file begins like an archive that was converted to UTF-8 or UTF-16 text. Copy the original again as a binary file, or download it with curl -o FILE instead of a redirection with >.",
+    ),
   ],
   [
     // {"LastIndex": …}
     /^81a94c617374496e646578/,
     other(
-      "This is only the state.bin from Consul's raft folder. An archive also contains meta.json and checksums.",
+      "This is only the state.bin from Consul's raft folder. An archive also contains meta.json and checksums. Use a file from consul snapshot save.",
     ),
   ],
   ...closed,
@@ -61,8 +60,8 @@ export function recognizeStart(start: Buffer): ArchiveFormatError | null {
   if (isTar(start)) {
     const name = start.toString("latin1", 0, start.indexOf(0));
     return archiveMemberNames.some((member) => name === member)
-      ? rewritten("This snapshot was decompressed by a browser or another tool. Run gzip FILE to fix it.")
-      : other("This tar file isn't a Consul snapshot.");
+      ? rewritten("This is a snapshot without its gzip compression. Run gzip FILE to fix it.")
+      : packed("a tar file");
   }
   const hex = start.toString("hex", 0, 16);
   if (kvExport.test(start.toString("utf8", 0, 512)))
@@ -74,7 +73,7 @@ export function recognizeStart(start: Buffer): ArchiveFormatError | null {
 
 /**
  * Snapshots of Vault and Nomad have the same structure as Consul's. An additional member or the first byte of the state
- * identifies them.
+ * identifies them. A tar file with none of the three members can have a whole archive inside.
  */
 export function recognizeContents(
   members: readonly { readonly name: string }[],
@@ -89,7 +88,8 @@ export function recognizeContents(
     return other(
       "This is a Nomad snapshot, not a Consul snapshot. Restore it with nomad operator snapshot restore.",
     );
-  return null;
+  const hasOwnMember = members.some(({ name }) => archiveMemberNames.some((member) => name.endsWith(member)));
+  return members.length === 0 || hasOwnMember ? null : packed("a compressed tar file");
 }
 
 /** In one of 16 million damaged archives, this many line ends in a row have a CR before them by chance. */
@@ -114,7 +114,7 @@ export function createLineEndWatch() {
       isBinary || count < lineEndsMin
         ? null
         : rewritten(
-            `This archive was saved as text and its line endings were changed to CR LF, as PowerShell does. ${takeAnew}`,
+            "Every LF byte in this file has a CR before it, as after a terminal or a transfer in text mode. Remove them with perl -pe 's/\\r\\n/\\n/' FILE > repaired.snap and try that file. If it fails too, copy the original again as a binary file.",
           ),
   };
 }

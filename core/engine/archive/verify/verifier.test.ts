@@ -59,6 +59,16 @@ describe("every way to be broken has its finding", () => {
     const report = await verifyPieces([found?.archive ?? Buffer.alloc(0)]);
     expect(report.findings[0]?.text.slice(0, words.length)).toBe(words);
   });
+
+  it.each(["inside a tar file", "inside a compressed tar file"])(
+    "%s has to be extracted first",
+    async (name) => {
+      const { findings } = await verifyPieces(
+        archiveCases.flatMap((each) => (each.name === name ? [each.archive] : [])),
+      );
+      expect(findings[0]?.text).toContain("extract it first");
+    },
+  );
 });
 
 describe("the report is the same however the bytes arrive", () => {
