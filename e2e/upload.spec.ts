@@ -1,5 +1,5 @@
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
-import { fetchArchive } from "#testing/consul-http.ts";
+import { deleteTree, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -28,6 +28,37 @@ test("an archive from Consul's own API is verified and listed after its upload",
     "href",
     `/snapshots/${rows[0]?.id}`,
   );
+});
+
+test("an unlabelled upload shows its file name, and is compared with the datacenter that the user chooses", async ({
+  page,
+  world,
+}) => {
+  await writeKey(world.dc1, "unlabelled/key", "in the file");
+  const buffer = await fetchArchive(world.dc1);
+  await deleteTree(world.dc1, "unlabelled/");
+  await page.goto("/snapshots");
+  await page.getByRole("button", { name: "Upload" }).first().click();
+  const dialog = page.getByRole("dialog");
+  await dialog
+    .locator("input[type=file]")
+    .setInputFiles({ name: "nightly.snap", mimeType: "application/gzip", buffer });
+  await dialog.getByLabel("Note").fill("from the cron job");
+  await dialog.getByRole("button", { name: "Upload", exact: true }).click();
+  const href = await dialog.getByRole("link", { name: "Open" }).getAttribute("href");
+  await dialog.getByRole("button", { name: "Done" }).click();
+  await page.getByRole("button", { name: "Upload" }).first().click();
+  await expect(dialog.getByLabel("Note")).toHaveValue("");
+
+  await page.goto(href ?? "");
+  await expect(page.getByRole("region", { name: "Details", exact: true })).toContainText("nightly.snap");
+  await page.goto(`${href}/restore`);
+  await page.getByRole("link", { name: "Compare with now" }).click();
+  await page.getByRole("button", { name: "Live datacenter" }).click();
+  await page.getByRole("option", { name: /dc1/ }).first().click();
+  const differences = page.getByRole("region", { name: "Restore differences" });
+  await expect(differences).toContainText("unlabelled/");
+  await expect(differences.getByRole("button", { name: "Target datacenter" })).toContainText("dc1");
 });
 
 test("a file that is dropped on the history is offered for upload", async ({ page }) => {

@@ -2,6 +2,7 @@
 
 import { lazy, useCallback } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
+import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -14,6 +15,7 @@ import { CompareHead } from "./compare-head.tsx";
 import { FailedPanel } from "./failed-panel.tsx";
 import { OtherSide } from "./other-side.tsx";
 import { RunningPanel } from "./running-panel.tsx";
+import classes from "./side-cards.module.css";
 import { SideCards } from "./side-cards.tsx";
 import { SideNotes } from "./side-notes.tsx";
 import { type ComparisonState, useComparison } from "./use-comparison.ts";
@@ -41,6 +43,18 @@ export function Compare() {
       />
       <CompareHead state={state} />
       <SideCards params={shown} state={state} onPick={pick} />
+      {params.b === live && state.a.side?.clusterId === null && (
+        <div className={classes.liveChoice}>
+          <DatacenterSelect
+            label="Live datacenter"
+            description="This file isn't assigned to a cluster, so you can compare it with any datacenter."
+            value={state.liveDc}
+            onChange={(dc) =>
+              dc && change({ cluster: dc.clusterId, datacenter: dc.datacenter, id: null, key: null }, "push")
+            }
+          />
+        </div>
+      )}
       {params.a === null || params.b === null ? (
         <OtherSide a={params.a} b={params.b} known={state.a.side ?? state.b.side} onPick={pick} />
       ) : (
@@ -94,16 +108,7 @@ function NotYet({ params, state, onAgain }: NotYetProps) {
       </ErrorPanel>
     );
   }
-  if (params.b === live && state.a.side !== null && state.a.dc === null) {
-    return (
-      <ErrorPanel
-        title="No live cluster to compare with"
-        error={new Error("This archive was uploaded, and its cluster is unknown.")}
-      >
-        Choose a second snapshot above.
-      </ErrorPanel>
-    );
-  }
+  if (params.b === live && params.id === null && state.a.side !== null && state.liveDc === null) return null;
   if (state.error !== null) {
     const wasLive = params.b === live && params.id !== null;
     return (

@@ -79,7 +79,7 @@ function LiveButton({ known, onClick }: { known: Side | null; onClick: () => voi
   return (
     <GuardedButton
       permission="snapshot.take"
-      {...(known === null ? {} : { scopes: [known] })}
+      {...(known?.clusterId == null ? {} : { scopes: [known] })}
       size="xs"
       leftSection={<IconBroadcast size={14} aria-hidden />}
       onClick={onClick}

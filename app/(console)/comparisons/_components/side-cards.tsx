@@ -17,7 +17,7 @@ import type { ComparisonState, SideState } from "./use-comparison.ts";
 const SidePicker = lazy(() => import("./side-picker.tsx").then((module) => ({ default: module.SidePicker })));
 
 type Props = {
-  params: CompareParams;
+  params: Pick<CompareParams, "a" | "b">;
   state: ComparisonState;
   onPick: (a: string | null, b: string | null) => void;
 };
@@ -31,6 +31,7 @@ export function SideCards({ params, state, onPick }: Props) {
         chosen={a}
         own={state.a}
         other={state.b}
+        liveDc={state.liveDc}
         running={false}
         onPick={(id) => onPick(id, b)}
       />
@@ -40,6 +41,7 @@ export function SideCards({ params, state, onPick }: Props) {
         chosen={b}
         own={state.b}
         other={state.a}
+        liveDc={state.liveDc}
         running={state.comparison?.state === "running" && state.comparison.phase === "taking"}
         onPick={(id) => onPick(a, id)}
       />
@@ -75,13 +77,14 @@ type CardProps = {
   chosen: string | null;
   own: SideState;
   other: SideState;
+  liveDc: ComparisonState["liveDc"];
   /** The live side is being taken. */
   running: boolean;
   onPick: (id: string) => void;
 };
 
 /** One side, with a list to select another one. */
-function SideCard({ name, chosen, own, other, running, onPick }: CardProps) {
+function SideCard({ name, chosen, own, other, liveDc, running, onPick }: CardProps) {
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
   const width = 420;
@@ -99,7 +102,7 @@ function SideCard({ name, chosen, own, other, running, onPick }: CardProps) {
               name={name}
               chosen={chosen}
               other={other.side}
-              live={name === "B" ? other.dc : null}
+              liveDc={liveDc}
               onPick={(picked) => {
                 close();
                 onPick(picked);
@@ -112,9 +115,10 @@ function SideCard({ name, chosen, own, other, running, onPick }: CardProps) {
   );
 }
 
-function Face({ name, chosen, own, other, running }: Omit<CardProps, "onPick">) {
+function Face({ name, chosen, own, other, running }: Omit<CardProps, "onPick" | "liveDc">) {
   const times = useTimes();
   const { side } = own;
+  if (side === null && chosen === live) return <span className="med grow">Live cluster</span>;
   if (side === null) {
     return (
       <span className="stack grow">

@@ -3,6 +3,9 @@ import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { Side } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
+/** An unlabelled upload can be from any cluster. */
+const differ = (a: string | null, b: string | null): boolean => a !== null && b !== null && a !== b;
+
 /** Important notes about the sides, shown before the results. */
 export function SideNotes({ state }: { state: ComparisonState }) {
   const { side: a } = state.a;
@@ -12,7 +15,7 @@ export function SideNotes({ state }: { state: ComparisonState }) {
     <>
       <Unsound name="A" side={a} />
       <Unsound name="B" side={b} />
-      {(a.datacenter !== b.datacenter || a.clusterId !== b.clusterId) && (
+      {(differ(a.datacenter, b.datacenter) || differ(a.clusterId, b.clusterId)) && (
         <Note tone="warn" title="Different datacenters.">
           Expect many differences between {a.datacenter === null ? "A" : datacenterOf(a)} and{" "}
           {b.datacenter === null ? "B" : datacenterOf(b)}.

@@ -25,15 +25,15 @@ type Props = {
   chosen: string | null;
   /** The other side. Its datacenter is suggested first. */
   other: Side | null;
-  /** The cluster that can be read now; null where that isn't offered. */
-  live: Datacenter | null;
+  /** null: the user chooses the datacenter afterwards. */
+  liveDc: Datacenter | null;
   onPick: (id: string) => void;
 };
 
 const pauseMs = 250;
 
 /** All snapshots with a search, newest first, and the live cluster. */
-export function SidePicker({ name, chosen, other, live, onPick }: Props) {
+export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
   const [text, setText] = useState("");
   const [all, setAll] = useState(false);
   const [q] = useDebouncedValue(text.trim(), pauseMs);
@@ -70,8 +70,8 @@ export function SidePicker({ name, chosen, other, live, onPick }: Props) {
         onChange={(event) => setText(event.currentTarget.value)}
       />
       <div className={popup.list} role="menu" aria-label={`Snapshots for ${name}`}>
-        {live !== null && q === "" && (
-          <LiveChoice dc={live} checked={chosen === liveChoice} onPick={() => onPick(liveChoice)} />
+        {name === "B" && other?.snapshotId != null && q === "" && (
+          <LiveChoice dc={liveDc} checked={chosen === liveChoice} onPick={() => onPick(liveChoice)} />
         )}
         {list.data !== undefined && rows.length === 0 && <p className={popup.note}>No matching snapshots</p>}
         {rows.map((row) => (
@@ -135,13 +135,13 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
 }
 
 type LiveProps = {
-  dc: Datacenter;
+  dc: Datacenter | null;
   checked: boolean;
   onPick: () => void;
 };
 
 function LiveChoice(props: LiveProps) {
-  const take = useCan("snapshot.take", props.dc);
+  const take = useCan("snapshot.take", props.dc ?? undefined);
   return (
     <button
       type="button"
@@ -154,7 +154,9 @@ function LiveChoice(props: LiveProps) {
     >
       <IconBroadcast aria-hidden />
       <span className="stack grow">
-        <span className="med">Live cluster {datacenterLabel(props.dc)}, now</span>
+        <span className="med">
+          {props.dc === null ? "Live cluster…" : `Live cluster ${datacenterLabel(props.dc)}, now`}
+        </span>
         <span className="fs12 t3">
           {take.allowed ? "Takes a temporary snapshot for this comparison" : take.reason}
         </span>

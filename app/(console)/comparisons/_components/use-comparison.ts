@@ -3,11 +3,13 @@
 import { type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { ApiError } from "#app/_client/api.ts";
+import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { panelError } from "#app/_client/staleness.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartInput } from "#core/inspect/comparisons/contract.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { liveDatacenterOf, restoreTargetOf } from "../_lib/live-datacenter.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
 import { type Side, toSide } from "../_lib/side-words.ts";
 import { comparisonQuery } from "../queries.ts";
@@ -15,14 +17,14 @@ import { useStart } from "./use-start.ts";
 
 export type SideState = {
   side: Side | null;
-  /** Where a snapshot of the cluster could be taken now, or null if unknown. */
-  dc: Datacenter | null;
   error: Error | null;
 };
 
 export type ComparisonState = {
   a: SideState;
   b: SideState;
+  /** The datacenter that B is, or would be as the live side. null: the user has to choose it. */
+  liveDc: Datacenter | null;
   comparison: Comparison | undefined;
   /** Why there is no comparison: it was refused or can't be read. */
   error: Error | null;
@@ -35,10 +37,12 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
   const client = useQueryClient();
   const detailA = useSnapshot(params.a);
   const detailB = useSnapshot(params.b);
-  const input = startInput(params, detailA.data, detailB.data);
+  const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
+  const liveDc = detailA.data === undefined ? null : liveDatacenterOf(params, detailA.data, datacenters);
+  const input = startInput(params, detailA.data, detailB.data, liveDc);
   const isLive = params.b === live;
   const known = isLive ? params.id : null;
-  const started = useStart(`${params.a} ${params.b}`, known === null ? input : null);
+  const started = useStart(JSON.stringify(input), known === null ? input : null);
   const id = known ?? started.id;
   const read = useQuery({
     ...comparisonQuery(id ?? ""),
@@ -64,20 +68,17 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
 
   // A preflight compares the other way round: from the live cluster to the snapshot in the URL.
   if (comparison?.a.snapshotId === null) {
-    const b = {
-      side: sideOf(detailA, comparison.b),
-      dc: datacenterOf(detailA.data),
-      error: panelError(detailA),
-    };
-    return { a: { side: comparison.a, dc: null, error: null }, b, comparison, error: null, retry };
+    const b = { side: sideOf(detailA, comparison.b), error: panelError(detailA) };
+    return { a: { side: comparison.a, error: null }, b, liveDc, comparison, error: null, retry };
   }
+  const namedDc = [...datacenters, detailA.data].find((dc) => dc && liveDc && keyOf(dc) === keyOf(liveDc));
   return {
-    a: { side: sideOf(detailA, comparison?.a), dc: datacenterOf(detailA.data), error: panelError(detailA) },
+    a: { side: sideOf(detailA, comparison?.a), error: panelError(detailA) },
     b: {
-      side: isLive ? liveSide(detailA.data, comparison) : sideOf(detailB, comparison?.b),
-      dc: isLive ? datacenterOf(detailA.data) : datacenterOf(detailB.data),
+      side: isLive ? (comparison?.b ?? unreadSide(namedDc)) : sideOf(detailB, comparison?.b),
       error: isLive ? null : panelError(detailB),
     },
+    liveDc: isLive && comparison !== undefined ? restoreTargetOf(comparison) : liveDc,
     comparison,
     error: comparison === undefined ? (started.error ?? read.error) : null,
     retry,
@@ -92,6 +93,7 @@ function startInput(
   params: CompareParams,
   a: SnapshotDetail | undefined,
   b: SnapshotDetail | undefined,
+  liveDc: Datacenter | null,
 ): StartInput | null {
   if (params.a === null || params.b === null || params.a === live) return null;
   if (params.b !== live) {
@@ -100,13 +102,7 @@ function startInput(
       ? null
       : { a: { snapshotId: params.a }, b: { snapshotId: params.b } };
   }
-  const dc = datacenterOf(a);
-  return dc === null ? null : { a: { snapshotId: params.a }, b: dc };
-}
-
-function datacenterOf(row: SnapshotDetail | undefined): SideState["dc"] {
-  if (row === undefined || row.clusterId === null || row.datacenter === null) return null;
-  return { clusterId: row.clusterId, datacenter: row.datacenter };
+  return liveDc === null ? null : { a: { snapshotId: params.a }, b: liveDc };
 }
 
 function sideOf(detail: UseQueryResult<SnapshotDetail>, compared: Side | undefined): Side | null {
@@ -114,14 +110,14 @@ function sideOf(detail: UseQueryResult<SnapshotDetail>, compared: Side | undefin
   return compared ?? null;
 }
 
-function liveSide(a: SnapshotDetail | undefined, comparison: Comparison | undefined): Side | null {
-  if (comparison !== undefined) return comparison.b;
-  if (a === undefined) return null;
+/** The live side before its snapshot is taken. */
+function unreadSide(dc: Pick<Side, "clusterId" | "clusterName" | "datacenter"> | undefined): Side | null {
+  if (dc === undefined) return null;
   return {
     snapshotId: null,
-    clusterId: a.clusterId,
-    clusterName: a.clusterName,
-    datacenter: a.datacenter,
+    clusterId: dc.clusterId,
+    clusterName: dc.clusterName,
+    datacenter: dc.datacenter,
     takenAt: null,
     raftIndex: null,
     archiveBytes: null,

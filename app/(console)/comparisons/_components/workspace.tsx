@@ -10,6 +10,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tray } from "#app/(console)/recoveries/index.ts";
 import type { Comparison, DifferenceRow, KindDifference } from "#core/inspect/comparisons/contract.ts";
 import { chosenKind, isHidden, listQuery } from "../_lib/listed.ts";
+import { restoreTargetOf } from "../_lib/live-datacenter.ts";
 import type { ChangeParams, CompareParams } from "../_lib/params.ts";
 import { type Chosen, rowKey } from "../_lib/rows.ts";
 import classes from "./compare.module.css";
@@ -55,7 +56,9 @@ function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
 
   return (
     <>
-      {comparison.a.snapshotId !== null && <Tray id={comparison.a.snapshotId} />}
+      {comparison.a.snapshotId !== null && (
+        <Tray id={comparison.a.snapshotId} suggested={restoreTargetOf(comparison)} />
+      )}
       {isRestoring && (
         <Suspense>
           <RestorePanel comparison={comparison} onClose={() => setRestoring(false)} />

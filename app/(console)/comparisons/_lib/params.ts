@@ -16,6 +16,9 @@ export type ListedChange = (typeof listedChanges)[number];
 export const compareParams = {
   a: textParam,
   b: textParam,
+  /** The live side, if it isn't the datacenter of A. */
+  cluster: textParam,
+  datacenter: textParam,
   /** The ID of the comparison, only for a live side, because repeating it would show another state. */
   id: textParam,
   kind: textParam,
@@ -31,6 +34,8 @@ export const compareParams = {
 export type CompareParams = {
   a: string | null;
   b: string | null;
+  cluster: string | null;
+  datacenter: string | null;
   id: string | null;
   kind: string | null;
   pattern: string;
@@ -41,6 +46,6 @@ export type CompareParams = {
 };
 
 /** The parameters for a new pair of sides, without anything selected in the old comparison. */
-export function pairOf(a: string | null, b: string | null): CompareParams {
+export function pairOf(a: string | null, b: string | null): Omit<CompareParams, "cluster" | "datacenter"> {
   return { a, b, id: null, kind: null, pattern: "", changes: null, churn: false, key: null, restore: false };
 }

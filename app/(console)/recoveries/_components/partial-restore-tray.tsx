@@ -6,7 +6,7 @@ import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -18,11 +18,16 @@ import { type Chosen, clearChosen, unchoose } from "../_lib/chosen-store.ts";
 import { planPartialRestore } from "../actions.ts";
 import classes from "./tray.module.css";
 
-type Props = { row: SnapshotDetail; chosen: readonly Chosen[] };
+type Props = {
+  row: SnapshotDetail;
+  chosen: readonly Chosen[];
+  /** The target at first. null: the snapshot's own datacenter. */
+  suggested: DatacenterChoice | null;
+};
 
 /** Shows the selected items and asks for the target. The next step is a plan, which writes nothing. */
-export function PartialRestoreTray({ row, chosen }: Props) {
-  const [target, setTarget] = useState(() => ownDatacenter(row));
+export function PartialRestoreTray({ row, chosen, suggested }: Props) {
+  const [target, setTarget] = useState(suggested ?? choiceOf(row));
   const [token, setToken] = useState("");
   const plan = usePlan(row.id);
   const reason = whyNotRestorable(row);
@@ -81,11 +86,6 @@ function Chips({ id, chosen }: { id: string; chosen: readonly Chosen[] }) {
       })}
     </ul>
   );
-}
-
-/** The snapshot's own datacenter, or null if its origin is unknown. */
-function ownDatacenter({ clusterId, datacenter }: SnapshotDetail): DatacenterChoice | null {
-  return clusterId === null || datacenter === null ? null : { clusterId, datacenter };
 }
 
 function toPlanInput(

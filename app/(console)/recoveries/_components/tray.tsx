@@ -3,6 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense } from "react";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import { useChosen } from "../_lib/chosen-store.ts";
 
 const PartialRestoreTray = lazy(() =>
@@ -10,13 +11,13 @@ const PartialRestoreTray = lazy(() =>
 );
 
 /** The items selected for a partial restore. Loads nothing while there are none. */
-export function Tray({ id }: { id: string }) {
+export function Tray({ id, suggested = null }: { id: string; suggested?: Datacenter | null }) {
   const chosen = useChosen(id);
   const { data } = useQuery({ ...snapshotDetailQuery(id), enabled: chosen.length > 0 });
   if (chosen.length === 0 || data === undefined) return null;
   return (
     <Suspense>
-      <PartialRestoreTray row={data} chosen={chosen} />
+      <PartialRestoreTray row={data} chosen={chosen} suggested={suggested} />
     </Suspense>
   );
 }

@@ -39,8 +39,6 @@ function Choices({ row }: { row: SnapshotDetail }) {
   const title = titleOf(row, useTimes());
   const href = `/snapshots/${row.id}`;
   const button = { permission: "restore.run", scopes: [row], reason: whyNotRestorable(row), w: 176 } as const;
-  const noDatacenter =
-    row.clusterId === null || row.datacenter === null ? "This snapshot isn't assigned to a datacenter" : null;
   return (
     <>
       <Crumbs
@@ -66,11 +64,7 @@ function Choices({ row }: { row: SnapshotDetail }) {
               title="Data removed or changed since the snapshot"
               text="Restores only the items that you select from a list of differences."
             >
-              <GuardedButton
-                {...button}
-                reason={button.reason ?? noDatacenter}
-                href={differencesHref(row.id)}
-              >
+              <GuardedButton {...button} href={differencesHref(row.id)}>
                 Compare with now
               </GuardedButton>
             </Way>

@@ -5,7 +5,14 @@ import { sessionEnded, stayWhile } from "#app/_client/session-end.ts";
 import { toast } from "#app/_ui/status/toast.ts";
 import { beginUpload } from "../actions.ts";
 import { sendFile, type TransferResult, withNothingStored } from "./transfer.ts";
-import { currentUploads, isUploadOpen, patchUpload, removeUpload, type UploadItem } from "./upload-store.ts";
+import {
+  currentUploads,
+  isReady,
+  isUploadOpen,
+  patchUpload,
+  removeUpload,
+  type UploadItem,
+} from "./upload-store.ts";
 
 /** The origin of the archives, which the files don't contain, and a note for all of them. */
 export type UploadFacts = { clusterId: string | null; datacenter: string | null; note: string };
@@ -27,7 +34,7 @@ export function dropUpload(key: string): void {
 /** Sends all selected files one after another: parallel uploads would only share the bandwidth. */
 export function startUploads(facts: UploadFacts, onSettled: () => void): void {
   for (const item of currentUploads()) {
-    if (item.phase === "chosen" && item.file.size > 0) patchUpload(item.key, { phase: "queued" });
+    if (isReady(item)) patchUpload(item.key, { phase: "queued" });
   }
   if (!running) void drain(facts, onSettled);
 }

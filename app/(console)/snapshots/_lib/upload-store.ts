@@ -59,7 +59,17 @@ export function closeUpload(): void {
   uploads.set({ opened: false, items: uploads.get().items.filter((item) => item.phase !== "chosen") });
 }
 
-export function addFiles(files: readonly File[]): void {
+/** Whether the file is sent when the user starts the upload. */
+export const isReady = ({ phase, message }: UploadItem): boolean => phase === "chosen" && message === null;
+
+function whyNotSent(file: File, folderNames: readonly string[]): string | null {
+  if (folderNames.includes(file.name))
+    return "This is a folder. Open it and drop its files, or use snapkeep import.";
+  return file.size === 0 ? "The file is empty" : null;
+}
+
+/** @param folderNames a browser lists a dropped folder as a file that can't be read */
+export function addFiles(files: readonly File[], folderNames: readonly string[] = []): void {
   const added = files.map(
     (file): UploadItem => ({
       key: `${file.name}-${file.size}-${Math.random().toString(36).slice(2)}`,
@@ -67,7 +77,7 @@ export function addFiles(files: readonly File[]): void {
       phase: "chosen",
       sentBytes: 0,
       bytesPerSecond: null,
-      message: file.size === 0 ? "The file is empty" : null,
+      message: whyNotSent(file, folderNames),
       requestId: null,
       id: null,
     }),

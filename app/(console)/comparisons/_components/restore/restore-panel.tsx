@@ -2,18 +2,16 @@
 
 import { Button } from "@mantine/core";
 import { useState } from "react";
-import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
+import { restoreTargetOf } from "../../_lib/live-datacenter.ts";
 import css from "./restore.module.css";
 import { RestoreList } from "./restore-list.tsx";
 
 /** The list on the page of a comparison, where the user also chooses the target. */
 export function RestorePanel({ comparison, onClose }: { comparison: Comparison; onClose: () => void }) {
-  const { clusterId, datacenter } = comparison.a;
-  const [target, setTarget] = useState<DatacenterChoice | null>(
-    clusterId === null || datacenter === null ? null : { clusterId, datacenter },
-  );
+  const [target, setTarget] = useState(restoreTargetOf(comparison));
   return (
     <Panel aria-label="Restore differences">
       <PanelHeader

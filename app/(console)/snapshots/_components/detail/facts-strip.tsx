@@ -11,6 +11,7 @@ import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
+import { originalFileName } from "../../_lib/snapshot-words.ts";
 import classes from "./detail.module.css";
 
 /** The seven most important facts. */
@@ -96,7 +97,7 @@ function modeTitle(row: SnapshotDetail): string {
 }
 
 function answeredWords(row: SnapshotDetail): string {
-  if (row.mode === "file") return row.fileName ?? "";
+  if (row.mode === "file") return originalFileName(row) ?? "";
   if (row.responseStatus === null) return "no response";
   if (row.responseStatus !== 200) return `responded with ${row.responseStatus}`;
   return row.mode === "consistent" ? "from the leader" : `from ${row.answeredBy ?? "a server"}`;

@@ -7,6 +7,7 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { originalFileName } from "../../_lib/snapshot-words.ts";
 import classes from "./detail.module.css";
 
 /** The origin of the snapshot: the request, the server that answered, and the IDs used in the logs. */
@@ -18,8 +19,10 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
       <CopyButton text={text} label={label} />
     </span>
   );
+  const originalName = originalFileName(row);
   const facts = [
-    row.requestLine !== null && { label: "Request", value: mono(row.requestLine) },
+    originalName !== null && { label: "Original file", value: mono(originalName) },
+    originalName === null && row.requestLine !== null && { label: "Request", value: mono(row.requestLine) },
     row.answeredBy !== null && { label: "Server", value: mono(row.answeredBy) },
     row.responseStatus !== null && {
       label: "Status",
@@ -30,7 +33,7 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
       label: "Consul timeout",
       value: `${formatDuration(row.transfer.ms)} of ${formatDuration(row.transfer.limitMs)} used`,
     },
-    row.fileName !== null && { label: "File", value: mono(row.fileName) },
+    row.fileName !== null && { label: "Download name", value: mono(row.fileName) },
     row.mode === "stale" &&
       row.maxStaleMs !== null && {
         label: "Maximum staleness",

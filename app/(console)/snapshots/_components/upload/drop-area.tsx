@@ -38,6 +38,12 @@ export function DropArea() {
   );
 }
 
+function addDropped({ files, items }: DataTransfer): void {
+  const entries = [...items].map((item) => item.webkitGetAsEntry());
+  const folderNames = entries.flatMap((entry) => (entry?.isDirectory ? [entry.name] : []));
+  addFiles([...files], folderNames);
+}
+
 /** Whether files are being dragged over the window. Also stops the browser from opening dropped files. */
 function useFileDrop(allowed: boolean): boolean {
   const [over, setOver] = useState(false);
@@ -56,7 +62,7 @@ function useFileDrop(allowed: boolean): boolean {
       if (!hasFiles(event)) return;
       event.preventDefault();
       settle(0);
-      if (allowed) addFiles([...(event.dataTransfer?.files ?? [])]);
+      if (allowed && event.dataTransfer !== null) addDropped(event.dataTransfer);
     };
     const pairs = [
       ["dragenter", onEnter],

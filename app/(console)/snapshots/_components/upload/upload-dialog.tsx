@@ -13,7 +13,14 @@ import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
-import { addFiles, closeUpload, isMoving, type UploadItem, useUploads } from "../../_lib/upload-store.ts";
+import {
+  addFiles,
+  closeUpload,
+  isMoving,
+  isReady,
+  type UploadItem,
+  useUploads,
+} from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
 import { UploadRow } from "./upload-row.tsx";
 
@@ -24,18 +31,29 @@ export function UploadDialog() {
   const [from, setFrom] = useState<DatacenterChoice | null>(null);
   const [note, setNote] = useState("");
   const refusal = useRefusal(from);
-  const chosen = items.filter((item) => item.phase === "chosen" && item.file.size > 0);
+  const chosen = items.filter(isReady);
   const moving = items.some(isMoving);
-  const finished = items.length > 0 && chosen.length === 0 && !moving;
+  const finished = items.some(({ phase }) => phase !== "chosen") && chosen.length === 0 && !moving;
   const choosing = !moving && !finished;
+
+  function clearFields() {
+    setFrom(null);
+    setNote("");
+  }
+
+  function close() {
+    clearFields();
+    closeUpload();
+  }
 
   function start() {
     const facts = { clusterId: from?.clusterId ?? null, datacenter: from?.datacenter ?? null, note };
     startUploads(facts, () => void client.invalidateQueries({ queryKey: ["snapshots"] }));
+    clearFields();
   }
 
   return (
-    <Modal opened={opened} onClose={closeUpload} title="Upload archives">
+    <Modal opened={opened} onClose={close} title="Upload archives">
       <div className="stack" style={{ gap: 16 }}>
         {choosing && <Target hasFiles={items.length > 0} />}
         {items.length > 0 && (
@@ -51,7 +69,7 @@ export function UploadDialog() {
         </p>
       </div>
       <ModalFooter hint={choosing && refusal !== null ? refusal : hintWords(items, moving, finished)}>
-        <Button onClick={closeUpload}>{moving ? "Run in background" : finished ? "Done" : "Cancel"}</Button>
+        <Button onClick={close}>{moving ? "Run in background" : finished ? "Done" : "Cancel"}</Button>
         {choosing && <UploadButton count={chosen.length} refused={refusal !== null} onClick={start} />}
       </ModalFooter>
     </Modal>
@@ -98,11 +116,11 @@ function FactFields({ from, onFrom, note, onNote }: FactsProps) {
   return (
     <>
       <DatacenterSelect
-        label="Datacenter"
+        label="Taken from"
         none="Not specified"
         value={from}
         onChange={onFrom}
-        description="If you don't choose a datacenter, the archive isn't assigned to any cluster."
+        description="If you choose a datacenter, its retention rules apply to the file, and can delete it."
       />
       <TextInput
         label={
@@ -144,9 +162,10 @@ function hintWords(items: readonly UploadItem[], moving: boolean, finished: bool
       ? `${countOf(stored, "archive")} stored`
       : `${stored} of ${items.length} stored`;
   }
-  if (items.length === 0) return "Archives are stored only after their checksums are verified.";
-  const bytes = items.reduce((sum, item) => sum + item.file.size, 0);
-  return `${countOf(items.length, "file")}, ${formatBytes(bytes)}`;
+  const files = items.filter(isReady);
+  if (files.length === 0) return "Archives are stored only after their checksums are verified.";
+  const bytes = files.reduce((sum, item) => sum + item.file.size, 0);
+  return `${countOf(files.length, "file")}, ${formatBytes(bytes)}`;
 }
 
 /** Only quarters, so that screen readers don't announce every percent. */

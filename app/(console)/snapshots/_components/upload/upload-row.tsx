@@ -12,7 +12,7 @@ import { formatBytes, formatRate } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { leftWords } from "../../_lib/snapshot-words.ts";
 import { dropUpload } from "../../_lib/upload-runner.ts";
-import { closeUpload, type UploadItem } from "../../_lib/upload-store.ts";
+import { closeUpload, isReady, type UploadItem } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
 
 /** The progress and result of one file. */
@@ -20,11 +20,11 @@ export function UploadRow({ item }: { item: UploadItem }) {
   const { file } = item;
   return (
     <li className={classes.item}>
-      <div className="row between">
+      <div className={`row between ${classes.head}`}>
         <span className="med trunc" title={file.name}>
           {file.name}
         </span>
-        <span className="row nowrap">
+        <span className={`row nowrap ${classes.head}`}>
           <Right item={item} />
         </span>
       </div>
@@ -61,7 +61,7 @@ function Right({ item }: { item: UploadItem }) {
 function Chosen({ item }: { item: UploadItem }) {
   return (
     <>
-      <span className="t3 tn fs12">{formatBytes(item.file.size)}</span>
+      {isReady(item) && <span className="t3 tn fs12">{formatBytes(item.file.size)}</span>}
       <ActionIcon
         size="xs"
         aria-label={`Remove ${item.file.name} from the list`}
