@@ -12,6 +12,7 @@ export const copyOf = (takenAt: number, change: Partial<HeldCopy> = {}): HeldCop
   hasSource: true,
   isStale: false,
   isScripted: false,
+  isUpload: false,
   isProven: false,
   isNeeded: false,
   takenAt,

@@ -27,6 +27,7 @@ function live(steps: readonly Step[], rules: Rules): number[][] {
     const rest = {
       state: "verified",
       isFile: false,
+      isUpload: false,
       isScripted: false,
       pinned: false,
       isProven: false,

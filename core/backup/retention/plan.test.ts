@@ -173,3 +173,32 @@ it("deleting after each snapshot has the same result as deleting once at the end
     { numRuns: 150 },
   );
 });
+
+describe("an upload", () => {
+  it("stays beside the snapshot that Snapkeep took earlier on that day", () => {
+    const history = [at("2026-12-18T02:00Z"), at("2026-12-18T20:00Z", { isUpload: true }), snapshot(now)];
+    expect(keptOf(history, { daily: 2 })).toHaveLength(3);
+  });
+
+  it("never displaces a taken snapshot, and stays wherever a taken one would", () => {
+    const entries = fc.uniqueArray(fc.tuple(fc.nat(24 * 20), fc.boolean()), {
+      selector: ([hours]) => hours,
+      maxLength: 30,
+    });
+    const counts = fc.record({ last: fc.nat(3), hourly: fc.nat(3), daily: fc.nat(3), weekly: fc.nat(2) });
+    fc.assert(
+      fc.property(entries, counts, (ages, rules) => {
+        const history = ages.map(([hours, isUpload]) => snapshot(now - hours * hourMs, { isUpload }));
+        const withoutUploads = keptOf(
+          history.filter(({ isUpload }) => !isUpload),
+          rules,
+        );
+        const asIfTaken = keptOf(
+          history.map((candidate) => ({ ...candidate, isUpload: false })),
+          rules,
+        );
+        expect(new Set(keptOf(history, rules))).toEqual(new Set([...withoutUploads, ...asIfTaken]));
+      }),
+    );
+  });
+});

@@ -16,6 +16,8 @@ export type Candidate = {
   isProven: boolean;
   /** Whether it was taken with an API token, as by a backup script. */
   isScripted?: boolean;
+  /** Whether it is a file that Snapkeep didn't take. Only its label says that it is from this datacenter. */
+  isUpload?: boolean;
   /** Whether it has the usual number of records. The latest of these stays. */
   isFull?: boolean;
   /** Whether it is the latest snapshot without any loss of records, not even a small one. It always stays. */
@@ -30,7 +32,7 @@ export type Candidate = {
 
 /**
  * Why a snapshot stays. `until`: the earliest deletion if all scheduled snapshots succeed; null: unknown. `isCertain`:
- * it stays until then in any case, because its period is over. Only a later upload of an older archive can replace it.
+ * it stays until then in any case, because its period is over. Only an older archive that is added later can replace it.
  */
 export type Reason = { by: RuleName | GuardName; until: number | null; isCertain: boolean };
 
@@ -74,8 +76,25 @@ const setBacksOf = ({ clockSetBacks = 0 }: Candidate): number => clockSetBacks;
  * Returns the reasons of each snapshot of a datacenter to stay. Snapshots without a reason are deleted. The simulator,
  * a snapshot's page and the deletion all use this function. Rules only count periods with a snapshot, so a pause
  * deletes nothing.
+ *
+ * An upload never displaces a snapshot that Snapkeep took: whatever would stay without the uploads stays with them, too.
  */
 export function plan(
+  candidates: readonly Candidate[],
+  rules: Rules,
+  now: number,
+): Map<string, readonly Reason[]> {
+  const reasons = planAmong(candidates, rules, now);
+  if (!candidates.some(({ isUpload }) => isUpload)) return reasons;
+  const taken = candidates.filter(({ isUpload }) => !isUpload);
+  for (const [id, ownReasons] of planAmong(taken, rules, now)) {
+    const further = reasons.get(id)?.filter(({ by }) => !ownReasons.some((reason) => reason.by === by)) ?? [];
+    reasons.set(id, [...ownReasons, ...further]);
+  }
+  return reasons;
+}
+
+function planAmong(
   candidates: readonly Candidate[],
   rules: Rules,
   now: number,

@@ -5,4 +5,11 @@
 export const isFoundCopy = ({ id, requestLine }: { id: string; requestLine: string | null }): boolean =>
   requestLine?.includes(`Z-${id}.snap`) === true;
 
-export const isFoundCopySql = `"requestLine" LIKE '%Z-' || "Snapshot"."id" || '.snap%'`;
+const hasOwnNameSql = (row: string): string =>
+  `"${row}"."requestLine" LIKE '%Z-' || "${row}"."id" || '.snap%'`;
+
+export const isFoundCopySql = hasOwnNameSql("Snapshot");
+
+/** Whether this row of the snapshots is a file that Snapkeep didn't take. */
+export const isUploadSql = (row: string): string =>
+  `("${row}"."mode" = 'file' AND NOT COALESCE(${hasOwnNameSql(row)}, false))`;

@@ -79,6 +79,7 @@ const toCandidate = (copy: HeldCopy): Candidate => ({
   receivedAt: copy.receivedAt,
   pinned: copy.isNeeded,
   isScripted: copy.isScripted,
+  isUpload: copy.isUpload,
   isProven: copy.isProven,
   nowByItsClock: copy.nowByItsClock,
   clockSetBacks: copy.clockSetBacks,

@@ -1,3 +1,4 @@
+import { isUploadSql } from "#core/backup/snapshots/index.ts";
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
@@ -19,6 +20,7 @@ export type HeldCopy = {
   hasSource: boolean;
   isStale: boolean;
   isScripted: boolean;
+  isUpload: boolean;
   isProven: boolean;
   /** The snapshot is pinned, or has no other good archive. */
   isNeeded: boolean;
@@ -59,6 +61,7 @@ type Columns = [
     isScripted: Flag,
     isProven: Flag,
     isNeeded: Flag,
+    isUpload: Flag,
   ],
   dates: [takenAt: Time, receivedAt: Time, startedAt: Time, seenAt: Time],
   ends: [leftAt: Time | null, leftSeenAt: Time | null, lockedUntil: Time | null, nextTryAt: Time | null],
@@ -72,6 +75,8 @@ const flags = [
   `"c"."isScripted" OR "s"."source" = 'api'`,
   `"s"."drillState" = 'passed' OR "s"."restoredAt" IS NOT NULL`,
   isNeeded,
+  // Once its snapshot is deleted, an upload still shows by its times: it arrived after it was taken.
+  `CASE WHEN "s"."id" IS NULL THEN "c"."startedAt" > "c"."takenAt" ELSE ${isUploadSql("s")} END`,
 ];
 const dates = [
   `"c"."takenAt"`,
@@ -123,6 +128,7 @@ export function parseHeldCopies(json: string, { clusterId, datacenter }: Datacen
     isScripted: is[4],
     isProven: is[5],
     isNeeded: is[6],
+    isUpload: is[7],
     takenAt: Date.parse(at[0]),
     receivedAt: Date.parse(at[1]),
     startedAt: Date.parse(at[2]),

@@ -1,5 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { isUploadSql } from "../found-copy.ts";
 import type { SnapshotSource } from "../names.ts";
 import { isKeptSql } from "./page-sql.ts";
 import { hasArchive, newestFirst } from "./row-filters.ts";
@@ -16,6 +17,8 @@ export type KeptSnapshot = {
   seenAt: number;
   /** Uploaded or found, and not taken here. */
   isFile: boolean;
+  /** A file that isn't one of Snapkeep's own copies. */
+  isUpload: boolean;
   /** Taken with an API token, as by a backup script. */
   isScripted: boolean;
   pinned: boolean;
@@ -33,6 +36,7 @@ type KeptColumns = [
   0 | 1 | null,
   number | null,
   SnapshotSource,
+  0 | 1,
 ];
 
 /** What retention reads about snapshots and their pins. */
@@ -55,22 +59,26 @@ export function createRetentionStore(db: Database) {
         ),
         'CASE WHEN "awayAt" IS NULL THEN "archiveBytes" ELSE 0 END',
         '"source"',
+        `CAST(${isUploadSql("Snapshot")} AS INTEGER)`,
       );
       const text = `SELECT ${dialect.jsonText(dialect.jsonList(columns))} AS "json" FROM "Snapshot"
         WHERE "clusterId" = ? AND "datacenter" = ? AND ${dialect.unindexed('"foundIn"')} IS NULL AND ${isKeptSql}`;
       const [rows = []] = await queryJson<KeptColumns[]>({ text, params: [clusterId, datacenter] });
-      return rows.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source]) => ({
-        id,
-        state,
-        takenAt: Date.parse(takenAt),
-        receivedAt: Date.parse(startedAt),
-        seenAt: Date.parse(seenAt ?? startedAt),
-        isFile: isFile === 1,
-        isScripted: source === "api",
-        pinned: pinned === 1,
-        isProven: proven === 1,
-        archiveBytes: bytes ?? 0,
-      }));
+      return rows.map(
+        ([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source, isUpload]) => ({
+          id,
+          state,
+          takenAt: Date.parse(takenAt),
+          receivedAt: Date.parse(startedAt),
+          seenAt: Date.parse(seenAt ?? startedAt),
+          isFile: isFile === 1,
+          isUpload: isUpload === 1,
+          isScripted: source === "api",
+          pinned: pinned === 1,
+          isProven: proven === 1,
+          archiveBytes: bytes ?? 0,
+        }),
+      );
     },
     /** The number and size of snapshots subject to retention, by datacenter. */
     async keptDatacenters() {
