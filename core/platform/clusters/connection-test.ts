@@ -10,10 +10,11 @@ import {
   readTokenSelf,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
-import { type ErrorCode, isAppError, toAppError } from "#core/kernel/errors.ts";
+import { type AppError, type ErrorCode, isAppError, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { ConnectionCheck, ConnectionReport } from "./contract.ts";
 import { failedReading } from "./read-health.ts";
+import { serviceAddressWarning } from "./service-address.ts";
 
 const clockSlackMs = 30_000;
 const respondedTitles: Partial<Record<ErrorCode, string>> = {
@@ -24,6 +25,13 @@ const respondedTitles: Partial<Record<ErrorCode, string>> = {
 
 /** Finds the cluster that has one of these servers, and returns its name. */
 export type ClusterOf = (serverIds: readonly string[]) => string | null;
+
+type TestOptions = {
+  hasToken: boolean;
+  addresses: readonly string[];
+  nowMs: () => number;
+  clusterOf: ClusterOf;
+};
 
 const pass = (name: ConnectionCheck["name"], title: string, detail: string): ConnectionCheck => ({
   name,
@@ -51,12 +59,12 @@ const block = (name: ConnectionCheck["name"], title: string, detail: string): Co
 export async function testConnection(
   client: ConsulClient,
   tlsWords: string,
-  { hasToken, nowMs, clusterOf }: { hasToken: boolean; nowMs: () => number; clusterOf: ClusterOf },
+  { hasToken, addresses, nowMs, clusterOf }: TestOptions,
 ): Promise<ConnectionReport> {
   const startedAt = performance.now();
   const checks: ConnectionCheck[] = [];
   const finish = (consulVersion: string | null, datacenters: string[]): ConnectionReport => ({
-    checks,
+    checks: [...checks, ...checkAddresses(addresses)],
     durationMs: Math.round(performance.now() - startedAt),
     consulVersion,
     datacenters,
@@ -73,17 +81,9 @@ export async function testConnection(
     );
     return finish(null, []);
   }
-  const self = await readAgentSelf(client).catch(() => null);
-  checks.push(
-    pass(
-      "reached",
-      "Connected",
-      [
-        tlsWords,
-        self === null ? "version unknown (the token lacks agent:read)" : `Consul ${self.version}`,
-      ].join(", "),
-    ),
-  );
+  const agent = await readAgentSelf(client).catch(toAppError);
+  checks.push(checkVersion(agent, tlsWords));
+  const self = isAppError(agent) ? null : agent;
   const home = self?.datacenter ?? datacenters[0] ?? "";
   checks.push(await checkLeader(client, home));
   checks.push(...(await checkServers(client, home, clusterOf)));
@@ -93,9 +93,22 @@ export async function testConnection(
   return finish(self?.version ?? null, datacenters);
 }
 
+function checkAddresses(addresses: readonly string[]): ConnectionCheck[] {
+  const words = serviceAddressWarning(addresses);
+  return words === null ? [] : [warning("address", words.title, `${words.detail} ${words.todo}`)];
+}
+
+function checkVersion(agent: { version: string } | AppError, tlsWords: string): ConnectionCheck {
+  if (!isAppError(agent)) return pass("reached", "Connected", `${tlsWords}, Consul ${agent.version}`);
+  return agent.code === "consul_denied"
+    ? pass("reached", "Connected", `${tlsWords}, version unknown (the token lacks agent:read)`)
+    : warning("reached", "Connected, but could not check the version", agent.userMessage);
+}
+
 /** Snapshots get the time of the Snapkeep host. A wrong clock breaks their order and therefore retention. */
 async function checkClock(client: ConsulClient, nowMs: () => number): Promise<ConnectionCheck[]> {
-  const consulMs = await readClock(client).catch(() => null);
+  const consulMs = await readClock(client).catch(toAppError);
+  if (isAppError(consulMs)) return [warning("clock", "Could not check the clocks", consulMs.userMessage)];
   if (consulMs === null) return [];
   const aheadMs = nowMs() - consulMs;
   if (Math.abs(aheadMs) < clockSlackMs)
@@ -118,7 +131,12 @@ async function checkLeader(client: ConsulClient, datacenter: string): Promise<Co
       );
     return pass("leader", "Leader found", leader);
   } catch (error) {
-    return warning("leader", "No cluster leader", toAppError(error).userMessage);
+    const { code, userMessage } = toAppError(error);
+    return warning(
+      "leader",
+      code === "consul_no_leader" ? "No cluster leader" : "Could not check the leader",
+      userMessage,
+    );
   }
 }
 
@@ -139,10 +157,16 @@ async function checkServers(
       ...(other === null ? [] : [alreadyThere(other)]),
     ];
   } catch (error) {
-    const failure = toAppError(error);
-    return failure.code === "consul_denied"
-      ? [warning("servers", "Server health unknown", "The token lacks operator:read.")]
-      : [];
+    const { code, userMessage } = toAppError(error);
+    // The check of the leader has reported that.
+    if (code === "consul_no_leader") return [];
+    return [
+      warning(
+        "servers",
+        "Server health unknown",
+        code === "consul_denied" ? "The token lacks operator:read." : userMessage,
+      ),
+    ];
   }
 }
 

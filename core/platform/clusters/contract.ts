@@ -107,7 +107,7 @@ export type ClusterView = z.infer<typeof clusterView>;
 
 /** A line of a connection test: pass, warning or block, as in the preflight. */
 export const connectionCheck = z.object({
-  name: z.enum(["reached", "leader", "servers", "datacenters", "token", "clock", "known"]),
+  name: z.enum(["reached", "leader", "servers", "datacenters", "token", "clock", "known", "address"]),
   result: z.enum(["pass", "warning", "block"]),
   title: z.string(),
   detail: z.string(),

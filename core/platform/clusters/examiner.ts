@@ -35,7 +35,12 @@ export function createExaminer(deps: {
   ) {
     const tls = addresses.some((address) => parseConsulAddress(address).tls);
     const tlsWords = tls ? (tlsVerify ? "TLS verified" : "TLS not verified") : "without TLS";
-    return testConnection(client, tlsWords, { hasToken: token !== null, nowMs: clock.nowMs, clusterOf });
+    return testConnection(client, tlsWords, {
+      hasToken: token !== null,
+      addresses,
+      nowMs: clock.nowMs,
+      clusterOf,
+    });
   }
 
   return {

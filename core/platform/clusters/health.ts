@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
 import { compareDatacenters } from "#core/kernel/compare-names.ts";
+import { type ServerIds, shareServer } from "#core/kernel/consul-servers.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
@@ -93,7 +94,10 @@ export function createHealthMonitor(deps: HealthDeps) {
 
     /** The name of the cluster that has one of these servers, or null. */
     clusterOf: (serverIds: readonly string[]): string | null =>
-      known.all().find((one) => one.serverIds.some((id) => serverIds.includes(id)))?.clusterName ?? null,
+      known.all().find((dc) => shareServer(dc.serverIds, serverIds))?.clusterName ?? null,
+
+    /** The servers that autopilot has last listed, without asking. */
+    serverIdsOf: (dc: Datacenter): ServerIds => known.get(keyOf(dc))?.serverIds ?? [],
 
     /** Names under which datacenters were seen, without asking. */
     seen: (clusterId: string) => known.inCluster(clusterId).map((entry) => entry.datacenter),

@@ -5,5 +5,6 @@ export { readHealth } from "./read-health.ts";
 export { createSeenDatacenters } from "./seen.ts";
 export { askServers } from "./server-answers.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
+export { serviceAddressWarning } from "./service-address.ts";
 export { createClusterStore } from "./store.ts";
 export { readCertificate } from "./view.ts";

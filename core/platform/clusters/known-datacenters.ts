@@ -1,5 +1,6 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
+import { areOtherServers } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import type { Needed } from "./needed.ts";
@@ -16,10 +17,6 @@ export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
 const unlistedText =
   "Consul doesn't list this datacenter. If it was shut down for good, remove it on the Clusters page.";
 
-/** Servers that are replaced one by one hand their data on, and two checks in a row always have one in common. */
-const areAllNew = (before: readonly string[] = [], now: readonly string[] = []): boolean =>
-  before.length > 0 && now.length > 0 && !now.some((id) => before.includes(id));
-
 /** The last known state of every datacenter, in memory. */
 export function createKnownDatacenters(clock: Clock) {
   const known = new Map<string, KnownDatacenter>();
@@ -35,7 +32,8 @@ export function createKnownDatacenters(clock: Clock) {
     // A check without a result neither begins nor ends an outage.
     const lastState = found.state === "unknown" ? (before?.stateBefore ?? "unknown") : found.state;
     const sinceMs = before?.stateBefore === lastState ? before.sinceMs : nowMs;
-    const newServersSince = areAllNew(before?.serverIds, found.serverIds)
+    // Servers that are replaced one by one hand their data on, and two checks in a row always have one in common.
+    const newServersSince = areOtherServers(before?.serverIds, found.serverIds)
       ? new Date(nowMs).toISOString()
       : before?.newServersSince;
     known.set(key, {
