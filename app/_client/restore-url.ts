@@ -1,8 +1,15 @@
+import type { Datacenter } from "#core/kernel/permission.ts";
 import { withQuery } from "./with-query.ts";
 
-/** Compares a snapshot with its datacenter, and lists what can be restored from it. */
-export const differencesHref = (snapshotId: string): string =>
-  withQuery("/comparisons", { a: snapshotId, b: "live", restore: true });
+/** Compares a snapshot with a datacenter, by default its own, and lists what can be restored from it. */
+export const differencesHref = (snapshotId: string, dc?: Datacenter): string =>
+  withQuery("/comparisons", {
+    a: snapshotId,
+    b: "live",
+    restore: true,
+    cluster: dc?.clusterId,
+    datacenter: dc?.datacenter,
+  });
 
 /** The ways to restore from a snapshot. */
 export const waysHref = (snapshotId: string): string =>

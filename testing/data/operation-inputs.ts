@@ -91,6 +91,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "protection.markNeeded": { clusterId, fact: "copy" },
     "snapshots.list": {},
     "snapshots.get": snapshot,
+    "snapshots.origin": snapshot,
     "snapshots.status": {},
     "snapshots.charts": {},
     "snapshots.summary": {},

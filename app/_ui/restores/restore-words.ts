@@ -39,3 +39,6 @@ export function restoreState(state: RestoreState): Shown {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }
+
+/** A restore whose rollback has succeeded is no longer in force, however it had ended. */
+export const rolledBack: Shown = { ...restoreState("cancelled"), word: "Rolled back" };

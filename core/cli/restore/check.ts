@@ -2,7 +2,9 @@ import { rm } from "node:fs/promises";
 import { readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { areOtherServers, type ServerIds, serverIdsIn } from "#core/kernel/consul-servers.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import { otherServersText } from "#core/restore/full/names.ts";
 import {
   type ExaminationResult,
   type Examined,
@@ -23,6 +25,8 @@ export type CheckOptions = Omit<
   readonly open: () => AsyncIterable<Buffer>;
   /** null: there is no safety snapshot to compare with. */
   readonly safetyFile: string | null;
+  /** The servers of the safety snapshot. */
+  readonly serverIds?: ServerIds | undefined;
   readonly say: (text: string) => Promise<void>;
 };
 
@@ -30,9 +34,12 @@ export type CheckOptions = Omit<
 export const checkRestore = (options: CheckOptions) => withScratchFile((file) => examineIn(file, options));
 
 function examineIn(file: string, options: CheckOptions): Promise<ExaminationResult | Unexamined> {
-  const { target, open, safetyFile, say, ...restoreDetails } = options;
+  const { target, open, safetyFile, serverIds, say, ...restoreDetails } = options;
   const fresh = {
-    take: (token: string | undefined, signal: AbortSignal) => fetchSnapshot(target, file, token, signal),
+    async take(token: string | undefined, signal: AbortSignal): Promise<void> {
+      const { meta } = await fetchSnapshot(target, file, token, signal);
+      if (areOtherServers(serverIds, serverIdsIn(meta))) throw conflict(otherServersText);
+    },
     open: async () => readFile(file),
     remove: () => rm(file, { force: true }),
   };

@@ -4,6 +4,7 @@ import { type RestoreFacts, readRestoreFacts } from "#core/engine/archive/identi
 import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
+import { hasMetOtherServers } from "#core/restore/full/names.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { joinSteps } from "#core/restore/verdict/index.ts";
 import { type ArchiveFile, asBuffers, assertFree, unreadable } from "../archive-file.ts";
@@ -155,6 +156,10 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
   const where = { client: target.client, datacenter: target.datacenter, token };
   const nodeCheck = outcome.outcome === "restored" ? await checkNodes(where, before.nodes, options) : null;
   const safetyFile = safety?.file ?? null;
+  const joining = joinSteps(before.lines, {
+    isOriginUnknown: before.origin.kind === "unknown",
+    keepsCommand: true,
+  });
   const restoreResult: RestoreResult = {
     file: run.archive.name,
     datacenter: target.datacenter,
@@ -163,17 +168,20 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
     removed: outcome.outcome === "restored" ? await countRemoved(safetyFile, run.archive) : null,
     warnings: warningsIn(before.lines),
     nodes: nodeCheck?.nodes ?? null,
-    nextSteps: nextSteps(
-      { outcome: outcome.outcome, safetyFile },
-      {
-        hasAclTokens: facts.hasAclTokens,
-        hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
-        isSecondary: target.primary !== null,
-        ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
-        hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
-        nodeSteps: [...joinSteps(before.lines), ...(nodeCheck?.steps ?? [])],
-      },
-    ),
+    // The command for a rollback would reach the other servers, too.
+    nextSteps: hasMetOtherServers(outcome.text)
+      ? []
+      : nextSteps(
+          { outcome: outcome.outcome, safetyFile },
+          {
+            hasAclTokens: facts.hasAclTokens,
+            hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
+            isSecondary: target.primary !== null,
+            ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
+            hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
+            nodeSteps: [...joining, ...(nodeCheck?.steps ?? [])],
+          },
+        ),
     ...outcome,
   };
   if (options.format === "json") await io.out.write(`${JSON.stringify(restoreResult)}\n`);
@@ -222,6 +230,7 @@ async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
     target,
     open: () => asBuffers(archive.open()),
     safetyFile: safety?.file ?? null,
+    serverIds: safety?.serverIds,
     liveIndex: safety?.raftIndex ?? target.appliedIndex,
     sentIndex: facts.report.meta?.index ?? 0,
     stateBytes: facts.report.stateBytes,

@@ -1,9 +1,15 @@
 import { link, rm } from "node:fs/promises";
 import path from "node:path";
+import { type ServerIds, serverIdsIn } from "#core/kernel/consul-servers.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
 
-export type Safety = { readonly file: string; readonly bytes: number; readonly raftIndex: number };
+export type Safety = {
+  readonly file: string;
+  readonly bytes: number;
+  readonly raftIndex: number;
+  readonly serverIds: ServerIds;
+};
 
 /** `before-restore-dc1-20260723T023204Z.snap` in the working directory. */
 export function safetyFileOf(datacenter: string, nowMs: number): string {
@@ -30,5 +36,10 @@ export async function takeSafety(target: RestoreTarget, file: string): Promise<S
   } finally {
     await rm(partial, { force: true });
   }
-  return { file, bytes: report.archiveBytes, raftIndex: report.meta?.index ?? 0 };
+  return {
+    file,
+    bytes: report.archiveBytes,
+    raftIndex: report.meta?.index ?? 0,
+    serverIds: serverIdsIn(report.meta),
+  };
 }

@@ -218,7 +218,9 @@ export const conditions = {
                 detail: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
               };
         const severity = nodes?.isCritical || open?.isTokenRejected ? "critical" : "warning";
-        const action = link(open?.staleNodes ? "Repair nodes…" : "View", `/restores/${id}`);
+        // The token comes first, because the repair of nodes needs one.
+        const repair = open?.staleNodes ? "Repair nodes…" : "View";
+        const action = link(open?.isTokenRejected ? "Replace token…" : repair, `/restores/${id}`);
         return { id, clusterId, clusterName, datacenter, said: { severity, ...words, action } };
       }),
   },

@@ -171,11 +171,13 @@ export const evidence = z.object({
   people: holders,
   /** Who could download secrets in this period, and who can now. An archive contains all secrets of its datacenter. */
   secrets: z.object({ rolesHeld, people: holders }),
-  /** Who did download an archive or reveal a secret in this period. */
+  /** Who did download an archive, reveal a secret, or restore data into another datacenter in this period. */
   disclosures: z.array(
     z.object({
       byName: z.string(),
-      action: z.enum(["download", "reveal"]),
+      action: z.enum(["download", "reveal", "restore"]),
+      /** For a restore: `production/dc1 to staging/dc1`. */
+      route: z.string().optional(),
       /** null: an upload that belongs to no cluster. */
       clusterName: z.string().nullable(),
       datacenter: z.string().nullable(),

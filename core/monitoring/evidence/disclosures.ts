@@ -6,7 +6,12 @@ import type { EvidenceStore } from "./store.ts";
 
 type Disclosure = Evidence["disclosures"][number];
 
-/** Who downloaded archives or revealed secrets, by datacenter. They are counted, because a script can download all day. */
+function toAction(action: string, target: string): Pick<Disclosure, "action" | "route"> {
+  if (action === "restore.send") return { action: "restore", route: target };
+  return { action: action === "secret.reveal" ? "reveal" : "download" };
+}
+
+/** Who took secrets out of each datacenter. They are counted, because a script can download all day. */
 export async function gatherDisclosures(
   store: EvidenceStore,
   span: Span,
@@ -18,14 +23,15 @@ export async function gatherDisclosures(
   for await (const slice of slicesOf(span, store.ends.entries)) {
     // The store's own filter would miss the outcomes that have no cluster.
     for (const row of await store.disclosures(slice, {})) {
-      const [, , clusterId, datacenter, byName, action, outcome, storedAt] = row;
+      const [, , clusterId, datacenter, byName, action, outcome, storedAt, target] = row;
       if ((scope.clusterId ?? clusterId) !== clusterId || (scope.datacenter ?? datacenter) !== datacenter)
         continue;
       const at = new Date(storedAt).toISOString();
-      const key = JSON.stringify([clusterId, datacenter, byName, action]);
+      const what = toAction(action, target);
+      const key = JSON.stringify([clusterId, datacenter, byName, what]);
       const one = found.get(key) ?? {
         byName,
-        action: action === "secret.reveal" ? "reveal" : "download",
+        ...what,
         clusterName: clusterId === null ? null : (names.get(clusterId) ?? clusterId),
         datacenter,
         completed: 0,

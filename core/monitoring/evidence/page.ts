@@ -141,12 +141,12 @@ ${table(
 
 function disclosuresPart({ disclosures }: Evidence): Markup {
   return html`<h2>Who downloaded or revealed secrets</h2>
-<p class="n">An interrupted download may have sent secrets, too. The audit log has each entry.</p>
+<p class="n">A restore into another datacenter copies secrets there. An interrupted download may have sent secrets, too. The audit log has each entry.</p>
 ${table(
   ["Name", "Action", "Cluster", "Datacenter", "Completed", "Interrupted", "First", "Last"],
   disclosures.map((one) => [
     one.byName,
-    one.action,
+    one.route === undefined ? one.action : `restore from ${one.route}`,
     one.clusterName ?? "none",
     one.datacenter ?? "unknown",
     one.completed,

@@ -45,6 +45,7 @@ type DisclosureRow = [
   action: string,
   outcome: AuditOutcome,
   at: string,
+  target: string,
 ];
 
 const aroundMs = 8 * dayMs;
@@ -167,7 +168,7 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
       ['"actorName"', '"targetId"', '"entry"'],
       `"action" = 'snapshot.delete' AND "outcome" = 'ok'`,
     ),
-    /** Downloads and reveals that sent secrets, or may have. After a crash, only the intent names the user. */
+    /** Downloads, reveals and restores that sent secrets, or may have. After a crash, only the intent names the user. */
     disclosures: reader<DisclosureRow>(
       "AuditEntry",
       "at",
@@ -178,8 +179,9 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
         '"action"',
         '"outcome"',
         '"at"',
+        '"target"',
       ],
-      `"action" IN ('snapshot.download', 'secret.reveal')
+      `"action" IN ('snapshot.download', 'secret.reveal', 'restore.send')
         AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%interrupted after % bytes')`,
     ),
     /** The time of the last compared good snapshot of a datacenter before a time. */

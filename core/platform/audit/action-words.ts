@@ -156,6 +156,8 @@ export const actionWords: Readonly<Record<string, Words>> = {
       : "ask for approval to restore {restore}",
   "restore.run": ({ target }) =>
     / \(rollback of \S+\)$/.test(target) ? "roll back {rollback}" : "restore {restore}",
+  "restore.save_token": "set a new ACL token after the restore of {restore}",
+  "restore.send": "send data from {route} in a restore",
   "retention.kept": "list the snapshots that are kept beyond the rules",
   "retention.list": "list the retention rules",
   "retention.outlook": "view what retention deletes next",

@@ -7,7 +7,7 @@ export const actorKinds = ["person", "token", "system", "unknown"] as const;
 
 /** The filter for full and partial restores, rollbacks and undos. */
 export const restoreActions =
-  "restore.run,recovery.apply,recovery.apply.names,recovery.undo,recovery.undo.names";
+  "restore.run,restore.send,recovery.apply,recovery.apply.names,recovery.undo,recovery.undo.names";
 
 /** The maximum when counting matches: "10,000+". */
 export const countMax = 10_000;

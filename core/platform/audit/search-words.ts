@@ -43,4 +43,5 @@ export const otherWords = new Map([
   ["session.sign_out", "logout logoff signout log logged"],
   // An archive has all secrets of its datacenter.
   ["snapshot.download", "secret has a copy of"],
+  ["restore.send", "secret has a copy of"],
 ]);

@@ -142,6 +142,7 @@ export const targetWords: Readonly<Record<string, Target>> = {
   restore: { unknown: "a datacenter", read: (label, entry) => readRestore(label, entry, "from") },
   restored: { unknown: "keys or records", read: readRestored },
   rollback: { unknown: "a restore", read: (label, entry) => readRestore(label, entry, "to") },
+  route: plain("one datacenter to another"),
   selection: { unknown: "keys or records", read: readSelection },
   snapshot: { unknown: "a snapshot", read: readSnapshot },
   text: plain("an unknown target", words),

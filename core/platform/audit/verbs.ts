@@ -48,6 +48,7 @@ export const pastTenses = {
   roll: "rolled",
   rotate: "rotated",
   run: "ran",
+  send: "sent",
   set: "set",
   sign: "signed",
   silence: "silenced",

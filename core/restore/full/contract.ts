@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
+import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   preflightNames,
@@ -50,10 +51,11 @@ export const startRestoreInput = z
     /** A token for this operation only. Never stored. */
     token: oneTimeToken,
     /**
-     * A token that is in the snapshot, for the check after the restore. Never stored. If unset: the cluster's token,
-     * then `token`.
+     * A token that is in the snapshot, for the check after the restore. If unset: the cluster's token, then `token`.
      */
     tokenAfter: oneTimeToken,
+    /** Saves `tokenAfter` as the cluster's token if the restore removes that. Otherwise, it is never stored. */
+    saveTokenAfter: z.boolean().default(false),
     /**
      * After a success, also use the previous token again and repair the nodes, as far as that is needed and the caller has
      * the permissions. It ends no sessions.
@@ -68,7 +70,11 @@ export type StartRestoreInput = z.input<typeof startRestoreInput>;
 
 export const declineInput = restoreRef.extend({ reason });
 /** Compares the datacenter's data again, if the outcome of a restore is unknown. */
-export const checkAgainInput = restoreRef.extend({ token: oneTimeToken });
+export const checkAgainInput = restoreRef.extend({
+  token: oneTimeToken,
+  /** Like `saveTokenAfter` of a restore. */
+  saveToken: z.boolean().default(false),
+});
 /** A rollback: restores the safety snapshot of a restore into the same datacenter. */
 export const returnInput = restoreRef.extend({
   confirmDatacenter: z.string().trim().max(1_000),
@@ -148,6 +154,8 @@ export const restoreRow = z.object({
   snapshotId: z.string(),
   snapshotTakenAt: z.string().nullable(),
   snapshotDatacenter: z.string().nullable(),
+  /** Whether the snapshot is from the target. null: an earlier version didn't record that. */
+  origin: origin.nullable(),
   clusterId: z.string().nullable(),
   clusterName: z.string(),
   datacenter: z.string(),
@@ -165,6 +173,8 @@ export const restoreRow = z.object({
   verdict: z.enum(["snapshot", "safety", "both", "neither"]).nullable(),
   /** The restore that this one rolls back, or null. */
   returnOf: z.string().nullable(),
+  /** Its rollback has succeeded. `state` still says how the restore itself ended. */
+  isRolledBack: z.boolean(),
   watchUntil: z.string().nullable(),
   /** True until the first byte of the archive is sent to Consul. */
   cancellable: z.boolean(),

@@ -73,6 +73,9 @@ export const preflightNames = [
   "lost_peering",
   "ca_provider",
   "deleted_tokens",
+  "origin",
+  "address",
+  "shared_servers",
 ] as const;
 export type PreflightName = (typeof preflightNames)[number];
 /**
@@ -98,6 +101,7 @@ export const restoreSteps = [
   "leader",
   "compared",
   "token",
+  "new_token",
   "previous_token",
   "nodes",
   "watch",
@@ -106,18 +110,29 @@ export type RestoreStep = (typeof restoreSteps)[number];
 
 /**
  * The address of the form for a full restore.
- * @param from the ID of a snapshot, or a datacenter whose snapshot is still to be chosen
+ * @param aim the ID of a snapshot that goes into its own datacenter, or a target. Without its `snapshotId`, the snapshot is
+ * still to be chosen.
  * @param hasNewServers whether the form first asks how to reach the servers
  */
 export function newRestoreHref(
-  from: string | { clusterId: string; datacenter: string },
+  aim: string | { clusterId: string | null; datacenter: string; snapshotId?: string },
   hasNewServers = false,
 ): string {
-  const source =
-    typeof from === "string" ? { snapshot: from } : { cluster: from.clusterId, datacenter: from.datacenter };
-  const query = new URLSearchParams(Object.entries(source));
+  const snapshotId = typeof aim === "string" ? aim : aim.snapshotId;
+  const query = new URLSearchParams(snapshotId === undefined ? {} : { snapshot: snapshotId });
+  if (typeof aim !== "string") {
+    query.set("cluster", aim.clusterId ?? "");
+    query.set("datacenter", aim.datacenter);
+  }
   if (hasNewServers) query.set("servers", "new");
   return `/restores/new?${query}`;
 }
 
 export const removedUnknownText = "It is unknown which records were removed.";
+
+export const otherServersText =
+  "The cluster's address now leads to other servers than before the restore. Check the address before you do anything else.";
+
+/** Whether a restore has ended with that refusal. Any further restore would go to those other servers, too. */
+export const hasMetOtherServers = (outcomeText: string | null): boolean =>
+  outcomeText?.includes(otherServersText) === true;

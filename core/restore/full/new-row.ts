@@ -6,7 +6,9 @@ import { AppError, conflict } from "#core/kernel/errors.ts";
 import { newRestoreId } from "#core/kernel/ids.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
-import type { PreflightName, startRestoreInput } from "./contract.ts";
+import type { Origin } from "#core/restore/origin/contract.ts";
+import type { startRestoreInput } from "./contract.ts";
+import type { Binding } from "./preflight-binding.ts";
 import type { Preflights } from "./preflights.ts";
 import type { Secrets } from "./run/deps.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
@@ -33,6 +35,7 @@ export type NewRow = {
   preflightId: string | null;
   accepted: readonly string[];
   liveIndex: bigint | null;
+  origin: Origin | null;
   returnOf: string | null;
   /** Set if the restore waits for approval. */
   approvalExpiresAt: Date | null;
@@ -43,13 +46,8 @@ export type NewRow = {
 export function createNewRows(deps: NewRowDeps) {
   const { store, snapshots, clusters, preflights, clock } = deps;
 
-  /**
-   * Verifies that the preflight belongs to this restore. @returns the target's raft index at that time, and the
-   * accepted warnings.
-   */
-  async function bindToPreflight(
-    input: z.output<typeof startRestoreInput>,
-  ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[] }> {
+  /** Verifies that the preflight belongs to this restore. */
+  async function bindToPreflight(input: z.output<typeof startRestoreInput>): Promise<Binding> {
     const { sha256 } = await snapshots.openArchive(input.snapshotId);
     const binding = await preflights.accept(input, sha256);
     assertMaySkipSafety(input.withoutSafetyReason, binding.withoutSafety);
@@ -96,6 +94,7 @@ export function createNewRows(deps: NewRowDeps) {
           snapshotId,
           snapshotTakenAt: archive.takenAt,
           snapshotDatacenter: archive.datacenter,
+          originJson: wanted.origin && JSON.stringify(wanted.origin),
           archiveSha256: archive.sha256,
           clusterId: cluster.id,
           clusterName: cluster.name,

@@ -2,9 +2,17 @@ import { describe, expect, it } from "vitest";
 import { type PreflightName, restoreStates } from "./contract.ts";
 import { nextStepsOf } from "./next-steps.ts";
 import { pass, warning } from "./preflight/line.ts";
-import { otherTrustDomain } from "./preflight/target-lines.ts";
+import { otherTrustDomain } from "./preflight/origin-line.ts";
 
-const restored = { state: "succeeded", verdict: null, openRepairs: null } as const;
+const restored = {
+  state: "succeeded",
+  verdict: null,
+  openRepairs: null,
+  origin: null,
+  returnOf: null,
+  isRolledBack: false,
+  outcomeText: null,
+} as const;
 const warned = (name: PreflightName, reason = "") =>
   warning(name, "", { reason, detail: "", todo: "", accept: "" });
 const watchers = "If an application still has a value from before the restore, restart it";

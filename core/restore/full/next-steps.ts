@@ -1,11 +1,17 @@
 import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
+import { hasMetOtherServers } from "./names.ts";
 import { deletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
 import type { CheckResult } from "./preflight/line.ts";
+import { otherTrustDomain } from "./preflight/origin-line.ts";
 import { outsideSteps } from "./preflight/outside-lines.ts";
-import { otherTrustDomain } from "./preflight/target-lines.ts";
 import type { WorkloadImpact } from "./preflight/workloads.ts";
 import { workloadSteps } from "./preflight/workloads-line.ts";
+
+type Ended = Pick<
+  RestoreDetail,
+  "state" | "verdict" | "openRepairs" | "origin" | "returnOf" | "isRolledBack" | "outcomeText"
+>;
 
 /**
  * The next steps after data was or may have been replaced. Empty if nothing was sent, or if the datacenter
@@ -13,12 +19,14 @@ import { workloadSteps } from "./preflight/workloads-line.ts";
  * @param lines the checks of its preflight, also those whose warnings the caller didn't have to accept.
  */
 export function nextStepsOf(
-  { state, verdict, openRepairs }: Pick<RestoreDetail, "state" | "verdict" | "openRepairs">,
+  { state, verdict, openRepairs, origin, returnOf, isRolledBack, outcomeText }: Ended,
   lines: readonly CheckResult[],
   workloads?: WorkloadImpact,
 ): RestoreDetail["nextSteps"] {
   if (state !== "succeeded" && state !== "unknown") return [];
-  if (verdict === "safety") return [];
+  if (verdict === "safety" || isRolledBack) return [];
+  // The commands of the steps could reach the other servers, too.
+  if (hasMetOtherServers(outcomeText)) return [];
   const warnings = lines.filter(({ result }) => result === "warning");
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");
@@ -27,14 +35,15 @@ export function nextStepsOf(
     leader: has("primary"),
     snapkeepToken: isTokenGone && !has("primary"),
     replicatedToken: has("token") && has("primary"),
-    agentTokens: has("token", "administrators", "same_cluster"),
+    agentTokens: has("token", "administrators", "same_cluster", "origin"),
     vault: has("vault"),
     watchers: true,
     mesh: warnings.some(({ reason }) => reason === otherTrustDomain),
     sessions: has("sessions"),
     cachedIntentions: workloads?.hasIntentionsBack === true,
   });
+  const joining = returnOf === null ? joinSteps(lines, { isOriginUnknown: origin?.kind === "unknown" }) : [];
   // Tokens follow the leader's restart, with which a secondary datacenter replicates their deletion again. Workloads come
   // last, because they need agents and Vault to start.
-  return [...joinSteps(lines), ...steps, ...deletedTokenSteps(warnings), ...workloadSteps(workloads)];
+  return [...joining, ...steps, ...deletedTokenSteps(warnings), ...workloadSteps(workloads)];
 }

@@ -1,9 +1,10 @@
 import type { z } from "zod";
-import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { createRestoreTarget } from "#core/backup/snapshots/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import type { OriginDeps } from "#core/restore/origin/index.ts";
 import {
   checkAgainInput,
   declineInput,
@@ -25,13 +26,14 @@ import type { RestoreService } from "./service.ts";
 const allRestores = { kind: "restore", id: null, label: "restores" };
 const requesterOf = (context: ActContext) => ({ ...startedBy(context), subject: context.subject });
 
-export function createRestoreOperations(deps: {
-  restores: RestoreService;
-  preflights: Preflights;
-  clusters: ClusterService;
-  snapshots: SnapshotService;
-  audit: AuditService;
-}) {
+export function createRestoreOperations(
+  deps: OriginDeps & {
+    restores: RestoreService;
+    preflights: Preflights;
+    clusters: ClusterService;
+    audit: AuditService;
+  },
+) {
   const { restores, clusters, snapshots, audit } = deps;
   const targetOf = async (id: string) => {
     const row = await restores.row(id);
@@ -79,7 +81,7 @@ export function createRestoreOperations(deps: {
       auditAction: "restore.get",
       seenWith: "restore.read",
       target: (_, input) => targetOf(input.id),
-      run: (context, input) => restores.get(input.id, context.caller),
+      run: (context, input) => restores.get(input.id, context.caller, context.reach),
     }),
     ...createPreflightOperations(deps),
     "restores.start": operation({
@@ -168,8 +170,10 @@ export function createRestoreOperations(deps: {
       audit: "long-act",
       auditAction: "restore.check",
       target: (_, input) => targetOf(input.id),
-      run: async (context, input) =>
-        beginAfterCommit(context, await restores.prepareCheck(input.id, input.token, context.tx)),
+      run: async (context, { id, token, saveToken }) => {
+        const saveTokenFor = saveToken ? context.subject : undefined;
+        return beginAfterCommit(context, await restores.prepareCheck(id, token, context.tx, saveTokenFor));
+      },
     }),
     "restores.writeAuthMethods": operation({
       api: ["POST /restores/{id}/auth-methods", "Recreate the auth methods saved with the safety snapshot"],

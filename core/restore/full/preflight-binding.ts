@@ -2,6 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Origin } from "#core/restore/origin/contract.ts";
 import {
   alwaysRequired,
   type PreflightLine,
@@ -10,10 +11,18 @@ import {
   type WithoutSafety,
 } from "./contract.ts";
 import { storedLines, warningText, wasAccepted } from "./preflight/line.ts";
+import { originIn } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
-import { linesOf } from "./preflight-row.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { maySkipSafety } from "./without-safety.ts";
+
+/** What a restore takes over from its preflight. */
+export type Binding = {
+  liveIndex: bigint | null;
+  accepted: PreflightName[];
+  withoutSafety: WithoutSafety;
+  origin: Origin | null;
+};
 
 /** Binds a restore to its preflight: whether it can use the result, and what has changed since. */
 export function createPreflightBinding(deps: {
@@ -54,7 +63,7 @@ export function createPreflightBinding(deps: {
         strict: boolean;
       },
       archiveSha256: string,
-    ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[]; withoutSafety: WithoutSafety }> {
+    ): Promise<Binding> {
       const preflight = await row(wanted.preflightId);
       const isSameRestore =
         preflight.snapshotId === wanted.snapshotId &&
@@ -71,7 +80,7 @@ export function createPreflightBinding(deps: {
       // too.
       if (ageMs > preflightValidMs || ageMs < -60_000)
         throw conflict("The preflight is out of date. Run the checks again.");
-      const lines = linesOf(preflight);
+      const lines = storedLines(preflight);
       const blocks = lines.filter(({ result }) => result === "block");
       if (blocks.length > 0)
         throw conflict(`Blockers can't be overridden: ${blocks.map(({ title }) => title).join("; ")}.`);
@@ -87,7 +96,7 @@ export function createPreflightBinding(deps: {
         });
       const accepted = warnings.map(({ name }) => name).filter((name) => wanted.accepted.includes(name));
       const withoutSafety = await maySkipSafety(deps, preflight, lines);
-      return { liveIndex: preflight.liveIndex, accepted, withoutSafety };
+      return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: originIn(lines) };
     },
 
     assertCurrent,

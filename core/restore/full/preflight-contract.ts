@@ -4,6 +4,7 @@ import { recordKinds } from "#core/engine/archive/contract.ts";
 import { consulToken } from "#core/kernel/consul-token.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import { datacenterHealth } from "#core/platform/clusters/contract.ts";
+import { origin } from "#core/restore/origin/contract.ts";
 import { impactChanges, impactGroups, preflightNames } from "./names.ts";
 
 export const preflightLine = z.object({
@@ -97,6 +98,8 @@ export const preflight = z.object({
   progress: z.number().nullable(),
   snapshot: snapshotFacts,
   target: targetFacts,
+  /** Whether the snapshot is from the target. null until that is checked. */
+  origin: origin.nullable(),
   byName: z.string(),
   startedAt: z.string(),
   finishedAt: z.string().nullable(),

@@ -1,16 +1,20 @@
-import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { snapshotRef } from "#core/backup/snapshots/contract.ts";
+import { createRestoreTarget, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { origin } from "#core/restore/origin/contract.ts";
+import { findOrigin, type OriginDeps, originWithin } from "#core/restore/origin/index.ts";
 import { checkTokenInput, preflight, restoreRef, startPreflightInput, tokenCheck } from "./contract.ts";
 import { labelOf } from "./label.ts";
 import type { Preflights } from "./preflights.ts";
 
-export function createPreflightOperations(deps: {
-  preflights: Preflights;
-  clusters: ClusterService;
-  snapshots: SnapshotService;
-}) {
+export function createPreflightOperations(
+  deps: OriginDeps & {
+    preflights: Preflights;
+    clusters: ClusterService;
+  },
+) {
   const { preflights, clusters, snapshots } = deps;
   const newTarget = createRestoreTarget({ clusters, snapshots }, labelOf);
   const preflightTarget = async (_: ActContext, { id }: { id: string }) => {
@@ -22,6 +26,23 @@ export function createPreflightOperations(deps: {
   };
 
   return {
+    "snapshots.origin": operation({
+      api: [
+        "GET /snapshots/{id}/origin",
+        "Check whether a snapshot is from the datacenter that it is listed under",
+      ],
+      input: snapshotRef,
+      output: origin,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "snapshot.get",
+      seenWith: "snapshot.read",
+      target: (_, { id }) => snapshotTarget(snapshots, id),
+      run: async ({ reach }, { id }) => {
+        const snapshot = await snapshots.get(id);
+        return originWithin(await findOrigin(deps, snapshot, snapshot), reach);
+      },
+    }),
     "restores.startPreflight": operation({
       api: ["POST /restores/preflights", "Run a preflight", { status: 202 }],
       uses: "restore",
@@ -45,7 +66,7 @@ export function createPreflightOperations(deps: {
       auditAction: "restore.preflight",
       seenWith: "restore.read",
       target: preflightTarget,
-      run: (_, input) => preflights.get(input.id),
+      run: ({ reach }, input) => preflights.get(input.id, reach),
     }),
     "restores.checkToken": operation({
       api: [

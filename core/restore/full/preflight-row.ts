@@ -1,20 +1,9 @@
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { countOf } from "#core/kernel/words.ts";
-import {
-  type Impact,
-  impact as impactSchema,
-  type PreflightLine,
-  preflightLine,
-  preflightValidMs,
-} from "./contract.ts";
+import { type Impact, impact as impactSchema, type PreflightLine, preflightValidMs } from "./contract.ts";
 import type { PreflightRecord } from "./store.ts";
 
-const storedChecks = storedJson("the checks of a preflight", preflightLine.array());
 const storedImpact = storedJson("the impact of a restore", impactSchema);
-
-export function linesOf(row: PreflightRecord): PreflightLine[] {
-  return storedChecks.read(row.linesJson);
-}
 
 export function impactOf(row: PreflightRecord): Impact | null {
   return row.impactJson === null ? null : storedImpact.read(row.impactJson);

@@ -6,6 +6,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
@@ -15,12 +16,15 @@ import {
   type Prepared,
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
-import type { Preflight, PreflightLine, startPreflightInput, TokenCheck } from "./contract.ts";
+import { originWithin, warningsWithin } from "#core/restore/origin/index.ts";
+import { type Preflight, preflightLine, type startPreflightInput, type TokenCheck } from "./contract.ts";
 import type { PreflightFindings } from "./preflight/deps.ts";
+import { type CheckResult, storedLines } from "./preflight/line.ts";
+import { originIn } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
-import { impactOf, linesOf, summaryOf, validUntil } from "./preflight-row.ts";
+import { impactOf, summaryOf, validUntil } from "./preflight-row.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { restoreSubject } from "./system-subject.ts";
 
@@ -42,7 +46,7 @@ export type PreflightsDeps = {
 export type Preflights = ReturnType<typeof createPreflights>;
 
 type Progress = {
-  lines: readonly PreflightLine[];
+  lines: readonly CheckResult[];
   phase: "target" | "taking" | "comparing";
   comparisonId: string | null;
 };
@@ -86,7 +90,7 @@ export function createPreflights(deps: PreflightsDeps) {
     const context = {
       token,
       signal,
-      onLines: (lines: readonly PreflightLine[]) => {
+      onLines: (lines: readonly CheckResult[]) => {
         progress.lines = lines;
         onNews();
       },
@@ -161,12 +165,14 @@ export function createPreflights(deps: PreflightsDeps) {
 
     row,
 
-    async get(id: string): Promise<Preflight> {
+    async get(id: string, reach: Reach = null): Promise<Preflight> {
       const preflight = await row(id);
       const live = jobs.get(id)?.progress ?? null;
       const snapshot = await snapshots.get(preflight.snapshotId);
       const finishedAt = preflight.finishedAt?.toISOString() ?? null;
-      const lines = live === null ? linesOf(preflight) : [...live.lines];
+      const results = live?.lines ?? storedLines(preflight);
+      const origin = originIn(results);
+      const lines = warningsWithin(preflightLine.array().parse(results), origin, reach);
       return {
         id,
         state: preflight.state,
@@ -176,6 +182,7 @@ export function createPreflights(deps: PreflightsDeps) {
           lines,
           archiveBytes: snapshot.archiveBytes,
         }),
+        origin: originWithin(origin, reach),
         byName: preflight.byName,
         startedAt: preflight.startedAt.toISOString(),
         finishedAt,

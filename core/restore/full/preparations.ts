@@ -58,12 +58,16 @@ export function createPreparations(deps: Deps) {
       throw conflict("Restores in this cluster require approval. Request approval instead.");
     if (!isNeeded && isRequest)
       throw conflict("Restores in this cluster don't require approval. Start the restore directly.");
-    const { liveIndex, accepted } = await newRows.bindToPreflight(input);
+    const binding = await newRows.bindToPreflight(input);
     await newRows.assertNoOtherWriter(input.clusterId, input.datacenter, tx);
-    const secrets = { ...secretsFrom(input), repairFor: input.repair ? by.subject : undefined };
+    const secrets = {
+      ...secretsFrom(input),
+      repairFor: input.repair ? by.subject : undefined,
+      saveTokenFor: input.saveTokenAfter ? by.subject : undefined,
+    };
     const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
     const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
-    const wanted = { ...input, liveIndex, accepted, returnOf: null, approvalExpiresAt, hasTypedToken };
+    const wanted = { ...input, ...binding, returnOf: null, approvalExpiresAt, hasTypedToken };
     const created = await newRows.create(wanted, by, tx);
     if (isRequest) jobs.typedSecrets.set(created.id, secrets);
     return { id: created.id, start: jobs.startOf(created, secrets) };
@@ -118,6 +122,7 @@ export function createPreparations(deps: Deps) {
           preflightId: null,
           accepted: [],
           liveIndex: null,
+          origin: { kind: "same", source: null },
           returnOf: restore.id,
           approvalExpiresAt: null,
           hasTypedToken: false,
@@ -128,8 +133,16 @@ export function createPreparations(deps: Deps) {
       return { id: created.id, start: jobs.startOf(created, secretsFrom(input)) };
     },
 
-    /** Prepares another comparison for a restore whose outcome is unknown. */
-    async prepareCheck(id: string, token: string | undefined, tx: Tx): Promise<Prepared> {
+    /**
+     * Prepares another comparison for a restore whose outcome is unknown.
+     * @param saveTokenFor the request, if it has asked to save `token`.
+     */
+    async prepareCheck(
+      id: string,
+      token: string | undefined,
+      tx: Tx,
+      saveTokenFor?: AuditSubject,
+    ): Promise<Prepared> {
       jobs.assertNotStopping();
       const restore = await row(id);
       const whyNot = whyNoComparison(restore, {
@@ -142,7 +155,7 @@ export function createPreparations(deps: Deps) {
       const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
       if (!(await store.updateIf(id, restore.state, data, tx)))
         throw conflict("A comparison is already running.");
-      const secrets = secretsFrom({ tokenAfter: token });
+      const secrets = { ...secretsFrom({ tokenAfter: token }), saveTokenFor };
       const claimed = { ...restore, ...data };
       const start = (subject: AuditSubject) => jobs.begin("comparing", { row: claimed, secrets, subject });
       return { id, start };

@@ -3,16 +3,15 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { toJson } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
-import { evaluate } from "#core/platform/access/contract.ts";
+import { evaluate, type Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
+import { originWithin } from "#core/restore/origin/index.ts";
 import {
   type IdentityView,
   type KeptAuthMethods,
   type RestoreDetail,
   type RestoreRow,
   type RestoreSample,
-  type RestoreStep,
-  type RestoreStepView,
   restoreRow,
   restoreSample,
   type WithoutSafety,
@@ -26,7 +25,9 @@ import type { RestoreProgress } from "./run/deps.ts";
 import { lateImpactOf } from "./run/late-impact.ts";
 import { acceptedOf, mayServersDiffer } from "./run/outcome-words.ts";
 import { removedOf } from "./run/removed.ts";
+import { toStep } from "./step-titles.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
+import { originOfRestore } from "./stored-origin.ts";
 
 const storedFindings = storedJson(
   "the comparison after a restore",
@@ -35,9 +36,17 @@ const storedFindings = storedJson(
 
 const iso = (date: Date | null): string | null => date?.toISOString() ?? null;
 
-export function toRow(row: RestoreRecord, live: RestoreProgress | null): RestoreRow {
+type RowParts = { isRolledBack: boolean; reach: Reach };
+
+export function toRow(
+  row: RestoreRecord,
+  live: RestoreProgress | null,
+  { isRolledBack, reach }: RowParts,
+): RestoreRow {
   return toJson(restoreRow, {
     ...row,
+    origin: originWithin(originOfRestore(row), reach),
+    isRolledBack,
     phase: live?.phase ?? row.phase,
     bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,
     watchUntil: row.phase === "watching" ? row.watchUntil : null,
@@ -45,7 +54,7 @@ export function toRow(row: RestoreRecord, live: RestoreProgress | null): Restore
   });
 }
 
-export type DetailParts = {
+export type DetailParts = RowParts & {
   steps: readonly EventRecord[];
   log: { lines: readonly EventRecord[]; total: number };
   samples: readonly SampleRecord[];
@@ -71,7 +80,7 @@ export function toDetail(
   parts: DetailParts,
   viewer: Caller,
 ): RestoreDetail {
-  const shown = toRow(row, live);
+  const shown = toRow(row, live, parts);
   const findings = findingsOf(row);
   const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
   const { workloads, deletedTokens } = lateImpactOf(row, parts.lines);
@@ -88,7 +97,7 @@ export function toDetail(
     accepted: acceptedOf(row),
     unaccepted: unacceptedWarnings(parts.lines, acceptedOf(row)).map(({ name, title }) => ({ name, title })),
     nodeSource: nodeSourceOf(parts.lines),
-    openRepairs: parts.openRepairs,
+    openRepairs: parts.isRolledBack ? null : parts.openRepairs,
     preflightId: row.preflightId,
     againstSnapshot: findings.snapshot,
     againstSafety: findings.safety,
@@ -114,92 +123,6 @@ export function toDetail(
 
 function findingsOf(row: RestoreRecord): { snapshot: IdentityView | null; safety: IdentityView | null } {
   return storedFindings.readOr(row.verdictJson, { snapshot: null, safety: null });
-}
-
-/** The titles of each step, by its state. */
-const titles: Record<RestoreStep, { running: string; done: string; failed: string; skipped: string }> = {
-  approval: {
-    running: "Waiting for approval",
-    done: "Approved",
-    failed: "Not approved",
-    skipped: "No approval required",
-  },
-  preflight: {
-    running: "Rechecking servers and access",
-    done: "Servers and access rechecked",
-    failed: "The target has changed",
-    skipped: "Servers and access not rechecked",
-  },
-  safety: {
-    running: "Taking the safety snapshot",
-    done: "Safety snapshot taken",
-    failed: "No safety snapshot",
-    skipped: "Safety snapshot skipped",
-  },
-  sent: {
-    running: "Sending the archive",
-    done: "Archive sent",
-    failed: "Archive not sent",
-    skipped: "Archive not sent",
-  },
-  applied: {
-    running: "Consul is applying the snapshot",
-    // Only the comparison shows whether Consul has applied it.
-    done: "Consul accepted the archive",
-    failed: "Consul didn't apply the snapshot",
-    skipped: "Snapshot not applied",
-  },
-  leader: {
-    running: "Waiting for a leader",
-    done: "Leader elected",
-    failed: "No leader",
-    skipped: "Leader not checked",
-  },
-  compared: {
-    running: "Comparing the data with the snapshot",
-    done: "Data compared with the snapshot",
-    failed: "Data could not be compared",
-    skipped: "Data not compared",
-  },
-  token: {
-    running: "Checking the ACL token",
-    done: "ACL token replaced as expected",
-    failed: "No working ACL token",
-    skipped: "ACL token unchanged",
-  },
-  previous_token: {
-    running: "Saving the previous ACL token",
-    done: "Previous ACL token saved",
-    failed: "Previous ACL token not saved",
-    skipped: "Previous ACL token not saved",
-  },
-  nodes: {
-    running: "Repairing nodes",
-    done: "Nodes repaired",
-    failed: "Nodes not repaired",
-    skipped: "Nodes not repaired",
-  },
-  watch: {
-    running: "Monitoring leader, servers and checks",
-    done: "Monitoring finished",
-    failed: "Monitoring interrupted",
-    skipped: "Not monitored",
-  },
-};
-
-function toStep(event: EventRecord): RestoreStepView[] {
-  const { step, state } = event;
-  if (step === "") return [];
-  return [
-    {
-      step,
-      state,
-      title: titles[step][state],
-      text: event.text,
-      at: event.at.toISOString(),
-      tookMs: event.tookMs,
-    },
-  ];
 }
 
 function leaderChanges(samples: readonly RestoreSample[]): number {

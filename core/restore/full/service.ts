@@ -80,15 +80,23 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     async page(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
       const restores = await store.page(readTimeCursor(input.cursor), input.limit, reach, input.snapshotId);
       const { rows, nextCursor } = toTimePage(restores, input.limit, ({ startedAt }) => startedAt);
+      const rolledBack = await store.rolledBack(rows.map(({ id }) => id));
       return {
-        rows: rows.map((restore) => toRow(restore, jobs.get(restore.id)?.progress ?? null)),
+        rows: rows.map((restore) =>
+          toRow(restore, jobs.get(restore.id)?.progress ?? null, {
+            isRolledBack: rolledBack.has(restore.id),
+            reach,
+          }),
+        ),
         nextCursor,
       };
     },
 
-    async get(id: string, viewer: Caller): Promise<RestoreDetail> {
+    async get(id: string, viewer: Caller, reach: Reach = null): Promise<RestoreDetail> {
       const restore = await row(id);
       const parts = {
+        reach,
+        isRolledBack: (await store.rolledBack([id])).has(id),
         steps: await store.steps(id),
         log: await store.log(id, logLines),
         samples: await store.samples(id),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { keyName } from "#core/inspect/contents/contract.ts";
 import { consulToken } from "#core/kernel/consul-token.ts";
+import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   exceptionsMax,
@@ -98,6 +99,7 @@ const planWarning = z.object({
     "dropped_fields",
     "deleted_items",
     "lifted_denies",
+    "origin",
   ]),
   title: z.string(),
   detail: z.string(),
@@ -141,6 +143,8 @@ export const partialRestore = z.object({
   snapshotId: z.string(),
   snapshotTakenAt: z.string().nullable(),
   snapshotDatacenter: z.string().nullable(),
+  /** Whether the snapshot is from the target. null until the plan is ready, and for plans of older versions. */
+  origin: origin.nullable(),
   clusterId: z.string().nullable(),
   clusterName: z.string(),
   datacenter: z.string(),

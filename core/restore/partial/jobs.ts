@@ -1,4 +1,3 @@
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
@@ -8,6 +7,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { createJobs, type Job, type JobEnd } from "#core/platform/jobs/index.ts";
+import { findOrigin, type OriginDeps } from "#core/restore/origin/index.ts";
 import { readEarlierPlans } from "./acl/earlier-plans.ts";
 import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
 import { countWrites } from "./contract.ts";
@@ -34,10 +34,9 @@ import { createRetryingClient } from "./writing/rate-limits.ts";
 import { countResults, noCounts } from "./writing/run.ts";
 import { undoPlan } from "./writing/undo.ts";
 
-type Deps = {
+type Deps = OriginDeps & {
   db: Database;
   store: PartialRestoreStore;
-  snapshots: SnapshotService;
   clusters: ClusterService;
   audit: AuditService;
   log: Logger;
@@ -95,20 +94,29 @@ export function createPartialRestoreJobs(deps: Deps) {
     const planned = async (): Promise<JobEnd> => {
       const reading = await readingFor(row, { token, signal, stopping, progress });
       const archive = await snapshots.stored(row.snapshotId);
-      const origin = await snapshots.get(row.snapshotId);
+      const snapshot = await snapshots.get(row.snapshotId);
+      const origin = await findOrigin(deps, snapshot, row);
       const sources = {
         nowMs: deps.clock.nowMs(),
         readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
       };
       const labelOf = labelsAmongClusters(await clusters.list());
-      const planDeps = { files, id: row.id, archive, reading, origin: { ...origin, target: row, labelOf } };
+      const route = { origin, label: snapshot, target: row, labelOf };
+      const planDeps = {
+        files,
+        id: row.id,
+        archive,
+        reading,
+        route,
+        snapshotVersion: snapshot.consulVersion,
+      };
       const newPlan = await createPlan({ ...planDeps, ...sources }, await choose());
       const { create, update, unchanged } = newPlan.counts;
       const counts = { ...noCounts, ...newPlan.counts };
       const deleted = counts.delete > 0 ? `${counts.delete} to delete, ` : "";
       const text = `${create} to create, ${update} to update, ${deleted}${unchanged} unchanged`;
       const outcome = { state: "planned", text, audit: "ok" } as const;
-      return endOf(deps, { row, outcome, facts: { ...facts, ...newPlan, counts }, subject });
+      return endOf(deps, { row, outcome, facts: { ...facts, ...newPlan, counts, origin }, subject });
     };
     const end = await planned().catch(async (error: unknown) => {
       const { code, message, userMessage } = toAppError(error);

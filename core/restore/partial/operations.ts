@@ -74,7 +74,7 @@ export function createPartialRestoreOperations(deps: {
       input: partialRestoreRef,
       output: onePartialRestore,
       auditAction: "recovery.get",
-      run: (_, input) => partialRestores.get(input.id),
+      run: ({ reach }, input) => partialRestores.get(input.id, reach),
     }),
     "recoveries.items": operation({
       api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],

@@ -2,6 +2,8 @@ import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import { originWithin, warningsWithin } from "#core/restore/origin/index.ts";
 import { nextStepNames, toNextSteps } from "#core/restore/verdict/index.ts";
 import {
   type PartialRestore,
@@ -41,6 +43,7 @@ const planFacts = z.object({
   keys: z.object({ written: z.number(), all: z.number() }).nullable().default(null),
   snapshotTakenAt: shape.snapshotTakenAt.default(null),
   snapshotDatacenter: shape.snapshotDatacenter.default(null),
+  origin: shape.origin.default(null),
   counts: shape.counts,
 });
 /** The data of a row outside of its columns: the counts, the plan's notes, and facts about the snapshot. */
@@ -87,6 +90,7 @@ export function toPartialRestore(
   row: PartialRestoreRecord,
   live: PartialRestoreProgress | null,
   nowMs: number,
+  reach: Reach = null,
 ): PartialRestore {
   const {
     counts: stored,
@@ -96,6 +100,7 @@ export function toPartialRestore(
     warnings,
     snapshotTakenAt,
     snapshotDatacenter,
+    origin,
   } = parseFacts(row);
   const counts = live?.counts ?? stored;
   const { state } = row;
@@ -114,7 +119,8 @@ export function toPartialRestore(
     missing,
     nextSteps:
       row.undoneAt === null ? toNextSteps(Object.fromEntries(steps.map((name) => [name, true]))) : [],
-    warnings,
+    origin: originWithin(origin, reach),
+    warnings: warningsWithin(warnings, origin, reach),
     canApply: state === "planned" && isKept,
     canUndo: couldUndo && isKept,
     withoutUndoText:

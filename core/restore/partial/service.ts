@@ -1,5 +1,4 @@
 import type { z } from "zod";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
@@ -11,6 +10,7 @@ import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
+import type { OriginDeps } from "#core/restore/origin/index.ts";
 import { checkAccepted } from "./accepted.ts";
 import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck } from "./approval.ts";
@@ -45,10 +45,9 @@ import type { Choice } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { noCounts } from "./writing/run.ts";
 
-export type PartialRestoreServiceDeps = {
+export type PartialRestoreServiceDeps = OriginDeps & {
   db: Database;
   store: PartialRestoreStore;
-  snapshots: SnapshotService;
   clusters: ClusterService;
   audit: AuditService;
   clock: Clock;
@@ -82,8 +81,8 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     return stored;
   }
 
-  const view = (stored: PartialRestoreRecord): PartialRestore =>
-    toPartialRestore(stored, jobs.get(stored.id)?.progress ?? null, clock.nowMs());
+  const view = (stored: PartialRestoreRecord, reach: Reach = null): PartialRestore =>
+    toPartialRestore(stored, jobs.get(stored.id)?.progress ?? null, clock.nowMs(), reach);
 
   /** Changes the row's state if it currently has one of the given states and nothing else writes to the datacenter. */
   async function claim(
@@ -115,13 +114,13 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const { snapshotId, limit } = input;
       const storedRows = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
-      return { rows: rows.map(view), nextCursor };
+      return { rows: rows.map((stored) => view(stored, reach)), nextCursor };
     },
 
-    async get(id: string): Promise<OnePartialRestore> {
+    async get(id: string, reach: Reach = null): Promise<OnePartialRestore> {
       const stored = await row(id);
       const isPlanned = stored.state === "planned";
-      return { ...view(stored), approvalText: isPlanned ? await approval.whyNeeded(stored) : null };
+      return { ...view(stored, reach), approvalText: isPlanned ? await approval.whyNeeded(stored) : null };
     },
     items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readItems(files, input),
@@ -141,6 +140,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         unacceptedText: "",
         created: null,
         keys: null,
+        origin: null,
         snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
       };

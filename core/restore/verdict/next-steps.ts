@@ -105,15 +105,30 @@ export function toNextSteps(needed: Partial<Record<NextStepName, boolean>>): Exp
   return nextStepNames.filter((name) => needed[name]).map((name) => steps[name]);
 }
 
-/** The step for the clients that can't find new servers, if the checks of a preflight have found any. */
-export function joinSteps(lines: readonly { stranded?: string[] | undefined }[]): ExplainedStep[] {
+/**
+ * The step for the clients that can't find new servers, if the checks of a preflight have found any.
+ * @param options.keepsCommand also gives the command for an unknown origin, where the user has no way to state it.
+ */
+export function joinSteps(
+  lines: readonly { stranded?: string[] | undefined }[],
+  { isOriginUnknown, keepsCommand = false }: { isOriginUnknown: boolean; keepsCommand?: boolean },
+): ExplainedStep[] {
   const addresses = lines.flatMap(({ stranded }) => stranded ?? []);
   if (addresses.length === 0) return [];
+  const hasCommand = keepsCommand || !isOriginUnknown;
+  const caution = isOriginUnknown
+    ? "Snapkeep can't tell which cluster this file is from. If that cluster is still running, joining its clients merges the two clusters. "
+    : "";
+  const action = hasCommand
+    ? "run this on a new server"
+    : `join the clients (${addresses.join(", ")}) from a new server`;
   return [
     {
-      title: "If client agents are still running, join them to the new servers",
-      text: "Clients only look for servers at the old addresses. If the old servers are gone for good, run this on a new server, with a management token from the snapshot. Once one client has joined, the others follow. Applications can need another minute or two.",
-      command: `consul join ${addresses.join(" ")}`,
+      title: isOriginUnknown
+        ? "If these servers replace those of the snapshot, join its client agents"
+        : "If client agents are still running, join them to the new servers",
+      text: `${caution}Clients only look for servers at the old addresses. If the old servers are gone for good, ${action}, with a management token from the snapshot. Once one client has joined, the others follow. Applications can need another minute or two.`,
+      command: hasCommand ? `consul join ${addresses.join(" ")}` : null,
       manual: "/manual/restores#next-steps",
     },
   ];

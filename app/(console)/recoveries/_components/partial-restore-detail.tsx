@@ -7,6 +7,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
 import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
@@ -70,7 +71,7 @@ function Detail({ row }: { row: OnePartialRestore }) {
       <PageHead
         title={`Partial restore of ${datacenterLabel(row)}`}
         badge={<StateBadge state={shown.name} word={shown.word} size="lg" />}
-        sub={`Snapshot from ${pointInTime(row.snapshotTakenAt, times)}`}
+        sub={`Snapshot from ${pointInTime(row.snapshotTakenAt, times)}${withDataFrom(row.origin)}`}
       />
       {row.state === "planned" ? <Plan row={row} /> : <Result row={row} />}
       <Announcement

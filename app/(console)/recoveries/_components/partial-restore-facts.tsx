@@ -1,6 +1,7 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { unknownText } from "#app/_ui/text/format.ts";
@@ -20,7 +21,7 @@ export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
       value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} />,
     },
     { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
-    { label: "Source datacenter", value: row.snapshotDatacenter ?? unknownText },
+    { label: "Source datacenter", value: foreignSource(row.origin) ?? row.snapshotDatacenter ?? unknownText },
     { label: "Target", value: datacenterLabel(row) },
     { label: "Planned", value: <Time at={row.plannedAt} /> },
     { label: "Started by", value: row.byName },

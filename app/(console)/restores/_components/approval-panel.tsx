@@ -12,6 +12,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
 import { timeLeft } from "#app/_ui/restores/job-words.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
@@ -19,6 +20,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { preflightHref } from "../_lib/url.ts";
 import { approveRestore } from "../actions.ts";
 
 const DeclineDialog = lazy(() =>
@@ -67,11 +69,12 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
     <div className={layout.confirm}>
       <p className="t2">
         {row.byName} requested a restore of {datacenterLabel(row)} to{" "}
-        {pointInTime(row.snapshotTakenAt, times)}. It starts as soon as someone else approves it
+        {pointInTime(row.snapshotTakenAt, times)}
+        {withDataFrom(row.origin)}. It starts as soon as someone else approves it
         {left === "" ? "" : ` (${left})`}.
       </p>
       {row.preflightId !== null && (
-        <Link className="link fs12" href={preflightHref(row.snapshotId, row.preflightId)}>
+        <Link className="link fs12" href={preflightHref(row, row.preflightId)}>
           Review preflight and impact
         </Link>
       )}
@@ -98,8 +101,4 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
       <DialogSlot dialog={dialog}>{(common) => <DeclineDialog row={row} {...common} />}</DialogSlot>
     </div>
   );
-}
-
-export function preflightHref(snapshotId: string, preflightId: string): string {
-  return `/restores/new?snapshot=${encodeURIComponent(snapshotId)}&preflight=${encodeURIComponent(preflightId)}`;
 }

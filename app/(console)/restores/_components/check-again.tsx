@@ -14,7 +14,7 @@ const TokenActionDialog = lazy(() =>
 );
 
 /** Checks an unknown outcome again. The datacenter only has to respond once. */
-export function CheckAgain({ row }: { row: RestoreDetail }) {
+export function CheckAgain({ row, isSuggested = true }: { row: RestoreDetail; isSuggested?: boolean }) {
   const dialog = useDialog<string>();
   if (!row.canCheckAgain) return null;
   return (
@@ -22,7 +22,7 @@ export function CheckAgain({ row }: { row: RestoreDetail }) {
       <GuardedButton
         permission="restore.run"
         scopes={[row]}
-        variant="primary"
+        {...(isSuggested && { variant: "primary" })}
         leftSection={<IconGitCompare aria-hidden />}
         onClick={() => dialog.open(row.id)}
       >
@@ -33,6 +33,7 @@ export function CheckAgain({ row }: { row: RestoreDetail }) {
           <TokenActionDialog
             id={id}
             act={checkAgain}
+            savesFor={row.clusterId}
             title={`Compare current data in ${datacenterLabel(row)}`}
             verb="Compare"
             failed="Could not compare the data."

@@ -26,6 +26,7 @@ import { requestRestore, startRestore } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { RestoreButtons } from "./restore-buttons.tsx";
 import classes from "./restores.module.css";
+import { SaveToken } from "./save-token.tsx";
 import type { ReviewState } from "./use-review.ts";
 
 type Props = {
@@ -59,6 +60,16 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         />
         <hr />
         {asks && <ApprovalNeeded />}
+        {draft.tokenAfter.trim() !== "" && (
+          <div className="stack" style={{ gap: 6 }} role="status">
+            <b className="med">Snapkeep verifies the result with the token that you entered</b>
+            <SaveToken
+              clusterId={review.target?.clusterId ?? null}
+              isOn={draft.savesToken}
+              onChange={(savesToken) => onChange({ ...draft, savesToken })}
+            />
+          </div>
+        )}
         <ActFields draft={draft} onChange={onChange} name={name} blocked={isBlocked} reasonRef={reasonRef} />
         {preflight !== undefined && (
           <Decisions preflight={preflight} confirmedId={confirmedId} onConfirm={setConfirmedId} />
@@ -87,8 +98,9 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         />
         {preflight !== undefined && includesRepairs(preflight) && (
           <p className="fs12 t3">
-            After the restore, Snapkeep switches back to its previous ACL token, repairs the nodes and takes a
-            snapshot, where needed and permitted. It doesn't end any sessions.
+            After the restore, Snapkeep
+            {review.snapshot?.mode === "file" ? "" : " switches back to its previous ACL token,"} repairs the
+            nodes and takes a snapshot, where needed and permitted. It doesn't end any sessions.
           </p>
         )}
         <p className="fs12 t3">

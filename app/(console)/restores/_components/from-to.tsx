@@ -6,6 +6,7 @@ import { lazy, Suspense, useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
@@ -41,6 +42,12 @@ function From({ review }: { review: ReviewState }) {
   const times = useTimes();
   const snapshot = review.preflight?.snapshot ?? review.snapshot;
   if (snapshot === undefined) return <div className={classes.side} />;
+  // The archive can contradict its label.
+  const { origin, target } = review.preflight ?? {};
+  const name =
+    origin?.kind === "other"
+      ? foreignSource(origin)
+      : datacenterOf((origin?.kind === "same" ? target : review.snapshot) ?? snapshot);
   const facts = [
     snapshot.note && `“${snapshot.note}”`,
     snapshot.raftIndex === null ? "" : `index ${formatNumber(snapshot.raftIndex)}`,
@@ -51,8 +58,7 @@ function From({ review }: { review: ReviewState }) {
       <div className="t3 fs12">Snapshot</div>
       <div className={classes.name}>
         <b className="med">
-          {datacenterOf(review.snapshot ?? snapshot)},{" "}
-          <span className="tn nowrap">{pointInTime(snapshot.takenAt, times)}</span>
+          {name}, <span className="tn nowrap">{pointInTime(snapshot.takenAt, times)}</span>
         </b>
         {isStateName(snapshot.state) && <StateText state={snapshot.state} />}
       </div>

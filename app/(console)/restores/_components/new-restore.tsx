@@ -5,16 +5,21 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import { newRestoreParams } from "../_lib/url.ts";
 
 const Review = lazy(() => import("./review.tsx").then((module) => ({ default: module.Review })));
 
 /** A restore before it starts. The URL contains snapshot and preflight, so the approver sees the same. */
 export function NewRestore() {
-  const [{ snapshot, preflight, servers }, setParams] = useUrlState(newRestoreParams);
+  const [{ snapshot, preflight, cluster, datacenter, servers }, setParams] = useUrlState(newRestoreParams);
   const onPreflight = useCallback(
-    (snapshotId: string, preflightId: string | null) =>
-      setParams({ snapshot: snapshotId, preflight: preflightId }),
+    (snapshotId: string, preflightId: string | null, target?: Datacenter) =>
+      setParams({
+        snapshot: snapshotId,
+        ...(target && { cluster: target.clusterId, datacenter: target.datacenter }),
+        preflight: preflightId,
+      }),
     [setParams],
   );
   return (
@@ -24,6 +29,7 @@ export function NewRestore() {
         <Review
           snapshotId={snapshot}
           preflightId={preflight}
+          linkedTarget={datacenter === null ? undefined : { clusterId: cluster, datacenter }}
           hasNewServers={servers === "new"}
           onPreflight={onPreflight}
         />

@@ -7,6 +7,7 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { newRestoreHref } from "#core/restore/full/names.ts";
 import { cancelRestore, finishWatch } from "../actions.ts";
 
 type Props = { row: RestoreDetail };
@@ -32,7 +33,7 @@ export function NextAction({ row }: Props) {
           permission="restore.run"
           scopes={[row]}
           leftSection={<IconRestore aria-hidden />}
-          href={`/restores/new?snapshot=${row.snapshotId}`}
+          href={newRestoreHref(row)}
         >
           Restore again…
         </GuardedButton>

@@ -38,12 +38,14 @@ type Props = {
   /** Runs the preflight again. null: the user may only look. */
   again: (() => void) | null;
   starting?: boolean;
+  /** Gets a token that the user has found in the snapshot. */
+  onTokenFound?: (token: string) => void;
   /** Follows the checks. */
   children?: ReactNode;
 };
 
 /** Shows first what blocks the restore and what would be lost. */
-export function PreflightPanel({ preflight, again, starting = false, children }: Props) {
+export function PreflightPanel({ preflight, again, starting = false, onTokenFound, children }: Props) {
   const dialog = useDialog<string>();
   if (preflight === undefined) return <NotYet />;
   const running = preflight.state === "running";
@@ -88,7 +90,9 @@ export function PreflightPanel({ preflight, again, starting = false, children }:
       </ul>
       {children}
       <DialogSlot dialog={dialog}>
-        {(common, preflightId) => <TokenDialog preflightId={preflightId} {...common} />}
+        {(common, preflightId) => (
+          <TokenDialog preflightId={preflightId} onFound={onTokenFound} {...common} />
+        )}
       </DialogSlot>
     </Panel>
   );

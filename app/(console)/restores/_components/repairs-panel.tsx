@@ -44,19 +44,16 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
       scopes={[{ clusterId: row.clusterId, datacenter: null }]}
       variant="primary"
       leftSection={<IconKey aria-hidden />}
-      loading={act.isPending}
-      onClick={() => act.mutate({ id: row.id })}
+      {...(whyNot === null
+        ? { loading: act.isPending, onClick: () => act.mutate({ id: row.id }) }
+        : { href: `/clusters?edit=${row.clusterId}` })}
     >
-      Use the previous token again
+      {whyNot === null ? "Use the previous token again" : "Replace token…"}
     </GuardedButton>
   );
   return (
     <>
-      <Note
-        tone="bad"
-        title={`Snapshots of ${datacenterLabel(row)} are failing.`}
-        action={whyNot === null ? button : undefined}
-      >
+      <Note tone="bad" title={`Snapshots of ${datacenterLabel(row)} are failing.`} action={button}>
         Consul rejects the cluster's saved ACL token.{" "}
         {whyNot ?? "The token that took the snapshot works again."}
       </Note>

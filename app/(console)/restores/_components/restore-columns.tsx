@@ -1,5 +1,6 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { datacenterColumn, startColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
+import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { PartialRestoreSummary, partialRestoreState } from "#app/(console)/recoveries/index.ts";
@@ -11,6 +12,11 @@ export type ListedRestore = RestoreRow | PartialRestore;
 
 export const isPartial = (row: ListedRestore): row is PartialRestore => "plannedAt" in row;
 export const startOf = (row: ListedRestore): string => (isPartial(row) ? row.plannedAt : row.startedAt);
+
+function typeOf(row: ListedRestore): string {
+  if (isPartial(row)) return "Partial restore";
+  return row.returnOf === null ? "Full restore" : "Rollback";
+}
 
 const partialState = stateColumn<PartialRestore>(({ state }) => partialRestoreState(state));
 
@@ -26,22 +32,32 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     name: `${isPartial(row) ? "partial restore" : "restore"} of ${datacenterLabel(row)}`,
   })),
   datacenterColumn,
-  { head: "Type", phone: "value", cell: (row) => (isPartial(row) ? "Partial restore" : "Full restore") },
+  { head: "Type", phone: "value", cell: typeOf },
   {
     head: "Contents",
     phone: "line",
     wraps: true,
-    cell: (row) => (isPartial(row) ? <PartialRestoreSummary row={row} /> : <FullSummary row={row} />),
+    cell: (row) => (isPartial(row) ? <PartialSummary row={row} /> : <FullSummary row={row} />),
   },
   { head: "Reason", className: "t2", phone: "line", wraps: true, cell: ({ reason }) => reason },
   { head: "By", className: "t2", phone: "value", cell: ({ byName }) => byName },
 ];
 
+function PartialSummary({ row }: { row: PartialRestore }) {
+  const source = foreignSource(row.origin);
+  return (
+    <>
+      <PartialRestoreSummary row={row} />
+      {source !== null && <small>from {source}</small>}
+    </>
+  );
+}
+
 function FullSummary({ row }: { row: RestoreRow }) {
   const { startedAt, finishedAt } = row;
   return (
     <>
-      Snapshot from <BackTo row={row} />
+      {row.returnOf === null ? "Snapshot" : "Safety snapshot"} from <BackTo row={row} />
       {finishedAt !== null && (
         <small>took {formatDuration(Date.parse(finishedAt) - Date.parse(startedAt))}</small>
       )}

@@ -64,7 +64,8 @@ export function RestoreDetail({ id }: { id: string }) {
             title={`${row.returnOf === null ? "Restore" : "Roll back"} ${datacenterLabel(row)}`}
             sub={
               <>
-                Started <Time at={row.startedAt} />
+                {row.approval === null ? "Started" : "Requested"} by {row.byName}, <Time at={row.startedAt} />
+                . Reason: {row.reason}
               </>
             }
             actions={
@@ -104,10 +105,14 @@ function Result({ row }: { row: Detail }) {
   return (
     <>
       <VerdictPanel row={row} />
-      <RepairsPanel row={row} />
-      <RemovedNote row={row} />
-      <NoRollbackNote row={row} />
-      <AuthMethodsPanel row={row} />
+      {!row.isRolledBack && (
+        <>
+          <RepairsPanel row={row} />
+          <RemovedNote row={row} />
+          <NoRollbackNote row={row} />
+          <AuthMethodsPanel row={row} />
+        </>
+      )}
       <NextSteps steps={row.nextSteps} isUnproven={row.state === "unknown"} />
       {isMoving(row) && <Steps row={row} />}
       <Fold title="Details" look="section" mustOpen={needsReview(row)}>
@@ -129,7 +134,8 @@ function Result({ row }: { row: Detail }) {
 }
 
 /** A restore can succeed although a step didn't, such as the monitoring. */
-function needsReview({ state, steps }: Detail): boolean {
+function needsReview({ state, steps, isRolledBack }: Detail): boolean {
+  if (isRolledBack) return false;
   if (state !== "succeeded") return state === "unknown";
   return steps.some((step) => step.state === "failed" || (step.state === "skipped" && step.step === "watch"));
 }

@@ -3,19 +3,22 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { acceptedWords } from "../_lib/preflight-words.ts";
-import { preflightHref } from "./approval-panel.tsx";
+import { preflightHref } from "../_lib/url.ts";
 
 /** Includes the ID that the audit log uses. */
 export function RestoreFacts({ row }: { row: RestoreDetail }) {
+  const source = foreignSource(row.origin);
   const facts: Fact[] = [
     { label: "Snapshot", value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} /> },
     { label: "Taken", value: <Time at={row.snapshotTakenAt} /> },
+    ...(source === null ? [] : [{ label: "Data from", value: source }]),
     { label: "Target", value: datacenterLabel(row) },
     { label: "Started", value: <Time at={row.startedAt} /> },
     ...(row.finishedAt === null
@@ -26,8 +29,6 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
             value: formatDuration(Date.parse(row.finishedAt) - Date.parse(row.startedAt)),
           },
         ]),
-    { label: "Started by", value: row.byName },
-    { label: "Reason", value: row.reason },
     { label: "Accepted warnings", value: acceptedWords(row.accepted) },
     ...(row.unaccepted.length === 0
       ? []
@@ -50,7 +51,7 @@ function linkFacts(row: RestoreDetail): Fact[] {
     facts.push({ label: "Safety snapshot", value: <IdLink href={`/snapshots/${id}`} id={id} /> });
   }
   if (row.preflightId !== null) {
-    const href = preflightHref(row.snapshotId, row.preflightId);
+    const href = preflightHref(row, row.preflightId);
     facts.push({ label: "Preflight", value: <IdLink href={href} id={row.preflightId} /> });
   }
   if (row.returnOf !== null) {

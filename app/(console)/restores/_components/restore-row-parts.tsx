@@ -5,9 +5,10 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { useCan, useViewer } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
 import { timeLeft } from "#app/_ui/restores/job-words.ts";
-import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
-import { StateBadge, Tag } from "#app/_ui/status/state-badge.tsx";
+import { pointInTime, restoreState, rolledBack } from "#app/_ui/restores/restore-words.ts";
+import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { useNow, useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
@@ -15,9 +16,7 @@ import type { RestoreRow } from "#core/restore/full/contract.ts";
 /** The state of a row. Only a request for approval has a filled badge. */
 export function RowState({ row }: { row: RestoreRow }) {
   const now = useNow(10_000);
-  const usual = restoreState(row.state);
-  const shown =
-    row.state === "succeeded" && row.returnOf !== null ? { ...usual, word: "Rolled back" } : usual;
+  const shown = row.isRolledBack ? rolledBack : restoreState(row.state);
   if (row.state === "waiting") return <StateBadge state={shown.name} word={shown.word} />;
   if (!isWatched(row)) return <StateText state={shown.name} word={shown.word} />;
   const left = timeLeft(row.watchUntil, now);
@@ -30,18 +29,13 @@ export function RowState({ row }: { row: RestoreRow }) {
   );
 }
 
-/** The point in time that is restored, marked if it is a rollback. */
+/** The point in time that is restored, with its source if that isn't the target. */
 export function BackTo({ row }: { row: RestoreRow }) {
   const times = useTimes();
   return (
     <>
       {pointInTime(row.snapshotTakenAt, times)}
-      {row.returnOf !== null && (
-        <>
-          {" "}
-          <Tag>rollback of {row.returnOf}</Tag>
-        </>
-      )}
+      {withDataFrom(row.origin)}
     </>
   );
 }

@@ -1,22 +1,20 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { IconAlertTriangle, IconRefresh } from "@tabler/icons-react";
+import { IconRefresh } from "@tabler/icons-react";
 import { lazy, Suspense, useRef, useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { waysHref } from "#app/_client/restore-url.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
-import { pointInTime, restoreStages } from "#app/_ui/restores/restore-words.ts";
+import { restoreStages } from "#app/_ui/restores/restore-words.ts";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
 import { useProof } from "#app/(console)/drills/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import { emptyDraft } from "../_lib/confirm-draft.ts";
@@ -25,6 +23,7 @@ import { ConfirmRail } from "./confirm-rail.tsx";
 import { DrillOffer } from "./drill-offer.tsx";
 import { FromTo } from "./from-to.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
+import { LossNote } from "./loss-note.tsx";
 import { PassedPanel, PreflightPanel } from "./preflight-panel.tsx";
 import { type ReviewParams, type ReviewState, useReview } from "./use-review.ts";
 import { WhichSnapshot } from "./which-snapshot.tsx";
@@ -69,7 +68,7 @@ function Body({ review, facts, name }: BodyProps) {
     reason.current?.focus({ preventScroll: true });
   }
   function changeTarget(to: DatacenterChoice) {
-    setDraft({ ...draft, typed: "", token: "", tokenAfter: "" });
+    setDraft({ ...draft, typed: "", token: "", tokenAfter: "", savesToken: false });
     review.run(to);
   }
   const again = review.can.allowed ? () => review.run(undefined, draft.token.trim()) : null;
@@ -84,11 +83,12 @@ function Body({ review, facts, name }: BodyProps) {
             {review.can.reason}.
           </Note>
         )}
-        <Loss name={name} isEmpty={isTargetEmpty(preflight)} id={facts.id} takenAt={facts.takenAt} />
+        <LossNote review={review} snapshot={facts} name={name} />
         {clusterId && datacenter && (
           <WhichSnapshot
             dc={{ clusterId, datacenter }}
             snapshot={facts}
+            target={review.target}
             isTargetEmpty={isTargetEmpty(preflight)}
             hasNewServers={review.hasNewServers}
           />
@@ -123,7 +123,12 @@ function Body({ review, facts, name }: BodyProps) {
         {(preflight !== undefined || review.starting) && (
           <>
             <RemoteArchiveNote snapshotId={facts.id} />
-            <PreflightPanel preflight={preflight} again={again} starting={review.starting}>
+            <PreflightPanel
+              preflight={preflight}
+              again={again}
+              starting={review.starting}
+              onTokenFound={(tokenAfter) => setDraft((current) => ({ ...current, tokenAfter }))}
+            >
               {isDrillUseful && <DrillOffer proof={proof} />}
             </PreflightPanel>
             {!isTargetEmpty(preflight) && <ImpactPanel preflight={preflight} name={name} />}
@@ -133,31 +138,6 @@ function Body({ review, facts, name }: BodyProps) {
       </div>
       <ConfirmRail review={review} facts={facts} reasonRef={reason} draft={draft} onChange={setDraft} />
     </div>
-  );
-}
-
-function Loss({ id, takenAt, name, isEmpty }: BodyProps["facts"] & { name: string; isEmpty: boolean }) {
-  const times = useTimes();
-  if (isEmpty)
-    return (
-      <Note title={`The preflight found ${name} empty.`}>
-        The restore fills it with all data from {pointInTime(takenAt, times)}.
-      </Note>
-    );
-  return (
-    <Note
-      tone="bad"
-      icon={IconAlertTriangle}
-      title={`A restore replaces all data in ${name}.`}
-      action={
-        <Button size="xs" component={Link} href={waysHref(id)}>
-          Restore selected…
-        </Button>
-      }
-    >
-      KV, catalog, ACLs, sessions, prepared queries and config entries are all reset to{" "}
-      {pointInTime(takenAt, times)}.
-    </Note>
   );
 }
 

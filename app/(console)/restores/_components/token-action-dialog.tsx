@@ -5,10 +5,13 @@ import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { SaveToken } from "./save-token.tsx";
 
 type Props = {
   id: string;
-  act: (input: { id: string; token?: string }) => Promise<ActionResult<unknown>>;
+  act: (input: { id: string; token?: string; saveToken?: boolean }) => Promise<ActionResult<unknown>>;
+  /** The cluster whose token the action can replace with the typed one. */
+  savesFor?: string | null;
   title: string;
   verb: string;
   failed: string;
@@ -19,21 +22,28 @@ type Props = {
 };
 
 /** The restore may have removed the cluster's token, so the user can give another one for this action. */
-export function TokenActionDialog({ id, act, children, ...common }: Props) {
+export function TokenActionDialog({ id, act, savesFor, children, ...common }: Props) {
   const [token, setToken] = useState("");
+  const [saveToken, setSaveToken] = useState(false);
   const run = useAction(act, common.onClose);
   return (
     <ActionDialog
       {...common}
       act={run}
-      onAct={() => run.mutate({ id, ...(token.trim() === "" ? {} : { token: token.trim() }) })}
+      onAct={() =>
+        run.mutate({
+          id,
+          ...(token.trim() === "" ? {} : { token: token.trim(), ...(saveToken && { saveToken }) }),
+        })
+      }
     >
       <p className="t2">{children}</p>
       <OneTimeToken
-        description="Only needed if the cluster's saved token no longer works. Never stored."
+        description={`Only needed if the cluster's saved token no longer works.${saveToken ? "" : " It isn't stored."}`}
         value={token}
         onChange={setToken}
       />
+      {savesFor && <SaveToken clusterId={savesFor} isOn={saveToken} onChange={setSaveToken} />}
     </ActionDialog>
   );
 }

@@ -9,29 +9,39 @@ import { Note } from "#app/_ui/status/note.tsx";
 import type { TokenCheck } from "#core/restore/full/contract.ts";
 import { checkToken } from "../actions.ts";
 
-type Props = { preflightId: string; opened: boolean; onClose: () => void };
+type Props = {
+  preflightId: string;
+  onFound: ((token: string) => void) | undefined;
+  opened: boolean;
+  onClose: () => void;
+};
 
-/** Checks in the archive whether a token will work after the restore. The token isn't stored. */
-export function TokenDialog({ preflightId, ...common }: Props) {
+/** Checks in the archive whether a token will work after the restore. If so, the form gets it. */
+export function TokenDialog({ preflightId, onFound, ...common }: Props) {
   const [token, setToken] = useState("");
   // The check changes nothing, so the page's data isn't reloaded.
   const check = useMutation({
     gcTime: 0,
-    mutationFn: () => unwrapped(checkToken({ id: preflightId, token: token.trim() })),
+    mutationFn: (secret: string) => unwrapped(checkToken({ id: preflightId, token: secret })),
+    onSuccess: ({ inSnapshot, isManagement }, secret) => {
+      if (inSnapshot) onFound?.(secret);
+      // Any other answer is a warning, which the user has to read.
+      if (isManagement) common.onClose();
+    },
   });
   return (
     <ActionDialog
       {...common}
       title="Check token"
       act={check}
-      onAct={check.mutate}
+      onAct={() => check.mutate(token.trim())}
       verb="Check"
       failed="Could not check the token."
       blocked={token.trim() === "" ? "Enter a token" : null}
     >
       <SecretInput
         label="ACL token"
-        description="Snapkeep checks whether the snapshot contains this SecretID. The token is not stored or sent to Consul."
+        description="Snapkeep checks whether the snapshot contains this SecretID. If so, Snapkeep uses it to verify the result of the restore."
         data-autofocus
         value={token}
         visibilityToggleButtonProps={{ "aria-label": "Show ACL token", tabIndex: 0 }}

@@ -20,7 +20,7 @@ export function TokenFields({ token, tokenAfter, onChange }: Props) {
       />
       <SecretInput
         label="Token after the restore"
-        description="Snapkeep verifies the result with this token, so it must be in the snapshot. Never stored. Defaults to the cluster's saved token."
+        description="Snapkeep verifies the result with this token, so it must be in the snapshot. Defaults to the cluster's saved token."
         value={tokenAfter}
         visibilityToggleButtonProps={{ "aria-label": "Show token after the restore", tabIndex: 0 }}
         onChange={(event) => onChange({ token, tokenAfter: event.currentTarget.value })}

@@ -9,19 +9,23 @@ import { useCanAll } from "#app/_client/use-can-all.ts";
 import { useFollowed } from "#app/_client/use-followed.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 import type { AccessDecision } from "#core/platform/access/contract.ts";
-import type { DatacenterHealth, DatacenterList } from "#core/platform/clusters/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
+import { defaultTarget } from "../_lib/default-target.ts";
 import { startPreflight } from "../actions.ts";
 import { preflightQuery } from "../queries.ts";
 
 export type ReviewParams = {
   snapshotId: string | null;
   preflightId: string | null;
+  /** The target that the link to the form has named. */
+  linkedTarget?: Scope | undefined;
   /** The user has chosen to restore onto new servers, so the preflight waits for their token and addresses. */
   hasNewServers?: boolean;
-  /** Puts both IDs into the URL. null as preflight starts a new one. */
-  onPreflight: (snapshotId: string, preflightId: string | null) => void;
+  /** Puts both IDs and the target into the URL. null as preflight starts a new one. */
+  onPreflight: (snapshotId: string, preflightId: string | null, target?: DatacenterChoice) => void;
 };
 
 export type ReviewState = {
@@ -47,6 +51,7 @@ export type ReviewState = {
 export function useReview({
   snapshotId,
   preflightId,
+  linkedTarget,
   hasNewServers = false,
   onPreflight,
 }: ReviewParams): ReviewState {
@@ -60,7 +65,10 @@ export function useReview({
   const id = preflight?.snapshot.id ?? snapshotId;
   const detail = useQuery({ ...snapshotDetailQuery(id ?? ""), enabled: id !== null });
   const datacenters = useQuery(datacentersQuery);
-  const target = targetOf(preflight, detail.data, chosen, datacenters.data);
+  const target =
+    preflight?.target ??
+    chosen ??
+    defaultTarget(linkedTarget, detail.data, datacenters.data?.datacenters ?? []);
   // Needs the role on both sides, because a restore can copy secrets from one datacenter to another.
   const can = useCanAll("restore.run", scopesOf(detail.data, target));
   // Unlike useAction, this doesn't reload the page's data: a preflight changes none of it.
@@ -68,9 +76,9 @@ export function useReview({
     // The input can contain a token.
     gcTime: 0,
     mutationFn: (input: Parameters<typeof startPreflight>[0]) => unwrapped(startPreflight(input)),
-    onSuccess: (started, { snapshotId: from }) => {
+    onSuccess: (started, input) => {
       void follow(started);
-      onPreflight(from, started.id);
+      onPreflight(input.snapshotId, started.id, input);
     },
   });
   function run(to = target ?? undefined, token = "") {
@@ -118,19 +126,4 @@ function errorOf(query: { data: unknown; error: Error | null }): Error | null {
 function scopesOf(snapshot: SnapshotDetail | undefined, target: DatacenterChoice | null) {
   const scopes = [snapshot, target ?? undefined].filter((scope) => scope !== undefined);
   return scopes.length === 0 ? undefined : scopes;
-}
-
-/** The target of the preflight, else the chosen one, else the snapshot's own datacenter if it still exists. */
-function targetOf(
-  preflight: Preflight | undefined,
-  snapshot: SnapshotDetail | undefined,
-  chosen: DatacenterChoice | null,
-  list: DatacenterList | undefined,
-): DatacenterChoice | null {
-  if (preflight !== undefined) return preflight.target;
-  if (chosen !== null) return chosen;
-  const own = list?.datacenters.find(
-    (dc) => dc.clusterId === snapshot?.clusterId && dc.datacenter === snapshot.datacenter,
-  );
-  return own ? { clusterId: own.clusterId, datacenter: own.datacenter } : null;
 }

@@ -1,9 +1,12 @@
 "use client";
 
+import { Button } from "@mantine/core";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { hasMetOtherServers } from "#core/restore/full/names.ts";
 import { labelOutcome } from "../_lib/stored-text.ts";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
 import { verdictWords } from "../_lib/verdict-words.ts";
@@ -22,20 +25,41 @@ export function VerdictPanel({ row }: { row: RestoreDetail }) {
         title={title}
         meaning={meaning}
         errorText={
-          row.state === "succeeded" || row.outcomeText === null ? null : labelOutcome(row.outcomeText, row)
+          row.state === "succeeded" || row.isRolledBack || row.outcomeText === null
+            ? null
+            : labelOutcome(row.outcomeText, row)
         }
-        actions={
-          <>
-            <CheckAgain row={row} />
-            <NextAction row={row} />
-            <Rollback row={row} />
-          </>
-        }
+        actions={<Actions row={row} />}
       />
       <Announcement
         goesOn={row.state === "running" || row.state === "waiting"}
         words={`${title}. ${meaning}`}
       />
+    </>
+  );
+}
+
+function Actions({ row }: { row: RestoreDetail }) {
+  if (row.isRolledBack)
+    return (
+      <Button component={Link} href={`/restores/${row.returnedBy.at(-1)}`}>
+        Open the rollback
+      </Button>
+    );
+  if (hasMetOtherServers(row.outcomeText))
+    return (
+      <>
+        <Button variant="primary" component={Link} href="/clusters">
+          Check cluster…
+        </Button>
+        <CheckAgain row={row} isSuggested={false} />
+      </>
+    );
+  return (
+    <>
+      <CheckAgain row={row} />
+      <NextAction row={row} />
+      <Rollback row={row} />
     </>
   );
 }

@@ -13,12 +13,13 @@ import { newRestoreHref } from "#core/restore/full/names.ts";
 type Props = {
   dc: Datacenter;
   snapshot: { id: string; takenAt: string };
+  target: Datacenter | null;
   hasNewServers: boolean;
   isTargetEmpty: boolean;
 };
 
 /** Says why the form doesn't have the latest snapshot, or that another one may be better. */
-export function WhichSnapshot({ dc, snapshot, hasNewServers, isTargetEmpty }: Props) {
+export function WhichSnapshot({ dc, snapshot, target, hasNewServers, isTargetEmpty }: Props) {
   const times = useTimes();
   const choice = useQuery(datacenterPageQuery(dc)).data?.toRestore;
   if (!choice) return null;
@@ -36,7 +37,14 @@ export function WhichSnapshot({ dc, snapshot, hasNewServers, isTargetEmpty }: Pr
           : `This ${isComplete ? "is" : "isn't"} the last complete snapshot.`
       }
       action={
-        <Button size="xs" component={Link} href={newRestoreHref(other.id, hasNewServers)}>
+        <Button
+          size="xs"
+          component={Link}
+          href={newRestoreHref(
+            { clusterId: null, datacenter: dc.datacenter, ...target, snapshotId: other.id },
+            hasNewServers,
+          )}
+        >
           Use the {name} snapshot
         </Button>
       }

@@ -75,6 +75,7 @@ describe("before the red button", () => {
       accepted: ["token", "age"],
       strict: true,
       repair: false,
+      saveTokenAfter: false,
       confirmDatacenter: "dc1",
       reason: "CHG-4821",
     });
@@ -114,6 +115,8 @@ describe("the preflight in words", () => {
   });
   it("links to the comparison of that very moment", () => {
     const impact = { comparisonId: "x-1" } as Parameters<typeof comparisonHref>[1];
-    expect(comparisonHref(preflight, impact)).toBe("/comparisons?a=s-1&b=live&id=x-1");
+    expect(comparisonHref(preflight, impact)).toBe(
+      "/comparisons?a=s-1&b=live&id=x-1&cluster=c-1&datacenter=dc1",
+    );
   });
 });

@@ -10,6 +10,8 @@ export type ActDraft = {
   typed: string;
   token: string;
   tokenAfter: string;
+  /** Whether `tokenAfter` becomes the cluster's token. */
+  savesToken: boolean;
 };
 export const emptyDraft: ActDraft = {
   safety: true,
@@ -18,6 +20,7 @@ export const emptyDraft: ActDraft = {
   typed: "",
   token: "",
   tokenAfter: "",
+  savesToken: false,
 };
 
 /** The first missing input; null if it is complete. */
@@ -65,6 +68,7 @@ export function toStartInput(preflight: Preflight, draft: ActDraft): StartRestor
     accepted: warningsOf(preflight).map(({ name }) => name),
     strict: true,
     repair: includesRepairs(preflight),
+    ...(draft.savesToken && draft.tokenAfter.trim() !== "" && { saveTokenAfter: true }),
     ...typedFields(draft),
   };
 }

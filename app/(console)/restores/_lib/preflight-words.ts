@@ -1,4 +1,5 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { withQuery } from "#app/_client/with-query.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type {
@@ -99,7 +100,14 @@ export function impactWords({ total }: Impact): string {
 
 /** Links to the comparison made by the preflight. If it has expired, the page offers a new one. */
 export function comparisonHref(preflight: Preflight, impact: Impact): string {
-  return `/comparisons?a=${encodeURIComponent(preflight.snapshot.id)}&b=live&id=${encodeURIComponent(impact.comparisonId)}`;
+  const { clusterId: cluster, datacenter } = preflight.target;
+  return withQuery("/comparisons", {
+    a: preflight.snapshot.id,
+    b: "live",
+    id: impact.comparisonId,
+    cluster,
+    datacenter,
+  });
 }
 
 /** Names of the checks for the record of a restore, which lists the accepted warnings. */
@@ -132,6 +140,9 @@ const lineNames: Record<PreflightName, string> = {
   lost_peering: "Removed peerings",
   ca_provider: "CA provider",
   deleted_tokens: "Deleted tokens",
+  origin: "Origin",
+  address: "Address",
+  shared_servers: "Shared servers",
 };
 
 export function acceptedWords(accepted: RestoreDetail["accepted"]): string {

@@ -27,6 +27,7 @@ const icons: Record<RestoreStep, Icon> = {
   leader: IconCrown,
   compared: IconGitCompare,
   token: IconKey,
+  new_token: IconKey,
   previous_token: IconKey,
   nodes: IconTool,
   watch: IconHeartbeat,

@@ -1,7 +1,19 @@
 import { textParam } from "#app/_client/url-params.ts";
+import type { RestoreRow } from "#core/restore/full/contract.ts";
+import { newRestoreHref } from "#core/restore/full/names.ts";
 
-/** `servers=new`: the form asks how to reach the servers before it starts a preflight. */
-export const newRestoreParams = { snapshot: textParam, preflight: textParam, servers: textParam };
+/**
+ * `cluster` and `datacenter` name the target. Without a snapshot, one of the target's is still to be chosen. With
+ * `servers=new`, the form asks how to reach the servers before it starts a preflight.
+ */
+export const newRestoreParams = {
+  snapshot: textParam,
+  cluster: textParam,
+  datacenter: textParam,
+  preflight: textParam,
+  servers: textParam,
+};
 
-/** Without a snapshot, the address can name the datacenter whose snapshot is still to be chosen. */
-export const sourceParams = { ...newRestoreParams, cluster: textParam, datacenter: textParam };
+/** The form with the preflight of a restore. */
+export const preflightHref = (row: RestoreRow, preflightId: string): string =>
+  `${newRestoreHref(row)}&preflight=${encodeURIComponent(preflightId)}`;

@@ -1,13 +1,15 @@
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
+import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { pointInTime, restoreState, rolledBack } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { hasMetOtherServers } from "#core/restore/full/names.ts";
 import { nodeTrouble } from "#core/restore/new-servers/names.ts";
 
 export type VerdictFacts = Pick<
@@ -28,6 +30,9 @@ export type VerdictFacts = Pick<
   | "outages"
   | "finishedAt"
   | "returnOf"
+  | "isRolledBack"
+  | "origin"
+  | "outcomeText"
   | "openRepairs"
   | "samples"
   | "canCheckAgain"
@@ -40,6 +45,7 @@ type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: strin
  * @param alert the open alert about an outage of the monitored datacenter
  */
 export function verdictWords(row: VerdictFacts, times: Times, alert: AlertView | null = null): VerdictWords {
+  if (row.isRolledBack) return rolledBackWords(row, times);
   const { name, tone } = restoreState(row.state);
   const { title, meaning } = sentences(row, times);
   const isDown = row.outages.at(-1)?.until === null;
@@ -59,6 +65,19 @@ export function verdictWords(row: VerdictFacts, times: Times, alert: AlertView |
     meaning: `${title}. ${meaning}`,
   };
 }
+
+function rolledBackWords(row: VerdictFacts, times: Times): VerdictWords {
+  const { noun } = wordsOf(row);
+  return {
+    name: rolledBack.name,
+    tone: rolledBack.tone,
+    title: `This ${noun} of ${datacenterLabel(row)} was rolled back`,
+    meaning: `It used the snapshot from ${restoredPoint(row, times)}. A rollback then brought back the previous data.`,
+  };
+}
+
+const restoredPoint = (row: VerdictFacts, times: Times): string =>
+  `${pointInTime(row.snapshotTakenAt, times)}${withDataFrom(row.origin)}`;
 
 /** What is still wrong although the data is right, or null. */
 function openText({ openRepairs: open }: VerdictFacts): string | null {
@@ -83,7 +102,7 @@ function sentences(row: VerdictFacts, times: Times): Sentences {
       return interruptedWords(row);
     case "succeeded":
       return {
-        title: `${dc} was ${done} to ${pointInTime(row.snapshotTakenAt, times)}`,
+        title: `${dc} was ${done} to ${restoredPoint(row, times)}`,
         meaning: succeededMeaning(row, times),
       };
     case "refused":
@@ -120,7 +139,7 @@ function waitingMeaning(row: VerdictFacts, times: Times): string {
 function runningWords(row: VerdictFacts, times: Times): Sentences {
   const dc = datacenterLabel(row);
   const { noun, doing } = wordsOf(row);
-  const title = `${doing} ${dc} to ${pointInTime(row.snapshotTakenAt, times)}`;
+  const title = `${doing} ${dc} to ${restoredPoint(row, times)}`;
   switch (row.phase) {
     case "waiting":
     case "checking":
@@ -260,6 +279,11 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
     return {
       title: `The servers of ${dc} may have different data`,
       meaning: `The previous leader may have kept the restored data, so each election can change what applications read. A comparison only sees the current leader. Start all servers, then ${back}.`,
+    };
+  if (hasMetOtherServers(row.outcomeText))
+    return {
+      title: unknownTitle,
+      meaning: `Snapkeep no longer reaches the servers that received the archive. Assume that their data was replaced.`,
     };
   switch (row.verdict) {
     case null:

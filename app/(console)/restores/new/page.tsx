@@ -7,13 +7,13 @@ import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { drillListQuery } from "#app/(console)/drills/index.ts";
 import { ChooseSnapshot } from "../_components/choose-snapshot.tsx";
 import { NewRestore } from "../_components/new-restore.tsx";
-import { sourceParams } from "../_lib/url.ts";
+import { newRestoreParams } from "../_lib/url.ts";
 import { preflightQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "New restore" };
 
 export default async function NewRestorePage(props: Search) {
-  const { snapshot, preflight, cluster, datacenter, servers } = await readUrl(sourceParams, props);
+  const { snapshot, preflight, cluster, datacenter, servers } = await readUrl(newRestoreParams, props);
   if (snapshot === null && preflight === null) return chooseFirst(cluster, datacenter, servers === "new");
   const queries = [
     ...(snapshot === null

@@ -26,6 +26,8 @@ type Since = {
   changes: Impact["total"] | null;
   /** The raft indexes of two clusters can't be compared. */
   isSameHistory: boolean;
+  /** The snapshot may not be the target's own, so its age says nothing about what is lost. */
+  isForeign?: boolean;
   /** The time of a newer snapshot that could be restored instead. */
   newerAt?: string | undefined;
 };
@@ -41,14 +43,20 @@ export function ageLine({ ageMs, newerAt, ...since }: Since & { ageMs: number })
           "Nothing is reverted or removed",
           `${countOf(changes.comesBack, "deleted record")} will be restored`,
         );
-  return warning("age", `The snapshot is ${duration(ageMs)} older than the live data`, {
+  const [title, accept] = since.isForeign
+    ? ["The target loses its current data", "I accept losing the target's current data"]
+    : [
+        `The snapshot is ${duration(ageMs)} older than the live data`,
+        `I accept losing the last ${duration(ageMs)} of writes`,
+      ];
+  return warning("age", title, {
     reason: "older",
     detail: writesSince(since),
     todo:
       newerAt === undefined
         ? "Review the impact below."
         : `A newer snapshot exists (${moment(newerAt)}). Check whether you chose the right one.`,
-    accept: `I accept losing the last ${duration(ageMs)} of writes`,
+    accept,
   });
 }
 

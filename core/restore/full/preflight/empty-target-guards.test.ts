@@ -5,17 +5,17 @@ import { block, type CheckResult, warning } from "./line.ts";
 
 const words = { detail: "", todo: "", accept: "" };
 const warned = (name: PreflightName, reason = "gone") => warning(name, "", { ...words, reason });
-const rebuilt = { isTargetEmpty: true, isOwnSnapshot: true, hasOwnToken: true, hasNewerSnapshot: false };
+const rebuilt = { isTargetEmpty: true, origin: "same" as const, hasOwnToken: true, hasNewerSnapshot: false };
 
 it.each<[string, CheckResult, Partial<TargetAndSnapshot>, boolean]>([
   ["lost writes of an empty target", warned("age"), {}, false],
   ["lost writes of any other", warned("age"), { isTargetEmpty: false }, true],
   ["lost writes of a newer snapshot", warned("age"), { hasNewerSnapshot: true }, true],
   ["the new ID of its own cluster", warned("same_cluster"), {}, false],
-  ["a snapshot of another datacenter", warned("same_cluster"), { isOwnSnapshot: false }, true],
+  ["a snapshot of another datacenter", warned("same_cluster"), { origin: "other" }, true],
   ["the end of the bootstrap token", warned("token"), {}, false],
   ["the end of the only known token", warned("token"), { hasOwnToken: false }, true],
-  ["the tokens of another datacenter", warned("token"), { isOwnSnapshot: false }, true],
+  ["the tokens of another datacenter", warned("token"), { origin: "other" }, true],
   ["unknown permissions", warned("token", "unknown"), {}, true],
   ["nodes that haven't joined", warned("nodes"), {}, false],
   ["unknown members", warned("nodes", "unknown"), {}, true],

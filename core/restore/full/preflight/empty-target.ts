@@ -1,5 +1,6 @@
 import type { Outline } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
+import type { Origin } from "#core/restore/origin/contract.ts";
 import type { CheckResult } from "./line.ts";
 import { text } from "./snapshot-facts.ts";
 
@@ -43,8 +44,7 @@ function isWrittenByConsul(live: Outline, kind: RecordKind, count: number): bool
 
 export type TargetAndSnapshot = {
   isTargetEmpty: boolean;
-  /** The snapshot is from the cluster and datacenter that it is restored into. */
-  isOwnSnapshot: boolean;
+  origin: Origin["kind"];
   /** Snapkeep knows which token took the snapshot, so it has one afterwards. */
   hasOwnToken: boolean;
   /** With a newer snapshot, restoring this one loses writes even if the target is empty. */
@@ -65,10 +65,11 @@ export function markExpected(lines: readonly CheckResult[], facts: TargetAndSnap
 
 function isExpected(
   { name, reason }: CheckResult,
-  { isOwnSnapshot, hasOwnToken, hasNewerSnapshot }: TargetAndSnapshot,
+  { origin, hasOwnToken, hasNewerSnapshot }: TargetAndSnapshot,
 ): boolean {
-  if (name === "same_cluster") return isOwnSnapshot;
-  if (name === "token") return reason === "gone" && isOwnSnapshot && hasOwnToken;
+  if (name === "same_cluster") return origin === "same";
+  if (name === "origin") return origin !== "other";
+  if (name === "token") return reason === "gone" && origin === "same" && hasOwnToken;
   if (name === "nodes") return reason === "gone";
   if (name === "age") return !hasNewerSnapshot;
   return name === "sessions" || name === "node_ids";

@@ -3,14 +3,15 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import { isVaultActive, type Primary } from "#core/engine/consul/index.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
+import type { Route } from "#core/restore/origin/index.ts";
 import { sessionsLine } from "./archive-lines.ts";
 import { authMethodLines } from "./auth-methods-line.ts";
 import type { CheckResult } from "./line.ts";
 import { loadFaultsIn, loadLine } from "./load-line.ts";
 import { newServersLines } from "./new-servers-lines.ts";
+import { originLine } from "./origin-line.ts";
 import { caProviderLines, peeringLines } from "./outside-lines.ts";
 import { findTokenBySecret, hasToken, type SnapshotFacts } from "./snapshot-facts.ts";
-import { type Origin, sameClusterLine } from "./target-lines.ts";
 import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
 import { type VaultSearch, vaultLines } from "./vault.ts";
 import { versionLines } from "./version-lines.ts";
@@ -26,7 +27,7 @@ type Fit = Where & {
 /** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster, nodes, peers and CA. */
 export async function contentLines(
   fit: Fit,
-  { origin, vaults, hasLeader }: { origin: Origin; vaults: readonly VaultSearch[]; hasLeader: boolean },
+  { route, vaults, hasLeader }: { route: Route; vaults: readonly VaultSearch[]; hasLeader: boolean },
 ): Promise<CheckResult[]> {
   const { client, datacenter, token, index, facts } = fit;
   const lines = [...(await versionLines(fit)), loadLine(loadFaultsIn(index), fit.targetVersion)];
@@ -37,14 +38,14 @@ export async function contentLines(
   }
   lines.push(sessionsLine(facts));
   if (!hasLeader) return lines;
-  const sameCluster = await sameClusterLine({ ...fit, ...origin });
+  const sameCluster = await originLine(fit, route);
   const isInPlace = sameCluster.result === "pass";
   // Most snapshots have no peering, and an outline reads their whole catalog.
   if (facts.inspection.counts.peerings > 0) lines.push(...peeringLines(await outlineOf(index), isInPlace));
   return [
     ...lines,
     sameCluster,
-    ...(await newServersLines(fit, origin)),
+    ...(await newServersLines(fit, route)),
     ...(await caProviderLines(index, isInPlace)),
   ];
 }

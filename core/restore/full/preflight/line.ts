@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { replacedNode } from "#core/restore/new-servers/index.ts";
+import { origin } from "#core/restore/origin/contract.ts";
 import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
 import { workloadImpact } from "./workloads.ts";
 
@@ -17,6 +18,8 @@ export const checkResult = preflightLine.extend({
   replaced: replacedNode.array().optional(),
   /** For `nodes`: the addresses of clients that can't find the new servers. */
   stranded: z.array(z.string()).optional(),
+  /** For `same_cluster` or `origin`. A preflight has one of the two. */
+  origin: origin.optional(),
   /** For `workloads`. */
   workloads: workloadImpact.optional(),
 });

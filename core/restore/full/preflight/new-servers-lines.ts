@@ -13,10 +13,11 @@ import {
   strandedClients,
   type Where,
 } from "#core/restore/new-servers/index.ts";
+import type { Route } from "#core/restore/origin/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
 import { type CheckResult, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
-import { nodesLine, type Origin } from "./target-lines.ts";
+import { nodesLine } from "./target-lines.ts";
 
 /** The reason of `node_ids` if no address of the cluster belongs to an agent of the datacenter. */
 const withoutMembers = "replaced in the catalog";
@@ -55,17 +56,16 @@ async function readReplaced(where: Where, index: ContentsIndex) {
 /** The check `nodes`, and for a rebuilt or renamed datacenter, what else is different about it. */
 export async function newServersLines(
   where: Where & { index: ContentsIndex; facts: SnapshotFacts },
-  { from, isSameCluster }: Origin,
+  { origin }: Route,
 ): Promise<CheckResult[]> {
   const { client, datacenter, token, index, facts } = where;
   const { archived, members, replaced } = await readReplaced(where, index);
   const ids = replacedWarning(replaced);
+  const from = origin.source?.datacenter ?? null;
   const name = otherNameWarning(archived.bound, { from, to: datacenter });
   // The clients of another cluster still have their own servers, and joining them would merge the two.
   const stranded =
-    members && isSameCluster && from === datacenter
-      ? strandedClients(members, archived, facts.agentNodes)
-      : [];
+    members && origin.kind !== "other" ? strandedClients(members, archived, facts.agentNodes) : [];
   const lines: CheckResult[] = [{ ...(await nodesLine(client, datacenter, facts, token)), stranded }];
   if (ids !== null) {
     const line = warning("node_ids", ids.title, {

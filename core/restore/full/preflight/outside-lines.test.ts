@@ -20,7 +20,18 @@ const indexWith = async (others: ReturnType<typeof otherRecord>[]) =>
 const withPeering = async (ID: string, State = 3) =>
   outlineOf(await indexWith([otherRecord("peering", "billing", { ID, Name: "billing", State })]));
 const stepsAfter = (lines: CheckResult[]) =>
-  nextStepsOf({ state: "succeeded", verdict: null, openRepairs: null }, lines)
+  nextStepsOf(
+    {
+      state: "succeeded",
+      verdict: null,
+      openRepairs: null,
+      origin: null,
+      returnOf: null,
+      isRolledBack: false,
+      outcomeText: null,
+    },
+    lines,
+  )
     .map(({ title }) => title)
     .join("; ");
 

@@ -11,6 +11,7 @@ import { diskSpaceLine } from "./disk-space-line.ts";
 import { markExpected } from "./empty-target.ts";
 import { type CheckResult, inOrder } from "./line.ts";
 import { loadFaultsIn, loadLine } from "./load-line.ts";
+import { originIn } from "./origin-line.ts";
 import { primaryLine } from "./primary-line.ts";
 import { createSnapshotChecks } from "./snapshot-checks.ts";
 import { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
@@ -116,6 +117,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const ageMs = Math.max(0, clock.nowMs() - Date.parse(snapshot.takenAt));
     const index = liveIndex ?? current.raftIndex;
     const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
+    const origin = originIn(lines)?.kind ?? "unknown";
     const newerAt = await newerThan(snapshot, target);
     const age = ageLine({
       newerAt,
@@ -124,11 +126,12 @@ export function createPreflightChecks(deps: PreflightDeps) {
       liveIndex: index,
       changes,
       isSameHistory,
+      isForeign: origin !== "same",
     });
     const allLines = markExpected([...findings.lines, ...lines, age], {
       isTargetEmpty: impact?.isTargetEmpty === true,
       hasNewerSnapshot: newerAt !== undefined,
-      isOwnSnapshot: snapshot.clusterId === target.clusterId && snapshot.datacenter === target.datacenter,
+      origin,
       hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(nullIfExpected))?.tokenAccessorId != null,
     });
     return { ...findings, liveIndex: index, lines: inOrder(allLines) };

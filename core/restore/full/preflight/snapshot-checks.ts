@@ -1,6 +1,9 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import { readServerIds } from "#core/restore/new-servers/index.ts";
+import { areOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
+import { addressLines, sharedServersLine } from "./address-lines.ts";
 import { drillLines } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
 import { contentLines } from "./fit-lines.ts";
@@ -29,19 +32,23 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const index = await contents.indexOf(await snapshots.stored(snapshot.id));
     const versions = { snapshotVersion: versionOf(snapshot, facts), targetVersion: current.consulVersion };
     const labelOf = labelsAmongClusters(await clusters.list());
-    const from = snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null;
-    const origin = {
-      clusterName: (await clusters.get(clusterId)).name,
-      isSameCluster:
-        snapshot.clusterId === clusterId || (snapshot.clusterId === null && snapshot.source === "upload"),
-      snapshot,
-      from,
-      labels: { snapshot: from && labelOf({ ...snapshot, datacenter: from }), target: labelOf(target) },
+    const { name: clusterName, addresses } = await clusters.get(clusterId);
+    const route = {
+      origin: await findOrigin(deps, snapshot, target),
+      label: {
+        ...snapshot,
+        datacenter: snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null,
+      },
+      target: { ...target, clusterName },
+      labelOf,
     };
     const vaults = [await findVault(index, { budgetMs: vaultSearchMs, signal })];
     const fit = { client, datacenter, token, index, facts, ...versions };
-    const lines = await contentLines(fit, { origin, vaults, hasLeader: current.state === "ok" });
-    return [...lines, ...drillLines(snapshot)];
+    const hasLeader = current.state === "ok";
+    const lines = await contentLines(fit, { route, vaults, hasLeader });
+    if (hasLeader && (await areOfOtherCluster(deps, await readServerIds(fit), target)))
+      lines.unshift(sharedServersLine(labelOf(target), current.leader));
+    return [...lines, ...addressLines(addresses), ...drillLines(snapshot)];
   }
 
   return { snapshotLines };

@@ -1,10 +1,4 @@
-import {
-  type ConsulClient,
-  consulSays,
-  readAgentNodes,
-  readClusterId,
-  readRights,
-} from "#core/engine/consul/index.ts";
+import { type ConsulClient, consulSays, readAgentNodes, readRights } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
@@ -68,58 +62,6 @@ export function serversLine(healthy: number | null, total: number | null): Check
       "During a restore, the leader is ahead of its followers. With fewer healthy servers, there is less redundancy if it fails.",
     todo: "Fix the unhealthy servers first if you can.",
     accept: "I accept restoring with unhealthy servers",
-  });
-}
-
-/** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */
-export const otherTrustDomain = "other trust domain";
-
-/** Where a snapshot is from. `clusterName` is that of the target. */
-export type Origin = {
-  clusterName: string;
-  isSameCluster: boolean;
-  snapshot: { clusterName: string };
-  /** The datacenter of the snapshot. */
-  from: string | null;
-  /** How the two datacenters are named on pages. */
-  labels: { snapshot: string | null; target: string };
-};
-
-/** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
-export async function sameClusterLine(
-  question: Origin & {
-    client: ConsulClient;
-    datacenter: string;
-    token: string | undefined;
-    facts: SnapshotFacts;
-  },
-): Promise<CheckResult> {
-  const { client, datacenter, facts, snapshot, from, isSameCluster, labels } = question;
-  const liveId = await readClusterId(client, datacenter, question.token).catch(nullIfExpected);
-  const { clusterId } = facts.inspection;
-  const otherId = liveId !== null && clusterId !== null && liveId !== clusterId;
-  if (from === datacenter && isSameCluster && !otherId)
-    return pass(
-      "same_cluster",
-      "The snapshot is from this datacenter",
-      liveId === null ? "" : `Cluster ID ${liveId}`,
-    );
-  const what =
-    from !== datacenter
-      ? `The snapshot is from ${labels.snapshot ?? "an unknown datacenter"}, the target is ${labels.target}`
-      : otherId
-        ? "The snapshot is from a cluster with a different ID"
-        : `The snapshot is from ${snapshot.clusterName}, the target is ${question.clusterName}`;
-  const source =
-    labels.snapshot === null || labels.snapshot === labels.target ? "this snapshot" : labels.snapshot;
-  return warning("same_cluster", "The snapshot is from another datacenter or cluster", {
-    reason: otherId ? otherTrustDomain : "other",
-    detail: `${what}. The restore replaces the target's nodes, services, ACLs and certificates.`,
-    todo: "Continue only if you want to move the data to this datacenter.",
-    accept:
-      from === datacenter && snapshot.clusterName === question.clusterName
-        ? `The current servers of ${labels.target} get the data of its earlier servers`
-        : `I want to replace ${labels.target} with data from ${source}`,
   });
 }
 

@@ -39,7 +39,7 @@ export async function readPreviousToken(deps: Deps, row: RestoreRecord): Promise
   return typeof secret === "string" && secret !== "" ? secret : null;
 }
 
-/** Why this caller's restore can't save the previous token, or null. The token belongs to the whole cluster. */
+/** Why this caller's restore can't save a token, or null. The token belongs to the whole cluster. */
 export function whyNotSaveToken(
   caller: Caller | null,
   { clusterId }: Pick<RestoreRecord, "clusterId">,

@@ -1,13 +1,6 @@
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { readTokenSelf } from "#core/engine/consul/index.ts";
-import type { Database } from "#core/engine/db/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { conflict, isAppError, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
-import type { Logger } from "#core/kernel/logger.ts";
+import { conflict, nullIfExpected } from "#core/kernel/errors.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   areStillStranded,
   findStaleNodes,
@@ -26,20 +19,13 @@ import {
 } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { readArchived } from "../preflight/new-servers-lines.ts";
-import type { RestoreRecord, RestoreStore } from "../store.ts";
-import { previousAccessorOf, readPreviousToken } from "./previous-token.ts";
+import { assertSameServersAnswer } from "../same-servers.ts";
+import type { RestoreRecord } from "../store.ts";
+import type { RepairsDeps } from "./deps.ts";
+import { readPreviousToken } from "./previous-token.ts";
+import { createSavedToken, isRejected } from "./saved-token.ts";
 
 const storedRepairs = storedJson("the open repairs of a restore", openRepairs);
-
-export type RepairsDeps = {
-  db: Database;
-  store: RestoreStore;
-  clusters: ClusterService;
-  snapshots: SnapshotService;
-  contents: ContentsService;
-  clock: Clock;
-  log: Logger;
-};
 
 export type Repairs = ReturnType<typeof createRepairs>;
 
@@ -50,7 +36,8 @@ export const openRepairsOf = ({
 
 /** What is still wrong after a restore has succeeded: nodes with old addresses, and a rejected token of Snapkeep. */
 export function createRepairs(deps: RepairsDeps) {
-  const { db, store, clusters, snapshots, contents, clock, log } = deps;
+  const { hasWorkedSince, whyNoPreviousToken, savePreviousToken, saveToken } = createSavedToken(deps);
+  const { store, clusters, snapshots, contents, clock, log } = deps;
   /** The latest running check of each restore. The next check waits for it. */
   const checking = new Map<string, Promise<unknown>>();
   const rounds = createRounds(checkEachOpen, {
@@ -70,20 +57,6 @@ export function createRepairs(deps: RepairsDeps) {
     return (await store.linesOf(row)).flatMap(({ replaced }) => replaced ?? []);
   }
 
-  /** @returns null if Consul can't tell now. */
-  async function isRejected({ client, datacenter, token }: Where): Promise<boolean | null> {
-    return readTokenSelf(client, token, datacenter).then(
-      () => false,
-      (error: unknown) => (isAppError(error) && error.code === "consul_denied" ? true : null),
-    );
-  }
-
-  async function hasSnapshotSince({ clusterId, datacenter, finishedAt }: RestoreRecord): Promise<boolean> {
-    if (clusterId === null || finishedAt === null) return false;
-    const latest = await snapshots.lastGood([{ clusterId, datacenter }]);
-    return [...latest.values()].some(({ takenAt }) => new Date(takenAt) > finishedAt);
-  }
-
   /**
    * Asks Consul which repairs are still needed. If a request fails, that part keeps its stored value. The stored value is
    * only read in that case, so that a complete result can replace a value that is unreadable.
@@ -101,7 +74,7 @@ export function createRepairs(deps: RepairsDeps) {
     const { hasToken } = await clusters.get(row.clusterId ?? "");
     const isRejectedNow = hasToken && ((await isRejected(saved)) ?? last().isTokenRejected);
     // If snapshots have worked since the restore, a new rejection has another cause, such as replaced servers.
-    const isTokenRejected = isRejectedNow && (!(await hasSnapshotSince(row)) || last().isTokenRejected);
+    const isTokenRejected = isRejectedNow && (!(await hasWorkedSince(row)) || last().isTokenRejected);
     const working = isTokenRejected
       ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
       : undefined;
@@ -168,52 +141,19 @@ export function createRepairs(deps: RepairsDeps) {
     for (const { id } of await store.withOpenRepairs()) if (!isStopped) await check(id);
   }
 
-  /** Why the cluster can't switch to the token that took the snapshot, or null. */
-  async function whyNoPreviousToken(row: RestoreRecord): Promise<string | null> {
-    const cluster = await clusters.get(row.clusterId ?? "").catch(nullIfNotFound);
-    if (cluster?.source === "environment")
-      return "This cluster's token comes from CONSUL_HTTP_TOKEN or its file. Set a token from the snapshot there.";
-    if (cluster?.fixed != null) return cluster.fixed;
-    return (await previousAccessorOf(deps, row)) === null
-      ? "Snapkeep can't use the token that took this snapshot. Edit the cluster and enter a token from the snapshot."
-      : null;
-  }
-
-  /** Replaces the cluster's rejected token by the one that took the snapshot. @returns its AccessorID. */
-  async function savePreviousToken(row: RestoreRecord): Promise<string> {
-    const whyNot = await whyNoPreviousToken(row);
-    if (whyNot !== null) throw conflict(whyNot);
-    const { client, datacenter } = await whereOf(row);
-    const rejected = await isRejected({ client, datacenter, token: undefined });
-    if (rejected === null)
-      throw conflict(
-        `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
-      );
-    if (!rejected) throw conflict("Consul accepts the cluster's saved token, so Snapkeep keeps it.");
-    const token = await readPreviousToken(deps, row);
-    const self = token === null ? null : await readTokenSelf(client, token, datacenter);
-    if (token === null || self === null)
-      throw conflict("Could not read the token from the snapshot. Edit the cluster and enter one.");
-    await db.transaction(async (tx) => {
-      if ((await store.busyInCluster(row.clusterId ?? "", row.id)) > 0)
-        throw conflict("Another restore is running in this cluster. Wait until it finishes.");
-      await clusters.replaceToken(row.clusterId ?? "", token, tx);
-    });
-    return self.accessorId;
-  }
-
   async function writeNodes(
     row: RestoreRecord,
     token: string | undefined,
     options: { endSessions: boolean },
   ) {
+    await assertSameServersAnswer(deps, row, token);
     return repairNodes(await whereOf(row, token), await readRepairBasis(row), options);
   }
 
   return {
     check,
     /** For the running restore. These skip `assertRepairable`, which would refuse because of that very restore. */
-    withinRun: { findOpen, savePreviousToken, writeNodes },
+    withinRun: { findOpen, savePreviousToken, saveToken, writeNodes },
 
     /** Checks the restores that have open repairs in the background, also after their monitoring. */
     start: rounds.start,
@@ -230,6 +170,7 @@ export function createRepairs(deps: RepairsDeps) {
 
     async planNodes(row: RestoreRecord, token: string | undefined): Promise<NodeRepairPlan> {
       await assertRepairable(row);
+      await assertSameServersAnswer(deps, row, token);
       const { stale, unsynced, members, sessions } = await planRepair(
         await whereOf(row, token),
         await readRepairBasis(row),

@@ -8,3 +8,6 @@ export function repairedText({ repaired, endedSessions }: RepairedNodes): string
 
 export const previousTokenText = (accessorId: string): string =>
   `The cluster now uses the token with AccessorID ${accessorId}`;
+
+export const newTokenText = (accessorId: string): string =>
+  `The cluster now uses the token with AccessorID ${accessorId}`;

@@ -57,7 +57,10 @@ export function createConclusion(deps: RunDeps) {
     const ended = await store.find(row.id);
     if (ended?.state === "succeeded")
       await deps
-        .announceRestore({ ...toRow(ended, null), removed: removedOf(ended) })
+        .announceRestore({
+          ...toRow(ended, null, { isRolledBack: false, reach: null }),
+          removed: removedOf(ended),
+        })
         .catch((error: unknown) =>
           log.warn({ err: error, restoreId: row.id }, "restore could not be announced"),
         );

@@ -51,6 +51,8 @@ export type Secrets = {
   areLost?: boolean;
   /** The request that has asked for the repairs. They run with the permissions of its caller, not of an approver. */
   repairFor?: AuditSubject | undefined;
+  /** The same for the request that has asked to save `tokenAfter` as the cluster's token. */
+  saveTokenFor?: AuditSubject | undefined;
 };
 
 /** The current state of a restore in its process, newer than the row. */

@@ -1,6 +1,10 @@
 import type { Outcome } from "#core/engine/consul/index.ts";
+import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
+import { originWithin, storedLabelOf } from "#core/restore/origin/index.ts";
+import { sourceName } from "#core/restore/origin/names.ts";
 import { unacceptedWarnings, warningText } from "../preflight/line.ts";
+import { originOfRestore } from "../stored-origin.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 import { acceptedOf, auditOutcome, isProvenBefore } from "./outcome-words.ts";
 
@@ -32,7 +36,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   } as const;
   const saveEnd = createSaveEnd(deps);
   await job.write(async () => {
-    const text = `${outcome.text}${await unacceptedText(deps, row)}`;
+    const text = `${await sourceText(deps, row)}${outcome.text}${await unacceptedText(deps, row)}`;
     const before = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
     progress.phase = phase;
@@ -53,6 +57,16 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   });
   progress.isEnded = true;
   deps.log.info({ restoreId: row.id, state: outcome.state, status: outcome.consulStatus }, "restore ended");
+}
+
+/** Names the source for the audit log. Empty if that is the target. */
+async function sourceText({ snapshots }: Deps, row: Restoring["row"]): Promise<string> {
+  const origin = originOfRestore(row);
+  if (origin === null || origin.kind === "same") return "";
+  // The snapshot's activity shows this text to everyone with a role for the snapshot's label.
+  const label = await snapshots.scopeOf(row.snapshotId).catch(nullIfNotFound);
+  const shown = originWithin(origin, label === null ? null : [label]);
+  return `The data is from ${sourceName(shown, storedLabelOf)}. `;
 }
 
 /** The warnings that the caller didn't have to accept, for the audit log. Empty if there are none. */

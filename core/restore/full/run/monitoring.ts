@@ -1,7 +1,11 @@
+import { areOtherServers } from "#core/kernel/consul-servers.ts";
 import { conflict, isAppError } from "#core/kernel/errors.ts";
+import { readHealth } from "#core/platform/clusters/index.ts";
 import type { RestoreSample } from "../contract.ts";
+import { otherServersText } from "../names.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { duration } from "../preflight/line.ts";
+import { serversOfRestore } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { type CheckCounter, createCheckCounter } from "./check-counter.ts";
 import type { RestoreProgress, Restoring, RunDeps } from "./deps.ts";
@@ -12,6 +16,11 @@ type Look = (row: RestoreRecord, token: string | undefined, count: CheckCounter)
 /** Monitors a datacenter until the time is over, a user ends it, or another restore starts there. */
 export function createMonitoring(deps: RunDeps, recordSample: Look) {
   const { store, clusters, clock, log } = deps;
+
+  async function hasOtherServers(row: RestoreRecord, token: string | undefined): Promise<boolean> {
+    const { serverIds } = await readHealth(await clusters.client(row.clusterId ?? ""), row.datacenter, token);
+    return areOtherServers(await serversOfRestore(deps.snapshots, row), serverIds);
+  }
 
   return async function watchOn({ row, job, secrets, steps }: Restoring): Promise<void> {
     const { watching } = job.progress;
@@ -25,6 +34,7 @@ export function createMonitoring(deps: RunDeps, recordSample: Look) {
         if (row.clusterId !== null && !(await clusters.exists(row.clusterId)))
           watching.abort(conflict("The cluster was removed from Snapkeep."));
         if (await isOtherConsul(clusters, row)) watching.abort(conflict(`${otherConsulText}.`));
+        if (await hasOtherServers(row, secrets.tokenAfter)) watching.abort(conflict(otherServersText));
         const sample = await recordSample(row, secrets.tokenAfter, count);
         if (sample.problem === null) await deps.repairs.check(row.id, secrets.tokenAfter);
         return sample;

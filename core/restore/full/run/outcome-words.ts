@@ -11,7 +11,7 @@ import {
   unexaminedText,
 } from "#core/restore/verdict/index.ts";
 import type { PreflightName } from "../contract.ts";
-import { preflightNames } from "../names.ts";
+import { hasMetOtherServers, preflightNames } from "../names.ts";
 import { moment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
 
@@ -38,7 +38,10 @@ export function notCompared(row: RestoreRecord, failure: Unexamined): Outcome {
   // For a repeated comparison, the text starts again, so that it doesn't grow each time.
   const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
   const text = unexaminedText(failure, { datacenter, isAnswered: consulStatus === 200, before });
-  const next = failure.code === "consul_denied" ? "" : " Compare again as soon as Consul responds.";
+  const next =
+    failure.code === "consul_denied" || hasMetOtherServers(text)
+      ? ""
+      : " Compare again as soon as Consul responds.";
   return { state: "unknown", text: `${text}${next}`, consulStatus };
 }
 

@@ -1,9 +1,11 @@
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import { idOfRecord, isIssuedToken, mayEnd } from "#core/engine/archive/identity/index.ts";
+import { serverIdsIn } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Side } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
+import { assertSameServers } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RunDeps } from "./deps.ts";
 
@@ -58,6 +60,7 @@ export function createFreshSnapshots(
         onBytes: () => undefined,
       });
       last = { snapshot: { ...taken, ...file }, token };
+      await assertSameServers(snapshots, row, serverIdsIn(taken.report.meta));
     },
     open: () => checks.open(id),
     last: () => last,

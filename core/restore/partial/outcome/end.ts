@@ -1,5 +1,6 @@
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
+import { writeSourceEntry } from "#core/restore/origin/index.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
 import { loadResults } from "../plan-files/results.ts";
@@ -22,6 +23,7 @@ export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Pro
   const data = { state, outcomeText: text, countsJson, runner: null, heartbeatAt: null };
   const hasWritten = state !== "planned" && state !== "failed";
   const isUndo = state === "undone" || state === "undone-partial";
+  const hasSentData = subject.action === "recovery.apply" && facts.counts.applied + facts.counts.unknown > 0;
   const names = hasWritten ? await namesOf(files, ended, isUndo) : [];
   const action = isUndo ? "recovery.undo.names" : "recovery.apply.names";
   const naming = { ...subject, action, target: { ...subject.target, snapshotId: null } };
@@ -31,6 +33,8 @@ export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Pro
     text: isUndo ? text : `${text} ${facts.unacceptedText}`.trim(),
     row: async (tx) => {
       await store.update(row.id, data, tx);
+      if (hasSentData)
+        await writeSourceEntry(audit, { kind: "Partial restore", row, origin: facts.origin, subject }, tx);
       for (const detail of toEntries(names)) await audit.write(naming, "ok", detail, tx);
     },
   };

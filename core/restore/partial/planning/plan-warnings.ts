@@ -3,10 +3,10 @@ import { shortDescription, tokenLabel } from "#core/engine/archive/names.ts";
 import { isVaultActive, vaultWarning } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
-import type { LabelOf } from "#core/kernel/datacenter-label.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { createArchived, otherNameWarning } from "#core/restore/new-servers/index.ts";
+import { originWarning, type Route } from "#core/restore/origin/index.ts";
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { linkIds } from "../records/acl.ts";
@@ -24,16 +24,10 @@ import type { Wanted } from "./plan-archive.ts";
 import { quotedNames } from "./plan-notes.ts";
 import type { PlannedRecords } from "./plan-records.ts";
 
-type NamedScope = { clusterId: string | null; clusterName: string; datacenter: string | null };
-/** Where the snapshot is from. */
-export type Origin = NamedScope & {
-  consulVersion: string | null;
-  target: NamedScope & { datacenter: string };
-  labelOf: LabelOf;
-};
 type PlanFacts = {
   reading: Reading;
-  origin: Origin;
+  route: Route;
+  snapshotVersion: string | null;
   choice: Choice;
   wanted: Wanted;
   keys: { written: readonly string[]; writtenLocks: readonly string[] };
@@ -44,7 +38,8 @@ type PlanFacts = {
 const checks: readonly (readonly [PlanWarning["name"], (facts: PlanFacts) => Words | Promise<Words>])[] = [
   ["vault", vault],
   ["sessions", locks],
-  ["same_cluster", otherCluster],
+  ["same_cluster", (facts) => otherOrigin("same_cluster", facts)],
+  ["origin", (facts) => otherOrigin("origin", facts)],
   ["datacenter_name", otherName],
   ["auth_methods", authMethods],
   ["token", ownToken],
@@ -86,21 +81,19 @@ function locks({ keys: { writtenLocks } }: PlanFacts): Words {
   };
 }
 
-function otherCluster({ origin: { target, labelOf, ...from }, keys, records }: PlanFacts): Words {
-  const isSame =
-    from.datacenter === target.datacenter && (from.clusterId ?? target.clusterId) === target.clusterId;
-  if (isSame || keys.written.length + records.restored.length === 0) return null;
-  const { datacenter } = from;
-  const source = datacenter === null ? "an unknown datacenter" : labelOf({ ...from, datacenter });
+function otherOrigin(name: PlanWarning["name"], { route, keys, records }: PlanFacts): Words {
+  const words = originWarning(route);
+  if (words?.name !== name || keys.written.length + records.restored.length === 0) return null;
   return {
-    title: "The snapshot is from another datacenter or cluster",
-    detail: `The snapshot is from ${source}, the target is ${labelOf(target)}.`,
+    title: words.title,
+    detail: words.detail,
     todo: "Continue only if you want to copy the data to this datacenter.",
-    accept: `I want to copy data from ${source}`,
+    accept: `I want to copy data from ${words.sourceName}`,
   };
 }
 
-function otherName({ origin: { datacenter: from }, reading: { datacenter: to }, records }: PlanFacts): Words {
+function otherName({ route, reading: { datacenter: to }, records }: PlanFacts): Words {
+  const from = route.origin.source?.datacenter ?? null;
   const archived = createArchived();
   for (const { kind, identity, wanted } of records.restored)
     archived.take(kind, { identity, fields: wanted.body });
@@ -113,7 +106,7 @@ function otherName({ origin: { datacenter: from }, reading: { datacenter: to }, 
   };
 }
 
-function authMethods({ origin, choice, records: { acls } }: PlanFacts): Words {
+function authMethods({ snapshotVersion, choice, records: { acls } }: PlanFacts): Words {
   const { snapshot } = acls;
   const isWanted = (method: string) =>
     choice.wantsRecord({ kind: "acl-auth-method", identity: method, fields: {} });
@@ -122,7 +115,7 @@ function authMethods({ origin, choice, records: { acls } }: PlanFacts): Words {
     .map((rule) => ({ rule, method: textIn(rule.fields, "AuthMethod") }))
     .filter(({ rule, method }) => isWanted(method) || choice.wantsRecord(rule))
     .filter(({ method }) => snapshot.named("acl-auth-method", method) === undefined);
-  if (lacking.length === 0 || !keepsOneAuthMethod(parseConsulVersion(origin.consulVersion))) return null;
+  if (lacking.length === 0 || !keepsOneAuthMethod(parseConsulVersion(snapshotVersion))) return null;
   return {
     title: "The snapshot lacks auth methods",
     detail: `${someOf([...new Set(lacking.map(({ method }) => method))], 10)}. ${oneAuthMethodText}.`,

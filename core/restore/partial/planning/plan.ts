@@ -3,6 +3,7 @@ import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.t
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
+import type { Route } from "#core/restore/origin/index.ts";
 import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "../keys/keys.ts";
 import type { Reading } from "../keys/read-keys.ts";
@@ -17,7 +18,7 @@ import { planDeletions } from "./plan-deletions.ts";
 import { type LiveKeys, readLive } from "./plan-live.ts";
 import { type PlanNotes, toNotes } from "./plan-notes.ts";
 import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
-import { findWarnings, type Origin } from "./plan-warnings.ts";
+import { findWarnings } from "./plan-warnings.ts";
 
 type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created"> & {
   counts: Record<NewItem["action"], number>;
@@ -29,7 +30,8 @@ type PlanDeps = RecordSources & {
   files: PartialRestoreFiles;
   id: string;
   archive: StoredArchive;
-  origin: Origin;
+  route: Route;
+  snapshotVersion: string | null;
   reading: Reading;
 };
 

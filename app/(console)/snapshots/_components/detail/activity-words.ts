@@ -154,6 +154,7 @@ const kinds: Readonly<Record<string, Kind>> = {
     done: "Previous ACL token set",
     act: "Setting the previous ACL token",
   },
+  "restore.save_token": { icon: IconRestore, done: "New ACL token set", act: "Setting a new ACL token" },
   "restore.finish_watch": { icon: IconRestore, done: "Monitoring ended", act: "Ending monitoring" },
   "snapshot.import": { icon: IconFileImport, done: "Imported", act: "Import", telling: true },
   "snapshot.check": {

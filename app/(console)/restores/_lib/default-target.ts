@@ -1,0 +1,19 @@
+import type { Datacenter, Scope } from "#core/kernel/permission.ts";
+
+/**
+ * The target with which the form opens: that of its link, or else the snapshot's own datacenter. If that is gone, the user
+ * has to choose. A file without a label goes into the only datacenter that there is.
+ */
+export function defaultTarget(
+  linked: Scope | undefined,
+  snapshot: Scope | undefined,
+  datacenters: readonly Datacenter[],
+): Datacenter | null {
+  const wanted = linked ?? snapshot;
+  const isOnlyChoice = linked === undefined && snapshot?.clusterId === null && datacenters.length === 1;
+  const target = datacenters.find(
+    ({ clusterId, datacenter }) =>
+      isOnlyChoice || (clusterId === wanted?.clusterId && datacenter === wanted.datacenter),
+  );
+  return target ? { clusterId: target.clusterId, datacenter: target.datacenter } : null;
+}

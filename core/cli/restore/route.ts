@@ -1,0 +1,22 @@
+import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
+import { serverIdsIn } from "#core/kernel/consul-servers.ts";
+import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { readServerIds } from "#core/restore/new-servers/index.ts";
+import { originOf, type Route } from "#core/restore/origin/index.ts";
+import type { RestoreTarget } from "./target.ts";
+
+/** Where a file is from. The command knows no labels, and no cluster but its target. */
+export async function routeOf(facts: RestoreFacts, { client, datacenter }: RestoreTarget): Promise<Route> {
+  const withoutCluster = { clusterId: null, clusterName: "" };
+  const label = { ...withoutCluster, datacenter: facts.datacenter };
+  const file = {
+    serverIds: serverIdsIn(facts.report.meta),
+    datacenters: facts.datacenter === null ? [] : [facts.datacenter],
+  };
+  const target = {
+    ...withoutCluster,
+    datacenter,
+    serverIds: await readServerIds({ client, datacenter, token: undefined }),
+  };
+  return { origin: originOf({ label, file }, target, [target]), label, target, labelOf: labelsAmong([]) };
+}

@@ -1,0 +1,20 @@
+import { serviceAddressWarning } from "#core/platform/clusters/index.ts";
+import { type CheckResult, warning } from "./line.ts";
+
+/** Whether the restore can change where the target's addresses lead. */
+export function addressLines(addresses: readonly string[]): CheckResult[] {
+  const words = serviceAddressWarning(addresses);
+  if (words === null) return [];
+  const { title, detail, todo } = words;
+  const accept = "Snapkeep may not reach these servers to check or roll back the restore";
+  return [warning("address", title, { reason: "service name", detail, todo, accept })];
+}
+
+/** It doesn't name the other cluster, which the reader's roles may hide. */
+export const sharedServersLine = (targetName: string, leader: string | null): CheckResult =>
+  warning("shared_servers", "The target's servers also belong to another connected cluster", {
+    reason: "shared",
+    detail: `The addresses of ${targetName} and of another cluster lead to the same servers, whose leader is ${leader}. The restore replaces the data on these servers.`,
+    todo: "Check the addresses of your clusters first.",
+    accept: `I want to replace the data on the servers whose leader is ${leader}`,
+  });

@@ -1,0 +1,68 @@
+import { readClusterId } from "#core/engine/consul/index.ts";
+import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { Where } from "#core/restore/new-servers/index.ts";
+import type { Origin } from "#core/restore/origin/contract.ts";
+import { originWarning, otherOriginTitle, type Route } from "#core/restore/origin/index.ts";
+import { type CheckResult, pass, warning } from "./line.ts";
+import type { SnapshotFacts } from "./snapshot-facts.ts";
+
+/** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */
+export const otherTrustDomain = "other trust domain";
+
+const consequence = "The restore replaces the target's nodes, services, ACLs and certificates.";
+const todo = "Continue only if you want to move the data to this datacenter.";
+
+/** null: the preflight didn't get that far, or is from a version that didn't record it. */
+export const originIn = (lines: readonly CheckResult[]): Origin | null =>
+  lines.find(({ origin }) => origin !== undefined)?.origin ?? null;
+
+/** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
+export async function originLine(
+  target: Where & { facts: SnapshotFacts },
+  route: Route,
+): Promise<CheckResult> {
+  const { client, datacenter, token, facts } = target;
+  const { clusterId } = facts.inspection;
+  const answer = await readClusterId(client, datacenter, token).catch(toAppError);
+  const liveId = isAppError(answer) ? null : answer;
+  const hasOtherCa = liveId !== null && clusterId !== null && liveId !== clusterId;
+  const line =
+    foreignLine(route, hasOtherCa) ??
+    (isAppError(answer) && clusterId !== null
+      ? uncheckedLine(answer.userMessage)
+      : pass(
+          "same_cluster",
+          "The snapshot is from this datacenter",
+          liveId === null ? "" : `Cluster ID ${liveId}`,
+        ));
+  return { ...line, origin: route.origin };
+}
+
+/** null if the snapshot is from the target, and has its CA. */
+function foreignLine(route: Route, hasOtherCa: boolean): CheckResult | null {
+  const words = originWarning(route);
+  const targetName = route.labelOf(route.target);
+  if (words !== null)
+    return warning(hasOtherCa ? "same_cluster" : words.name, words.title, {
+      reason: hasOtherCa ? otherTrustDomain : "other",
+      detail: `${words.detail} ${consequence}`,
+      todo: route.origin.kind === "unknown" ? "Check that you have chosen the right file." : todo,
+      accept: `I want to replace ${targetName} with data from ${words.sourceName}`,
+    });
+  if (!hasOtherCa) return null;
+  return warning("same_cluster", otherOriginTitle, {
+    reason: otherTrustDomain,
+    detail: `The snapshot is from a cluster with a different ID. ${consequence}`,
+    todo,
+    accept: `The current servers of ${targetName} get the data of its earlier servers`,
+  });
+}
+
+const uncheckedLine = (problem: string): CheckResult =>
+  warning("origin", "Could not check the target's cluster ID", {
+    reason: "unread",
+    detail: `${sentence(problem)} If the target has another ID than the snapshot, the restore replaces the CA of its service mesh.`,
+    todo: "Run the checks again.",
+    accept: "The restore may replace the CA of the service mesh",
+  });

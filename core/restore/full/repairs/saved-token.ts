@@ -1,0 +1,87 @@
+import { readTokenSelf } from "#core/engine/consul/index.ts";
+import { conflict, isAppError, nullIfExpected, nullIfNotFound } from "#core/kernel/errors.ts";
+import type { Where } from "#core/restore/new-servers/index.ts";
+import { assertSameServersAnswer } from "../same-servers.ts";
+import type { RestoreRecord } from "../store.ts";
+import type { RepairsDeps } from "./deps.ts";
+import { previousAccessorOf, readPreviousToken } from "./previous-token.ts";
+
+/** @returns null if Consul can't tell now. */
+export const isRejected = ({ client, datacenter, token }: Where): Promise<boolean | null> =>
+  readTokenSelf(client, token, datacenter).then(
+    () => false,
+    (error: unknown) => (isAppError(error) && error.code === "consul_denied" ? true : null),
+  );
+
+/** Replaces a cluster's saved token after a restore has removed it from Consul. */
+export function createSavedToken(deps: RepairsDeps) {
+  const { db, store, clusters, snapshots } = deps;
+
+  /** Whether the saved token has taken a snapshot since the restore. The comparison may have used another token. */
+  async function hasWorkedSince({
+    clusterId,
+    datacenter,
+    state,
+    checkedAt,
+  }: RestoreRecord): Promise<boolean> {
+    if (clusterId === null || state !== "succeeded" || checkedAt === null) return false;
+    const [latest] = (await snapshots.lastGood([{ clusterId, datacenter }])).values();
+    if (latest === undefined) return false;
+    const archive = await snapshots.openArchive(latest.id).catch(nullIfExpected);
+    return archive?.tokenAccessorId != null && archive.takenAt > checkedAt;
+  }
+
+  /** Why Snapkeep can't change the cluster's token at all, or null. */
+  async function whyFixed(row: RestoreRecord): Promise<string | null> {
+    const cluster = await clusters.get(row.clusterId ?? "").catch(nullIfNotFound);
+    if (cluster?.source === "environment")
+      return "This cluster's token comes from CONSUL_HTTP_TOKEN or its file. Set a token from the snapshot there.";
+    return cluster?.fixed ?? null;
+  }
+
+  /** Why the cluster can't switch to the token that took the snapshot, or null. */
+  async function whyNoPreviousToken(row: RestoreRecord): Promise<string | null> {
+    const unknownText =
+      "Snapkeep can't use the token that took this snapshot. Edit the cluster and enter a token from the snapshot.";
+    return (await whyFixed(row)) ?? ((await previousAccessorOf(deps, row)) === null ? unknownText : null);
+  }
+
+  /** @returns the AccessorID of the new token. @throws AppError `conflict` unless Consul rejects the saved one. */
+  async function replace(
+    row: RestoreRecord,
+    whyNot: string | null,
+    readToken: () => Promise<string | null>,
+  ): Promise<string> {
+    if (whyNot !== null) throw conflict(whyNot);
+    const { datacenter } = row;
+    const client = await clusters.client(row.clusterId ?? "");
+    const rejected = await isRejected({ client, datacenter, token: undefined });
+    if (rejected === null)
+      throw conflict(
+        `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
+      );
+    if (!rejected) throw conflict("Consul accepts the cluster's saved token, so Snapkeep keeps it.");
+    const token = await readToken();
+    const self = token === null ? null : await readTokenSelf(client, token, datacenter);
+    if (token === null || self === null)
+      throw conflict("Could not read the token from the snapshot. Edit the cluster and enter one.");
+    await assertSameServersAnswer(deps, row, token);
+    await db.transaction(async (tx) => {
+      if ((await store.busyInCluster(row.clusterId ?? "", row.id)) > 0)
+        throw conflict("Another restore is running in this cluster. Wait until it finishes.");
+      await clusters.replaceToken(row.clusterId ?? "", token, tx);
+    });
+    return self.accessorId;
+  }
+
+  return {
+    hasWorkedSince,
+    whyNoPreviousToken,
+    /** Saves the token that took the snapshot. */
+    savePreviousToken: async (row: RestoreRecord): Promise<string> =>
+      replace(row, await whyNoPreviousToken(row), () => readPreviousToken(deps, row)),
+    /** Saves a token that a user has entered. */
+    saveToken: async (row: RestoreRecord, token: string): Promise<string> =>
+      replace(row, await whyFixed(row), async () => token),
+  };
+}

@@ -1,0 +1,36 @@
+// The target of a restore is a set of servers. Its address can lead elsewhere afterwards: once staging has production's
+// catalog, its own DNS resolves consul.service.consul to production.
+
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { areOtherServers, type ServerIds } from "#core/kernel/consul-servers.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { readServerIds } from "#core/restore/new-servers/index.ts";
+import { serversOfSnapshot } from "#core/restore/origin/index.ts";
+import { otherServersText } from "./names.ts";
+import type { RestoreRecord } from "./store.ts";
+
+type Deps = { snapshots: SnapshotService; clusters: ClusterService };
+
+/** The servers that a restore is meant for. A rollback is meant for those of the safety snapshot that it restores. */
+export const serversOfRestore = (snapshots: SnapshotService, row: RestoreRecord): Promise<ServerIds> =>
+  serversOfSnapshot(snapshots, row.returnOf === null ? row.safetySnapshotId : row.snapshotId);
+
+/** @throws AppError `conflict` if these are known not to be the servers of the restore. */
+export async function assertSameServers(
+  snapshots: SnapshotService,
+  row: RestoreRecord,
+  serverIds: ServerIds,
+): Promise<void> {
+  if (areOtherServers(await serversOfRestore(snapshots, row), serverIds)) throw conflict(otherServersText);
+}
+
+/** The same for the servers that answer now. */
+export async function assertSameServersAnswer(
+  { snapshots, clusters }: Deps,
+  row: RestoreRecord,
+  token: string | undefined,
+): Promise<void> {
+  const client = await clusters.client(row.clusterId ?? "");
+  await assertSameServers(snapshots, row, await readServerIds({ client, datacenter: row.datacenter, token }));
+}

@@ -1,0 +1,17 @@
+import { z } from "zod";
+
+/** `clusterId` is null if only the datacenter's name is known. */
+const source = z.object({
+  clusterId: z.string().nullable(),
+  clusterName: z.string(),
+  datacenter: z.string().nullable(),
+});
+export type Source = z.infer<typeof source>;
+
+/** Whether a snapshot is from a given datacenter. */
+export const origin = z.object({
+  kind: z.enum(["same", "other", "unknown"]),
+  /** The other datacenter. Also null if the caller's roles don't cover it. */
+  source: source.nullable(),
+});
+export type Origin = z.infer<typeof origin>;

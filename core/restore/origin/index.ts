@@ -1,0 +1,5 @@
+export { originOf } from "./origin.ts";
+export { areOfOtherCluster, findOrigin, type OriginDeps, serversOfSnapshot } from "./service.ts";
+export { storedLabelOf, writeSourceEntry } from "./source-entry.ts";
+export { originWithin, warningsWithin } from "./within-reach.ts";
+export { originWarning, otherOriginTitle, type Route } from "./words.ts";

@@ -1,0 +1,13 @@
+// Without zod, because the browser imports this file.
+
+import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import type { Origin } from "./contract.ts";
+
+/** What follows "data from" if a snapshot isn't the target's own, such as `production/dc1`. */
+export function sourceName({ kind, source }: Origin, labelOf: LabelOf): string {
+  if (kind === "unknown") return "a file of unknown origin";
+  if (source === null) return "another datacenter";
+  const { clusterName, datacenter } = source;
+  if (datacenter === null) return clusterName === "" ? "another datacenter" : clusterName;
+  return labelOf({ ...source, datacenter });
+}

@@ -1,0 +1,47 @@
+import { type ServerIds, shareServer } from "#core/kernel/consul-servers.ts";
+import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import type { Origin, Source } from "./contract.ts";
+
+export type SnapshotTraces = {
+  /** Where Snapkeep took the snapshot, or where a user has said that a file is from. */
+  label: Source;
+  /** What the archive says about itself. null: Snapkeep took the snapshot. */
+  file: { serverIds: ServerIds; datacenters: readonly string[] } | null;
+};
+export type ConnectedDatacenter = Source & { serverIds: ServerIds };
+
+const same: Origin = { kind: "same", source: null };
+const unknown: Origin = { kind: "unknown", source: null };
+const other = ({ clusterId, clusterName, datacenter }: Source): Origin => ({
+  kind: "other",
+  source: { clusterId, clusterName, datacenter },
+});
+
+/**
+ * Decides whether a snapshot is from the target. Different server IDs prove nothing, because a rebuilt datacenter has new
+ * ones. Nor does an equal cluster ID, because a restore copies it into the target.
+ */
+export function originOf(
+  { label, file }: SnapshotTraces,
+  target: Scope,
+  connected: readonly ConnectedDatacenter[],
+): Origin {
+  const isTarget = (scope: Scope): boolean => keyOf(scope) === keyOf(target);
+  if (file === null) return isTarget(label) ? same : other(label);
+
+  const owners = connected.filter(({ serverIds }) => shareServer(serverIds, file.serverIds));
+  if (owners.some(isTarget)) return same;
+  if (owners[0] !== undefined) return other(owners[0]);
+
+  const [archivedName] = file.datacenters;
+  const contradicts = ({ datacenter }: Scope): boolean =>
+    archivedName !== undefined && datacenter !== null && !file.datacenters.includes(datacenter);
+  if (contradicts(target))
+    return other(
+      contradicts(label) ? { clusterId: null, clusterName: "", datacenter: archivedName ?? null } : label,
+    );
+
+  if (label.clusterId === null) return unknown;
+  if (label.clusterId === target.clusterId && label.datacenter === null) return unknown;
+  return isTarget(label) ? same : other(label);
+}

@@ -1,0 +1,36 @@
+import type { LabelOf } from "#core/kernel/datacenter-label.ts";
+import type { Scope } from "#core/kernel/permission.ts";
+import type { Origin, Source } from "./contract.ts";
+import { sourceName } from "./names.ts";
+
+/** A snapshot's origin, with all that a warning about it needs. */
+export type Route = {
+  origin: Origin;
+  label: Scope;
+  target: Source & { datacenter: string };
+  labelOf: LabelOf;
+};
+type OriginWarning = { name: "same_cluster" | "origin"; title: string; detail: string; sourceName: string };
+
+export const otherOriginTitle = "The snapshot is from another datacenter or cluster";
+
+/** null if the snapshot is from the target. */
+export function originWarning({ origin, label, target, labelOf }: Route): OriginWarning | null {
+  if (origin.kind === "same") return null;
+  // Scripts have to accept `same_cluster`, so a warning that doesn't follow from the label has another name.
+  const isLabelOther =
+    label.datacenter !== target.datacenter || (label.clusterId ?? target.clusterId) !== target.clusterId;
+  const from = sourceName(origin, labelOf);
+  const common = { name: isLabelOther ? "same_cluster" : "origin", sourceName: from } as const;
+  if (origin.kind === "unknown")
+    return {
+      ...common,
+      title: "The snapshot's origin is unknown",
+      detail: `Snapkeep can't tell whether this file is from ${labelOf(target)} or from another cluster.`,
+    };
+  return {
+    ...common,
+    title: otherOriginTitle,
+    detail: `The snapshot is from ${from}, the target is ${labelOf(target)}.`,
+  };
+}
