@@ -32,7 +32,7 @@ async function deletesOf(id: string) {
 }
 
 it("a delete removes the file and the row, and the log has its intent and its outcome", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeIndexed();
   await remove(id);
   expect(await snapkeep.snapshotRow(id)).toBeNull();
   expect(filesOf(id)).toEqual([]);
@@ -42,7 +42,7 @@ it("a delete removes the file and the row, and the log has its intent and its ou
 });
 
 it("a file name finds its snapshot and its download, and the log knows the name and the time after a deletion", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeIndexed();
   const { fileName, takenAt } = await snapkeep.execute("snapshots.get", { id });
   await snapkeep.execute("snapshots.download", { id });
   const search = async (q: string) => (await snapkeep.execute("audit.list", { q })).rows;
@@ -62,7 +62,7 @@ it("a failed snapshot can be deleted, too, although it has no file", async () =>
 });
 
 it("a deleted snapshot isn't found, also when deleting it again", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeIndexed();
   await remove(id);
   await expect(remove(id)).rejects.toMatchObject({ code: "not_found" });
 });
@@ -79,7 +79,7 @@ it("a pinned snapshot can't be deleted until it is unpinned", async () => {
 });
 
 it("of a simultaneous pin and deletion only one succeeds, as shown in the row", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeIndexed();
   const results = await Promise.allSettled([
     snapkeep.execute("snapshots.pin", { id, pinned: true }),
     remove(id),
@@ -93,7 +93,7 @@ it("of a simultaneous pin and deletion only one succeeds, as shown in the row", 
 });
 
 it("two simultaneous deletions remove the archive, and both succeed", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeIndexed();
   const held = hold.next("remove:before");
   const first = remove(id);
   await held.reached;
@@ -107,7 +107,7 @@ it("two simultaneous deletions remove the archive, and both succeed", async () =
 });
 
 it("a snapshot that is being deleted can't be pinned or downloaded", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeIndexed();
   const held = hold.next("remove:before");
   const removing = remove(id);
   await held.reached;
@@ -121,7 +121,7 @@ it("a snapshot that is being deleted can't be pinned or downloaded", async () =>
 });
 
 it("an archive that the store can't remove keeps its row, says why, and can be deleted later", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await snapkeep.takeIndexed();
   const file = snapkeep.archivePath(id);
   // Even root can't remove a folder as a file.
   renameSync(file, `${file}.aside`);
@@ -138,7 +138,7 @@ it("an archive that the store can't remove keeps its row, says why, and can be d
 });
 
 it("an archive that vanished from the store is called missing at the next start, and its row stays", async () => {
-  const [gone, kept] = [await snapkeep.take(), await snapkeep.take()];
+  const [gone, kept] = [await snapkeep.takeIndexed(), await snapkeep.takeIndexed()];
   const { dataFolder } = snapkeep;
   await snapkeep.stop();
   rmSync(snapkeep.archivePath(gone.id));
