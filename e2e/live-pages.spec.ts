@@ -83,6 +83,19 @@ test("a page says once that it is out of date while it is offline or Snapkeep ha
   await page.context().setOffline(false);
   await expect(banner).toHaveCount(0);
 
+  // Under another name, this server is another site, as a sign-on page is.
+  const signOn = new URL("/sign-in", page.url());
+  signOn.hostname = signOn.hostname === "localhost" ? "127.0.0.1" : "localhost";
+  await page.route("**/api/v1/**", (route) =>
+    route.fulfill({ status: 302, headers: { location: signOn.href } }),
+  );
+  await expect(async () => {
+    await page.clock.fastForward(31_000);
+    await expect(banner).toContainText("Reload the page to sign in again.", { timeout: 3_000 });
+  }).toPass();
+  await page.unrouteAll();
+  await expect(banner).toHaveCount(0);
+
   await page.route("**/api/v1/**", () => undefined);
   await expect(async () => {
     await page.clock.fastForward(31_000);

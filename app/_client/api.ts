@@ -52,10 +52,11 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
     credentials: "same-origin",
     cache: "no-store",
     ...(init.signal === undefined ? {} : { signal: init.signal }),
-  }).catch((cause: unknown) => {
+  }).catch(async (cause: unknown) => {
     if (cause instanceof DOMException && cause.name === "AbortError") throw cause;
-    throw unreachable();
+    throw cause instanceof TypeError && (await isRedirecting()) ? redirected() : unreachable();
   });
+  if (response.redirected && !response.headers.get("content-type")?.includes("json")) throw redirected();
   if (init.signedOutIsFine !== true) {
     if (response.status === 401) endSession();
     else if (sessionEnded.get()) sessionEnded.set(false);
@@ -66,11 +67,12 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
   return answer;
 }
 
+const sessionPath = "/api/v1/session";
 const sessionCheckMs = 10_000;
 
 /** The smallest request that needs Snapkeep, its database and a session. @returns its failure, or null. */
 export const checkSession = (): Promise<ApiError | null> =>
-  getJson("/api/v1/session", { signal: AbortSignal.timeout(sessionCheckMs) }).then(
+  getJson(sessionPath, { signal: AbortSignal.timeout(sessionCheckMs) }).then(
     () => null,
     (error: unknown) => (error instanceof ApiError ? error : unreachable()),
   );
@@ -84,6 +86,21 @@ function toRequest(path: string): { url: string } & RequestInit {
   return { url, method: "POST", headers: { ...headers, "content-type": "application/json" }, body };
 }
 const addressCharsMax = 4_000;
+
+/** A redirect to the sign-on page of another site fails like a lost connection. Only an unfollowed one can be seen. */
+async function isRedirecting(): Promise<boolean> {
+  const { url, ...request } = toRequest(sessionPath);
+  const signal = AbortSignal.timeout(sessionCheckMs);
+  const response = await fetch(url, { ...request, redirect: "manual", cache: "no-store", signal }).catch(
+    () => null,
+  );
+  return response?.type === "opaqueredirect";
+}
+
+function redirected(): ApiError {
+  const message = "A proxy in front of Snapkeep redirected the request. Reload the page to sign in again.";
+  return new ApiError({ code: "internal", message, retryable: false, requestId: "" });
+}
 
 function unreachable(): ApiError {
   return new ApiError({
