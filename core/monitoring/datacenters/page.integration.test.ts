@@ -108,7 +108,7 @@ describe("the page of a datacenter", () => {
     await writeKey(fixture.target, "checkout/flags/k1", "overwritten");
     await snapkeep().take();
     expect(await look()).toMatchObject({ verdict: { kind: "loss" }, pickedId: fixture.snapshotId });
-    expect(await titles()).toEqual(["Snapshot", "payments/routes/ was deleted", "Snapshot"]);
+    expect(await titles()).toEqual(["Latest snapshot", "payments/routes/ was deleted", "Snapshot"]);
     expect(await titles({ only: "losses" })).toEqual(["payments/routes/ was deleted"]);
     expect((await pick(fixture.snapshotId)).reverted).toMatchObject([
       { count: 1, names: ["k1"], isPreselected: false, selections: [{ prefix: "checkout/flags/" }] },
@@ -121,7 +121,7 @@ describe("the page of a datacenter", () => {
     expect(await readKey(fixture.target, "checkout/flags/k1")).toBe("overwritten");
     expect(await titles()).toEqual([
       "ada restored 30 keys: payments/routes/*",
-      "Snapshot",
+      "Latest snapshot",
       "30 keys deleted from payments/routes/",
       "Snapshot",
     ]);

@@ -43,19 +43,18 @@ export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: b
     const title = say(state === "failed" ? "Snapshot failed" : "Snapshot is damaged or missing");
     return row({ ...common, kind: "failed", title, detail: one.failureText ?? "" });
   }
-  const by = source === "manual" && `by ${one.byName}`;
+  const by = source === "manual" && `taken by ${one.byName}`;
   const lastContactMs = one.lastContactMs === null ? null : Number(one.lastContactMs);
   return row({
     ...common,
     kind: "snapshot",
     snapshotId: state === "taking" ? null : id,
-    title: say(titleOf(one)),
+    title: say(isLatest ? `Latest ${titleOf(one).toLowerCase()}` : titleOf(one)),
     detail: listed(
       state === "taking" && "in progress",
-      isLatest && "latest",
       isFoundCopy(one) && "may be stale",
-      one.note !== "" && `“${one.note}”`,
       by,
+      one.note !== "" && `“${one.note}”`,
       one.pinned && "pinned",
     ),
     snapshot: { state, mode, leader, knownLeader, lastContactMs, maxStaleMs, keys, isLatest },
@@ -138,7 +137,7 @@ export function drillRow({ id, state, startedAt, byName, trigger }: DrillEntry):
     failed: "failed",
     cancelled: "cancelled",
   };
-  const detail = trigger === "manual" ? `run by ${byName}` : "";
+  const detail = trigger === "manual" ? `Started by ${byName}` : "";
   return row({
     id,
     kind: "drill",
@@ -170,7 +169,7 @@ export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
     at: one.firstByteSentAt ?? one.startedAt,
     href: `/restores/${one.id}`,
     title: say(`${one.returnOf === null ? "Restore" : "Rollback"}${to} ${restoreWords[one.state]}`),
-    detail: listed(`by ${one.byName}`, one.reason),
+    detail: `Requested by ${one.byName}${one.reason === "" ? "" : `: ${one.reason}`}`,
   });
 }
 

@@ -113,7 +113,7 @@ const columnsOf = (totalBytes: number, onOpen: Props["onOpen"]): Column<Row>[] =
     },
   },
   { head: "Count", numeric: true, cell: ({ count }) => formatNumber(count) },
-  { head: "Bytes", numeric: true, cell: ({ bytes }) => formatBytes(bytes) },
+  { head: "Record size", numeric: true, cell: ({ bytes }) => formatBytes(bytes) },
   {
     head: "Share",
     phone: "hidden",

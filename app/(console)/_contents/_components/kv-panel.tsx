@@ -54,7 +54,7 @@ export function KvPanel({ id, url, wide, onWide }: Props) {
         sub={
           tree.totals === undefined
             ? undefined
-            : `${countOf(tree.totals.keys, "key")}, ${formatBytes(tree.totals.valueBytes)}`
+            : `${countOf(tree.totals.keys, "key")}, ${formatBytes(tree.totals.valueBytes)} of values`
         }
       />
       <div className={css.field}>

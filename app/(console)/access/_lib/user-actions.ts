@@ -35,9 +35,9 @@ function secondFactor(user: UserView): string {
   return [app, passkeyWords(user)].filter((part) => part !== "").join(", and ");
 }
 
-function tokensStop({ tokens }: UserView, how: string): string {
+function tokensStop({ tokens }: UserView, singular: string, plural: string): string {
   if (tokens === 0) return "";
-  return ` ${tokens === 1 ? "Their API token" : `Their ${tokens} API tokens`} ${how}.`;
+  return tokens === 1 ? ` Their API token ${singular}.` : ` Their ${tokens} API tokens ${plural}.`;
 }
 
 /** The texts of the confirmation dialog: what happens, and what doesn't. */
@@ -102,7 +102,7 @@ export function actWords(act: UserAction, user: UserView): ActWords {
       return {
         title: `Disable ${name}`,
         lines: [
-          `They can no longer sign in.${sessionsEnd(user)}${tokensStop(user, "are rejected")}`,
+          `They can no longer sign in.${sessionsEnd(user)}${tokensStop(user, "is rejected", "are rejected")}`,
           "Nothing is deleted. You can enable the account again at any time.",
         ],
         confirm: `Disable ${name}`,
@@ -113,7 +113,7 @@ export function actWords(act: UserAction, user: UserView): ActWords {
       return {
         title: `Enable ${name}`,
         lines: [
-          `They can sign in again with the same roles.${tokensStop(user, "work again, unless they have expired")}`,
+          `They can sign in again with the same roles.${tokensStop(user, "works again, unless it has expired", "work again, unless they have expired")}`,
         ],
         confirm: `Enable ${name}`,
         danger: false,
@@ -123,7 +123,7 @@ export function actWords(act: UserAction, user: UserView): ActWords {
       return {
         title: `Remove ${name}`,
         lines: [
-          `Deletes the account with its password and two-factor setup.${sessionsEnd(user)}${tokensStop(user, "are revoked")}`,
+          `Deletes the account with its password and two-factor setup.${sessionsEnd(user)}${tokensStop(user, "is revoked", "are revoked")}`,
           "Their snapshots are kept, and so is their name in the audit log.",
         ],
         confirm: `Remove ${name}`,

@@ -1,5 +1,6 @@
 import { Note } from "#app/_ui/status/note.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { rewrittenWords } from "../_lib/kinds.ts";
 import type { Side } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 
@@ -11,6 +12,7 @@ export function SideNotes({ state }: { state: ComparisonState }) {
   const { side: a } = state.a;
   const { side: b } = state.b;
   if (a === null || b === null) return null;
+  const rewritten = rewrittenWords(state.comparison?.summary?.kinds ?? []);
   return (
     <>
       <Unsound name="A" side={a} />
@@ -21,6 +23,7 @@ export function SideNotes({ state }: { state: ComparisonState }) {
           {b.datacenter === null ? "B" : datacenterOf(b)}.
         </Note>
       )}
+      {rewritten !== "" && <Note>{rewritten}</Note>}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
 
 export type Kind = KindDifference["kind"];
 
@@ -30,4 +31,11 @@ export function isListed(kind: KindDifference, churn: boolean): boolean {
 /** The number of differences that are counted but not listed without churn. */
 export function hiddenChurn(kinds: readonly KindDifference[]): number {
   return kinds.reduce((sum, kind) => sum + kind.churn + (isOftenChurn(kind.kind) ? differing(kind) : 0), 0);
+}
+
+/** The timeline and the history can't compare values, so they count these keys as changed. Empty if there are none. */
+export function rewrittenWords(kinds: readonly KindDifference[]): string {
+  const count = kinds.find(({ kind }) => kind === "kv")?.churn ?? 0;
+  if (count === 0) return "";
+  return `${countOf(count, "key was", "keys were")} written again with the same value. The timeline and the history count that as a change.`;
 }

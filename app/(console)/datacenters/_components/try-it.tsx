@@ -61,7 +61,7 @@ export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
           </li>
           <li>
             <p>
-              <b className="med">Save a snapshot with Consul's CLI</b>{" "}
+              <b className="med">Save a snapshot with curl</b>{" "}
               <span className="t2">
                 and{" "}
                 <Link className="link" href="/snapshots" onClick={openUpload}>

@@ -58,7 +58,11 @@ function Verdict({ drill }: { drill: DrillRow }) {
           <Time at={drill.finishedAt} />
         </Link>
       </p>
-      <p className="t2">{drillMeaning(drill)}</p>
+      <p className="t2">
+        {drillMeaning(drill)}
+        {drill.state === "passed" &&
+          " This count leaves out Consul's own bookkeeping, such as table indexes."}
+      </p>
       {drill.state !== "passed" && drill.outcomeText !== null && (
         <p className={`mono ${classes.said}`}>{drill.outcomeText}</p>
       )}

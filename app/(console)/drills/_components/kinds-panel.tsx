@@ -20,7 +20,7 @@ export function KindsPanel({ report }: { report: DrillReport }) {
   const kinds = report.kinds.filter(({ wanted, found }) => wanted + found > 0);
   return (
     <Panel>
-      <PanelHeader title="Records by type" sub={`${countOf(report.wanted, "record")} in the archive`} />
+      <PanelHeader title="Records by type" sub={`${countOf(report.wanted, "record")} compared`} />
       <DataTable
         label="Records by type"
         density="compact"

@@ -262,8 +262,8 @@ describe("a file with one of Snapkeep's names and without a row", () => {
     expect(await other.execute("datacenters.check", dc)).toMatchObject({ lastGood: null, pickedId: ids[1] });
     const { rows } = await other.execute("datacenters.timeline", dc);
     expect(rows.find((row) => row.id === ids[1])).toMatchObject({
-      title: [{ text: "Snapshot from a copy" }],
-      detail: expect.stringContaining("latest, may be stale"),
+      title: [{ text: "Latest snapshot from a copy" }],
+      detail: expect.stringContaining("may be stale"),
     });
     const own = (await other.take()).id;
     for (const ms of [minuteMs, hourMs, hourMs]) await fixture.pass(ms, other);

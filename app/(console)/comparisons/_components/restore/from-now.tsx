@@ -8,6 +8,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
+import { rewrittenWords } from "../../_lib/kinds.ts";
 import { comparisonQuery } from "../../queries.ts";
 import css from "./restore.module.css";
 import { RestoreList } from "./restore-list.tsx";
@@ -40,6 +41,7 @@ export function DifferencesFromNow({
     <>
       <p className={css.note}>
         Compared with {datacenterLabel(dc)} at <Time at={data.startedAt} />.{" "}
+        {rewrittenWords(data.summary?.kinds ?? [])}{" "}
         <Link className={css.link} href={`/comparisons?a=${data.a.snapshotId}&b=live&id=${id}`}>
           Show the values
         </Link>

@@ -35,8 +35,10 @@ export const linesByDatacenter = (groups: readonly AlertGroup[]): ReadonlyMap<st
     keyOf,
   );
 
+/** For the kind of a verdict, and for the condition of an alert. */
+export const isLoss = (name: string): boolean => name === "loss" || name === "removal";
+
 /** Whether a row's problem has no line. Its alert waits for a second check, or is silenced. */
 export function lacksLine({ kind, isInTrouble }: FleetRow["verdict"], lines: readonly Line[]): boolean {
-  const isLoss = (name: string) => name === "loss" || name === "removal";
   return isLoss(kind) ? !lines.some(({ condition }) => isLoss(condition)) : isInTrouble && lines.length === 0;
 }

@@ -11,6 +11,7 @@ import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { tones } from "#core/monitoring/datacenters/names.ts";
 import { type FactName, factLabels, factNames } from "#core/monitoring/protection/names.ts";
 import { stateOfTone } from "../../_lib/tones.ts";
+import { isLoss } from "./alert-lines.ts";
 import { factOf } from "./filters.ts";
 import css from "./fleet-table.module.css";
 
@@ -40,10 +41,11 @@ export const fleetColumns = (
     sortFirst: "descending",
     // Within a tone, the rows keep the server's order.
     sortBy: ({ verdict }) => tones.indexOf(verdict.tone),
-    cell: ({ verdict: { tone, label, headline } }) => (
+    cell: ({ verdict: { kind, tone, label, headline } }) => (
       <span className={css.state} data-tone={tone} title={headline}>
         <StateIcon state={stateOfTone[tone]} />
-        <span className="trunc">{label}</span>
+        {/* The line below the row says what is missing. */}
+        <span className="trunc">{isLoss(kind) ? "Data missing" : label}</span>
       </span>
     ),
   },

@@ -99,7 +99,8 @@ function Event({ event, id }: { event: ActivityEvent; id: string }) {
       <Time at={event.at} as="time" className="t2" />
       <span className={classes.words}>
         <b className={loud ? `med c-${tone}` : `med ${classes.done}`}>{words}</b>
-        {about !== null && ` ${about}`} {event.outcome === "denied" ? "to" : "by"} {event.actorName}
+        {about !== null && ` ${about}`}
+        {beforeActor[event.outcome]} {event.actorName}
         {address !== null && address !== "local" && ` from ${address}`}
         {more !== null && ` · ${more}`}
         {address !== null && (
@@ -120,3 +121,12 @@ function Event({ event, id }: { event: ActivityEvent; id: string }) {
     </li>
   );
 }
+
+/** A user starts an action, but doesn't cause its failure. */
+const beforeActor = {
+  ok: " by",
+  intent: " by",
+  denied: " to",
+  failed: ". Started by",
+  unknown: ". Started by",
+};
