@@ -1,15 +1,24 @@
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { deleteTree, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { stored } from "./support/acts.ts";
+import { send, stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 const uploads = "/api/v1/snapshots?source=upload";
 
-async function choose(page: import("@playwright/test").Page, name: string, buffer: Buffer): Promise<void> {
+async function choose(
+  page: import("@playwright/test").Page,
+  name: string,
+  buffer: Buffer,
+  takenFrom?: RegExp,
+): Promise<void> {
   await page.goto("/snapshots");
   await page.getByRole("button", { name: "Upload" }).first().click();
   const dialog = page.getByRole("dialog");
   await dialog.locator("input[type=file]").setInputFiles({ name, mimeType: "application/gzip", buffer });
+  if (takenFrom !== undefined) {
+    await dialog.getByRole("button", { name: "Taken from" }).click();
+    await page.getByRole("option", { name: takenFrom }).click();
+  }
   await dialog.getByRole("button", { name: "Upload", exact: true }).click();
 }
 
@@ -59,6 +68,17 @@ test("an unlabelled upload shows its file name, and is compared with the datacen
   const differences = page.getByRole("region", { name: "Restore differences" });
   await expect(differences).toContainText("unlabelled/");
   await expect(differences.getByRole("button", { name: "Target datacenter" })).toContainText("dc1");
+});
+
+test("the dialog says if an archive contradicts its label", async ({ page, world }) => {
+  await choose(page, "mislabelled.snap", await fetchArchive(world.dc1), /dc2/);
+  const dialog = page.getByRole("dialog");
+  await expect(dialog.getByRole("alert")).toContainText(
+    /This archive is from \S*dc1, but you chose \S*dc2\./,
+  );
+  // Other tests share this history.
+  const href = await dialog.getByRole("link", { name: "Open" }).getAttribute("href");
+  await send(page, "delete", href ?? "", {});
 });
 
 test("a file that is dropped on the history is offered for upload", async ({ page }) => {

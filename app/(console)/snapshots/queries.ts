@@ -1,6 +1,7 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
 import type { WhyKept } from "#core/backup/retention/contract.ts";
 import type { Activity } from "#core/platform/audit/contract.ts";
+import type { Origin } from "#core/restore/origin/contract.ts";
 
 /** Events of a snapshot from the audit log. */
 export const activityQuery = (id: string) =>
@@ -9,3 +10,7 @@ export const activityQuery = (id: string) =>
 /** The reason why a snapshot is kept, and until when. */
 export const whyKeptQuery = (id: string) =>
   apiQuery<WhyKept>("retention", apiPath`/snapshots/${id}/retention`, { every: false });
+
+/** Whether a file is from the datacenter of its label. */
+export const originQuery = (id: string) =>
+  apiQuery<Origin>("snapshots", apiPath`/snapshots/${id}/origin`, { every: false });

@@ -6,6 +6,7 @@ import { unwrapped } from "#app/_client/action-result.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
+import { newRestoreHref } from "#core/restore/full/names.ts";
 import { apartWords } from "../_lib/side-words.ts";
 import { exportComparison } from "../actions.ts";
 import type { ComparisonState } from "./use-comparison.ts";
@@ -24,7 +25,8 @@ export function CompareHead({ state }: { state: ComparisonState }) {
 
 function Actions({ state }: { state: ComparisonState }) {
   const download = useExport();
-  const { comparison, a } = state;
+  const { comparison, a, b, liveDc } = state;
+  const target = b.side?.snapshotId === null ? liveDc : null;
   const ready = comparison?.state === "ready";
   const restorable = a.side?.state === "verified" || a.side?.state === "stale";
   return (
@@ -41,10 +43,12 @@ function Actions({ state }: { state: ComparisonState }) {
       {a.side !== null && a.side.snapshotId !== null && (
         <GuardedButton
           permission="restore.run"
-          scopes={[a.side]}
+          scopes={target === null ? [a.side] : [a.side, target]}
           reason={restorable ? null : "Snapshot A can't be restored"}
           leftSection={<IconRestore aria-hidden />}
-          href={`/restores/new?snapshot=${encodeURIComponent(a.side.snapshotId)}`}
+          href={newRestoreHref(
+            target === null ? a.side.snapshotId : { ...target, snapshotId: a.side.snapshotId },
+          )}
         >
           Restore A…
         </GuardedButton>

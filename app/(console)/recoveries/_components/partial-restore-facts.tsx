@@ -24,7 +24,7 @@ export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
     { label: "Source datacenter", value: foreignSource(row.origin) ?? row.snapshotDatacenter ?? unknownText },
     { label: "Target", value: datacenterLabel(row) },
     { label: "Planned", value: <Time at={row.plannedAt} /> },
-    { label: "Started by", value: row.byName },
+    { label: row.appliedAt === null ? "Planned by" : "Applied by", value: row.byName },
     ...(row.reason === "" ? [] : [{ label: "Reason", value: row.reason }]),
     ...(row.appliedAt === null ? [] : [{ label: "Applied", value: <Time at={row.appliedAt} /> }]),
     ...(row.undoneAt === null ? [] : [{ label: "Undone", value: <Time at={row.undoneAt} /> }]),

@@ -13,6 +13,7 @@ import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { leftWords } from "../../_lib/snapshot-words.ts";
 import { dropUpload } from "../../_lib/upload-runner.ts";
 import { closeUpload, isReady, type UploadItem } from "../../_lib/upload-store.ts";
+import { LabelCheck } from "./label-check.tsx";
 import classes from "./upload.module.css";
 
 /** The progress and result of one file. */
@@ -119,6 +120,7 @@ function Stop({ item }: { item: UploadItem }) {
 }
 
 function Below({ item }: { item: UploadItem }) {
+  if (item.id !== null) return <LabelCheck id={item.id} />;
   if (item.message !== null) {
     return (
       <div className={classes.reason} role="alert">
