@@ -1,5 +1,5 @@
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
-import { deleteTree, fetchArchive, writeKey } from "#testing/consul-http.ts";
+import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { send, stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -45,7 +45,7 @@ test("an unlabelled upload shows its file name, and is compared with the datacen
 }) => {
   await writeKey(world.dc1, "unlabelled/key", "in the file");
   const buffer = await fetchArchive(world.dc1);
-  await deleteTree(world.dc1, "unlabelled/");
+  await callConsul(world.dc1, "DELETE", "/v1/kv/unlabelled/?recurse");
   await page.goto("/snapshots");
   await page.getByRole("button", { name: "Upload" }).first().click();
   const dialog = page.getByRole("dialog");
