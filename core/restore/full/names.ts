@@ -136,3 +136,9 @@ export const otherServersText =
 /** Whether a restore has ended with that refusal. Any further restore would go to those other servers, too. */
 export const hasMetOtherServers = (outcomeText: string | null): boolean =>
   outcomeText?.includes(otherServersText) === true;
+
+export const aclsDisabledTitle = "ACLs are disabled in the target";
+
+/** Whether a preflight has found that its target has no ACLs. */
+export const isWithoutAcls = (lines: readonly { title: string }[]): boolean =>
+  lines.some(({ title }) => title === aclsDisabledTitle);

@@ -1,6 +1,6 @@
 import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
-import { hasMetOtherServers } from "./names.ts";
+import { hasMetOtherServers, isWithoutAcls } from "./names.ts";
 import { deletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
 import type { CheckResult } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/origin-line.ts";
@@ -35,7 +35,7 @@ export function nextStepsOf(
     leader: has("primary"),
     snapkeepToken: isTokenGone && !has("primary"),
     replicatedToken: has("token") && has("primary"),
-    agentTokens: has("token", "administrators", "same_cluster", "origin"),
+    agentTokens: has("token", "administrators", "same_cluster", "origin") && !isWithoutAcls(lines),
     vault: has("vault"),
     watchers: true,
     mesh: warnings.some(({ reason }) => reason === otherTrustDomain),

@@ -11,13 +11,19 @@ import { BackTo, RowState } from "./restore-row-parts.tsx";
 export type ListedRestore = RestoreRow | PartialRestore;
 
 export const isPartial = (row: ListedRestore): row is PartialRestore => "plannedAt" in row;
-export const startOf = (row: ListedRestore): string => (isPartial(row) ? row.plannedAt : row.startedAt);
+/** The time by which the server sorts its lists. */
+export const createdAtOf = (row: ListedRestore): string => (isPartial(row) ? row.plannedAt : row.startedAt);
 
 function typeOf(row: ListedRestore): string {
   if (isPartial(row)) return "Partial restore";
   return row.returnOf === null ? "Full restore" : "Rollback";
 }
 
+const started = startColumn<ListedRestore>("Started", (row) => ({
+  at: (isPartial(row) ? row.appliedAt : null) ?? createdAtOf(row),
+  href: `${isPartial(row) ? "/recoveries" : "/restores"}/${row.id}`,
+  name: `${isPartial(row) ? "partial restore" : "restore"} of ${datacenterLabel(row)}`,
+}));
 const partialState = stateColumn<PartialRestore>(({ state }) => partialRestoreState(state));
 
 export const restoreColumns: readonly Column<ListedRestore>[] = [
@@ -26,11 +32,15 @@ export const restoreColumns: readonly Column<ListedRestore>[] = [
     phone: "value",
     cell: (row) => (isPartial(row) ? partialState.cell(row) : <RowState row={row} />),
   },
-  startColumn("Started", (row) => ({
-    at: startOf(row),
-    href: `${isPartial(row) ? "/recoveries" : "/restores"}/${row.id}`,
-    name: `${isPartial(row) ? "partial restore" : "restore"} of ${datacenterLabel(row)}`,
-  })),
+  {
+    ...started,
+    cell: (row) => (
+      <>
+        {isPartial(row) && row.appliedAt === null && <span className="t3">planned </span>}
+        {started.cell(row)}
+      </>
+    ),
+  },
   datacenterColumn,
   { head: "Type", phone: "value", cell: typeOf },
   {

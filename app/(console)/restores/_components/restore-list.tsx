@@ -15,7 +15,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { mergePages } from "../_lib/merge-pages.ts";
-import { isPartial, type ListedRestore, restoreColumns, startOf } from "./restore-columns.tsx";
+import { createdAtOf, isPartial, type ListedRestore, restoreColumns } from "./restore-columns.tsx";
 import { WaitingAct } from "./restore-row-parts.tsx";
 
 const failure = { failed: "Could not load restores", goesOn: "This doesn't affect a running restore." };
@@ -55,7 +55,7 @@ type PageProps = {
 };
 
 function Page({ lists, cursor, onCursor }: PageProps) {
-  const page = mergePages(lists, startOf);
+  const page = mergePages(lists, createdAtOf);
   const waiting = page.rows.filter((row) => row.state === "waiting").length;
   return (
     <>
