@@ -237,3 +237,21 @@ it("migrations are applied in the order of their names, and nothing else in the 
   const names = readMigrations(ownMigrations).map((migration) => migration.name);
   expect(names).toEqual([...namesOf(), "29990101000000_first", "29990102000000_second"]);
 });
+
+it("earlier restores get the origin that their snapshot's row proves", () => {
+  const db = new Sqlite(":memory:");
+  db.exec(`CREATE TABLE "Snapshot" ("id", "mode", "clusterId", "clusterName", "datacenter");
+    INSERT INTO "Snapshot" VALUES ('own', 'consistent', 'c-1', 'staging', 'dc1'), ('other', 'stale', 'c-2', 'production', 'dc1'),
+      ('labelled', 'file', 'c-1', 'staging', 'dc1'), ('unlabelled', 'file', NULL, '', 'dc1');
+    CREATE TABLE "Restore" AS SELECT "id" AS "snapshotId", 'c-1' AS "clusterId", 'dc1' AS "datacenter" FROM "Snapshot"`);
+  db.exec(
+    readFileSync(path.join(migrationsFolder, "20261231095019_restore_origin", "migration.sql"), "utf8"),
+  );
+  expect(db.prepare('SELECT "originJson" FROM "Restore"').pluck().all()).toEqual([
+    '{"kind":"same","source":null}',
+    '{"kind":"other","source":{"clusterId":"c-2","clusterName":"production","datacenter":"dc1"}}',
+    null,
+    '{"kind":"unknown","source":null}',
+  ]);
+  db.close();
+});

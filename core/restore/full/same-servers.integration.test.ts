@@ -1,0 +1,127 @@
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { readKey, writeKey } from "#testing/consul-http.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { otherServersText } from "./names.ts";
+
+// The proxy is staging's address. Like a name in Consul's DNS, it can lead to production after a restore.
+
+let production: SingleServer;
+let staging: SingleServer;
+let proxy: FaultProxy;
+let snapkeep: TestRuntime;
+let words: ReturnType<typeof restoreWords>;
+
+const leadTo = ({ server }: SingleServer) => proxy.retarget(server.httpAddress);
+const ownerOf = (consul: SingleServer) => readKey(consul.target(), "owner");
+const fail = (path: RegExp) =>
+  proxy.use({ kind: "answer-at-once", status: 500, text: "not now" }, { method: "GET", path });
+const hideServers = () => fail(/autopilot|agent\/members/);
+
+async function rollBack(id: string, more = {}) {
+  const input = { id, confirmDatacenter: "dc1", reason: "a test", ...more };
+  return words.ended((await snapkeep.execute("restores.returnToSafety", input)).id);
+}
+
+beforeAll(async () => {
+  [production, staging] = await Promise.all([
+    startConsulServer({ dev: true }),
+    startConsulServer({ dev: true }),
+  ]);
+  await writeKey(production.target(), "owner", "production");
+  proxy = await startFaultProxy({ target: staging.server.httpAddress });
+  snapkeep = await startRuntime({ consulAddress: proxy.address, env: quickRestores });
+  const connection = { name: "production", addresses: [production.server.httpAddress] };
+  const { id: clusterId } = await snapkeep.execute("clusters.create", connection);
+  words = restoreWords(() => snapkeep, (await snapkeep.take({ clusterId })).id);
+});
+afterAll(async () => {
+  await snapkeep?.remove();
+  await proxy?.stop();
+  await Promise.all([production?.stop(), staging?.stop()]);
+});
+beforeEach(async () => {
+  await proxy.clear();
+  leadTo(staging);
+  await writeKey(staging.target(), "owner", "staging");
+});
+
+it("a rollback runs if Consul doesn't list its servers, and marks the restore as rolled back", async () => {
+  const { id } = await words.restore();
+  await hideServers();
+  expect(await rollBack(id)).toMatchObject({ state: "succeeded", isRolledBack: false });
+  expect(await ownerOf(staging)).toBe("staging");
+  expect(await words.read(id)).toMatchObject({ state: "succeeded", isRolledBack: true, nextSteps: [] });
+});
+
+it("rollbacks and repairs never reach other servers", async () => {
+  const { id } = await words.restore();
+  const refused = {
+    state: "failed",
+    bytesSent: 0,
+    outcomeText: `${otherServersText} Nothing was sent to Consul.`,
+  };
+  leadTo(production);
+  expect(await refusal(snapkeep.execute("restores.repairNodes", { id, reason: "a test" }))).toContain(
+    otherServersText,
+  );
+  expect(await rollBack(id)).toMatchObject({ ...refused, safetySnapshot: null });
+
+  await hideServers();
+  expect(await rollBack(id)).toMatchObject({ ...refused, safetySnapshot: { state: "verified" } });
+
+  await fail(/v1\/snapshot/);
+  await rollBack(id);
+  await proxy.clear();
+  expect(await rollBack(id, { withoutSafetyReason: "It can't give a snapshot." })).toMatchObject(refused);
+
+  expect(await ownerOf(production)).toBe("production");
+  expect(await words.read(id)).toMatchObject({ isRolledBack: false });
+});
+
+it("a snapshot of other servers proves no restore, although it has the restored data", async () => {
+  const held = await proxy.hold("answer", { method: "PUT", path: "/v1/snapshot" });
+  const id = await words.begin();
+  await held.reached;
+  leadTo(production);
+  held.release();
+  expect(await words.ended(id)).toMatchObject({
+    state: "unknown",
+    nextSteps: [],
+    outcomeText: expect.stringContaining(otherServersText),
+  });
+
+  leadTo(staging);
+  await snapkeep.execute("restores.checkAgain", { id });
+  expect(await words.ended(id)).toMatchObject({ state: "succeeded" });
+});
+
+it("the preflight warns if the servers of another connected cluster answer", async () => {
+  const names = async () => (await words.preflight()).lines.map(({ name }) => name);
+  expect(await names()).not.toContain("shared_servers");
+  leadTo(production);
+  expect(await names()).toContain("shared_servers");
+});
+
+it("a cluster ID that couldn't be read is no passed check", async () => {
+  const { id: snapshotId } = await snapkeep.take();
+  await fail(/connect\/ca\/roots/);
+  const { lines } = await words.preflight({ snapshotId });
+  expect(lines.filter(({ name }) => name === "origin" || name === "same_cluster")).toMatchObject([
+    { name: "origin", result: "warning", title: "Could not check the target's cluster ID" },
+  ]);
+});
+
+it("the connection test doesn't blame the token for a failed request", async () => {
+  await fail(/agent\/self|autopilot/);
+  const { checks, ok } = await snapkeep.execute("clusters.test", { name: "new", addresses: [proxy.address] });
+  expect(checks.filter(({ result }) => result === "warning").map(({ name }) => name)).toEqual([
+    "reached",
+    "servers",
+  ]);
+  expect(JSON.stringify(checks)).not.toContain("lacks");
+  expect(ok).toBe(true);
+});

@@ -1,0 +1,52 @@
+import { expect, it } from "vitest";
+import { serverIdsIn } from "#core/kernel/consul-servers.ts";
+import type { Source } from "./contract.ts";
+import { originOf } from "./origin.ts";
+
+const target = { clusterId: "c-1", clusterName: "staging", datacenter: "dc1" };
+const production = { clusterId: "c-2", clusterName: "production", datacenter: "dc1" };
+const productionDc2 = { ...production, datacenter: "dc2" };
+const unlabelled = { clusterId: null, clusterName: "", datacenter: "dc1" };
+const connected = [
+  { ...production, serverIds: ["p1", "shared"] },
+  { ...target, serverIds: ["t1", "t2", "shared"] },
+];
+
+it.each<[string, Source, string[], string[], string, Source | null]>([
+  ["one server of the target is enough", production, ["gone", "t2"], ["dc1"], "same", null],
+  ["the target wins if two clusters have the server", unlabelled, ["shared"], ["dc1"], "same", null],
+  ["another cluster's server beats the label", target, ["p1"], ["dc1"], "other", production],
+  [
+    "another datacenter's name beats the label",
+    target,
+    [],
+    ["dc2"],
+    "other",
+    { ...unlabelled, datacenter: "dc2" },
+  ],
+  ["a label that fits that name gives the cluster", productionDc2, [], ["dc2"], "other", productionDc2],
+  ["nodes that a restore brought from elsewhere prove nothing", target, [], ["dc0", "dc1"], "same", null],
+  ["unknown servers prove nothing", unlabelled, ["gone"], ["dc1"], "unknown", null],
+  [
+    "a label with only the cluster doesn't name the datacenter",
+    { ...target, datacenter: null },
+    [],
+    [],
+    "unknown",
+    null,
+  ],
+])("for a file, %s", (_, label, serverIds, datacenters, kind, source) => {
+  expect(originOf({ label, file: { serverIds, datacenters } }, target, connected)).toEqual({ kind, source });
+});
+
+it("an ID that is only an address identifies no server", () => {
+  const address = "127.0.0.1:8300";
+  expect(
+    serverIdsIn({
+      servers: [
+        { id: address, address },
+        { id: "t1", address },
+      ],
+    }),
+  ).toEqual(["t1"]);
+});

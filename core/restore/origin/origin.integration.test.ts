@@ -1,0 +1,172 @@
+import { readFileSync } from "node:fs";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
+import { evidence } from "#core/monitoring/evidence/contract.ts";
+import { alwaysRequired } from "#core/restore/full/names.ts";
+import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
+import { oldAddress } from "#testing/consul/rebuilt-cluster.ts";
+import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
+import { writeKey } from "#testing/consul-http.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
+import { waitFor } from "#testing/wait-for.ts";
+
+// One archive of production, which Snapkeep has in four ways. All datacenters are called dc1. None has a service mesh,
+// whose cluster ID would tell them apart.
+
+const snapshots = { taken: "", "rightly labelled": "", "wrongly labelled": "", unlabelled: "" };
+let servers: Record<"production" | "staging" | "rebuilt", SingleServer>;
+let client: ConsulAgent;
+let snapkeep: TestRuntime;
+let production: Datacenter;
+let staging: Datacenter;
+
+const startServer = (more = {}) =>
+  startConsulServer({ extraConfig: { connect: { enabled: false } }, ...more });
+const addressesOf = ({ server }: SingleServer) => [server.httpAddress];
+const words = (snapshotId: string) => restoreWords(() => snapkeep, snapshotId);
+const untilServersAreKnown = (dc: Datacenter, { server }: SingleServer) =>
+  waitFor("the health check to list the server", async () => {
+    const { health } = await snapkeep.execute("datacenters.check", dc);
+    return health.leader?.endsWith(`:${server.ports.server}`) && health.serversHealthy === 1 ? true : null;
+  });
+
+async function connect(name: "production" | "staging"): Promise<Datacenter> {
+  const { id } = await snapkeep.execute("clusters.create", { name, addresses: addressesOf(servers[name]) });
+  const dc = { clusterId: id, datacenter: "dc1" };
+  await untilServersAreKnown(dc, servers[name]);
+  return dc;
+}
+
+const endedPlan = (id: string) =>
+  waitFor("the partial restore", async () => {
+    const row = await snapkeep.execute("recoveries.get", { id });
+    return row.state === "planning" || row.state === "applying" ? null : row;
+  });
+const plan = async (snapshotId: string, dc: Datacenter) =>
+  endedPlan(
+    (await snapkeep.execute("recoveries.plan", { snapshotId, ...dc, selections: [{ prefix: "app/" }] })).id,
+  );
+
+beforeAll(async () => {
+  const [first, second, third] = await Promise.all([
+    startServer({ address: oldAddress }),
+    startServer(),
+    startServer(),
+  ]);
+  servers = { production: first, staging: second, rebuilt: third };
+  client = await startConsulClient(first);
+  await writeKey(first.target(), "app/owner", "production");
+  snapkeep = await startRuntime({ consulAddress: "", env: quickRestores });
+  production = await connect("production");
+  staging = await connect("staging");
+  snapshots.taken = (await snapkeep.take(production)).id;
+  const archive = readFileSync(snapkeep.archivePath(snapshots.taken));
+  snapshots["rightly labelled"] = await uploadArchive(snapkeep, archive, production);
+  snapshots["wrongly labelled"] = await uploadArchive(snapkeep, archive, staging);
+  snapshots.unlabelled = await uploadArchive(snapkeep, archive, everywhere);
+});
+afterAll(async () => {
+  await snapkeep?.remove();
+  await Promise.all([client, ...Object.values(servers)].map((agent) => agent?.stop()));
+});
+
+type Row = [
+  snapshot: keyof typeof snapshots,
+  origin: string,
+  warning: string | null,
+  joinStep: "command" | "list" | null,
+];
+
+/** Restores as a script for an earlier version does, which only accepts the warnings that it knows. */
+async function expectOrigin(
+  dc: Datacenter,
+  consul: SingleServer,
+  [name, expected, warning, joinStep]: Row,
+): Promise<void> {
+  await writeKey(consul.target(), "app/owner", "someone else");
+  const { preflight, restore } = words(snapshots[name]);
+  const partial = await plan(snapshots[name], dc);
+  const checked = await preflight(dc);
+  const restored = await restore({ ...dc, preflightId: checked.id, accepted: [...alwaysRequired] });
+  expect(restored.state, restored.outcomeText ?? "").toBe("succeeded");
+  for (const { origin } of [partial, checked, restored])
+    expect(origin?.source?.clusterName ?? origin?.kind).toBe(expected);
+  for (const warnings of [partial.warnings, checked.lines.filter(({ result }) => result === "warning")])
+    expect(warnings.find((line) => ["same_cluster", "origin"].includes(line.name))?.name ?? null).toBe(
+      warning,
+    );
+  expect(checked.lines.some(({ accept }) => accept.includes("losing the last"))).toBe(expected === "same");
+  const step = restored.nextSteps.find(({ text, command }) => `${text} ${command}`.includes(oldAddress));
+  expect(step === undefined ? null : step.command === null ? "list" : "command").toBe(joinStep);
+  expect(JSON.stringify(restored.nextSteps)).not.toContain("ACL");
+}
+
+describe("into the same servers", { tags: ["linux"] }, () => {
+  it.each<Row>([
+    ["taken", "same", null, null],
+    ["rightly labelled", "same", null, null],
+    ["wrongly labelled", "same", null, null],
+    ["unlabelled", "same", null, null],
+  ])("the %s snapshot has the origin %s", (...row) => expectOrigin(production, servers.production, row));
+});
+
+describe("into another cluster", { tags: ["linux"] }, () => {
+  it.each<Row>([
+    ["taken", "production", "same_cluster", null],
+    ["rightly labelled", "production", "same_cluster", null],
+    ["wrongly labelled", "production", "origin", null],
+    ["unlabelled", "production", "origin", null],
+  ])("the %s snapshot has the origin %s", (...row) => expectOrigin(staging, servers.staging, row));
+
+  it("a strict caller has to accept the new warning", async () => {
+    const start = words(snapshots.unlabelled).begin({
+      ...staging,
+      accepted: [...alwaysRequired],
+      strict: true,
+    });
+    expect(await refusal(start)).toContain('"origin"');
+  });
+
+  it("the source's evidence report counts each full and partial restore", async () => {
+    await writeKey(servers.staging.target(), "app/owner", "staging");
+    const { id } = await plan(snapshots.unlabelled, staging);
+    await snapkeep.execute("recoveries.apply", { id, reason: "a test" });
+    await endedPlan(id);
+    const report = await snapkeep.execute("evidence.report", { ...production, format: "json" });
+    expect(evidence.parse(JSON.parse(report.content)).disclosures).toMatchObject([
+      { byName: "ada", action: "restore", route: "production/dc1 to staging/dc1", completed: 5 },
+    ]);
+  });
+
+  it("a user with a role for the target alone never sees the source's name", async () => {
+    const id = snapshots["wrongly labelled"];
+    const user = userWith("restorer", staging);
+    const answers = [
+      await snapkeep.execute("restores.list", {}, user),
+      await snapkeep.execute("recoveries.list", {}, user),
+      await snapkeep.execute("snapshots.origin", { id }, user),
+      await snapkeep.execute("audit.custody", { id }, user),
+      await snapkeep.execute("restores.preflight", { id: (await words(id).preflight(staging)).id }, user),
+    ];
+    expect(answers[2]).toEqual({ kind: "other", source: null });
+    expect(JSON.stringify(answers)).not.toMatch(new RegExp(`production|${production.clusterId}`));
+  });
+});
+
+describe("onto new servers", { tags: ["linux"] }, () => {
+  beforeAll(async () => {
+    const connection = { name: "production", addresses: addressesOf(servers.rebuilt) };
+    await snapkeep.execute("clusters.update", { id: production.clusterId, ...connection });
+    await untilServersAreKnown(production, servers.rebuilt);
+  });
+
+  it.each<Row>([
+    ["taken", "same", null, "command"],
+    ["rightly labelled", "same", null, "command"],
+    ["wrongly labelled", "staging", "same_cluster", null],
+    ["unlabelled", "unknown", "origin", "list"],
+  ])("the %s snapshot has the origin %s", (...row) => expectOrigin(production, servers.rebuilt, row));
+});

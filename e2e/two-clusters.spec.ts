@@ -1,0 +1,101 @@
+import type { Page } from "@playwright/test";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { expectGoodLooks } from "./support/accessible.ts";
+import { ended, send } from "./support/acts.ts";
+import { expect, test } from "./support/fixtures.ts";
+import { signUp, startSnapkeep } from "./support/snapkeep.ts";
+
+let snapkeep: Awaited<ReturnType<typeof startSnapkeep>>;
+let production: SingleServer;
+let staging: SingleServer;
+let page: Page;
+
+const startServer = () => startConsulServer({ acl: { management: "bootstrapped" } });
+const headline = () => page.getByRole("region", { name: "Result" }).getByRole("heading");
+const rowWith = (text: string) => page.getByRole("row").filter({ hasText: text });
+
+async function connect(name: string, consul: SingleServer): Promise<string> {
+  await writeKey(consul.target(), "owner", name);
+  const connection = { name, addresses: [consul.server.httpAddress], token: consul.managementToken };
+  return (await send<{ id: string }>(page, "post", "/clusters", connection)).id;
+}
+
+test.beforeAll(async ({ browser }) => {
+  [production, staging, snapkeep] = await Promise.all([startServer(), startServer(), startSnapkeep()]);
+  page = await browser.newPage({ baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) });
+});
+test.afterAll(async () => {
+  await page?.close();
+  await Promise.all([snapkeep?.stop(), production?.stop(), staging?.stop()]);
+});
+
+test("a download of production is restored into staging and rolled back, and production stays as it was", async () => {
+  test.slow();
+  const clusterId = await connect("production", production);
+  const stagingId = await connect("staging", staging);
+  const { id } = await send<{ id: string }>(page, "post", "/snapshots", { clusterId, datacenter: "dc1" });
+  await ended(page, `/snapshots/${id}`);
+  await page.goto(`/snapshots/${id}`);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Download" }).click(),
+  ]);
+
+  await page.goto("/snapshots");
+  await page.getByRole("button", { name: "Upload" }).first().click();
+  const dialog = page.getByRole("dialog");
+  await dialog.locator("input[type=file]").setInputFiles(await download.path());
+  await dialog.getByRole("button", { name: "Upload", exact: true }).click();
+  await dialog.getByRole("link", { name: "Open" }).click();
+  await page.getByRole("link", { name: "Restore…" }).click();
+  await page.getByRole("link", { name: "Restore everything…" }).click();
+  await page.getByLabel("Target", { exact: true }).first().click();
+  await page.getByRole("option", { name: /staging/ }).click();
+
+  const decisions = page.getByRole("group", { name: "Warnings to accept" });
+  await expect(decisions).toContainText("replace staging/dc1 with data from production/dc1");
+  await expect(decisions).not.toContainText("losing the last");
+  await expect(page.getByRole("link", { name: "Restore selected…" })).toHaveAttribute(
+    "href",
+    new RegExp(stagingId),
+  );
+  await page.getByRole("button", { name: "Check token…" }).click();
+  await dialog.getByLabel("ACL token", { exact: true }).fill(` ${production.managementToken} `);
+  await page.keyboard.press("Enter");
+  await page.getByRole("checkbox", { name: /^Save it as the token of staging/ }).click();
+  await page.getByLabel("Reason").fill("fill staging");
+  await page.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
+  await decisions.getByRole("checkbox").click();
+  await expectGoodLooks(page, "the form for another cluster");
+  await page.getByRole("button", { name: /^Restore staging\/dc1 to / }).click();
+  await expect(headline()).toHaveText(/^staging\/dc1 was restored to .* with data from production\/dc1$/);
+  await expect(page.getByText("Reason: fill staging")).toBeVisible();
+  const restoreUrl = page.url();
+
+  await page.getByRole("button", { name: "Roll back…" }).click();
+  await dialog.getByLabel("Reason").fill("wrong file");
+  await dialog.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
+  await dialog.getByRole("button", { name: /^Roll back staging\/dc1 to / }).click();
+  await expect(headline()).toHaveText(/^staging\/dc1 was rolled back to /);
+  await page.goto(restoreUrl);
+  await expect(headline()).toHaveText("This restore of staging/dc1 was rolled back");
+  await expect(page.getByText("Next steps")).toBeHidden();
+  await page.goto("/restores");
+  await expect(rowWith("fill staging")).toHaveText(/^Rolled back.*Full restore.*production\/dc1/);
+  await expect(rowWith("wrong file")).toHaveText(/^Restored.*Rollback/);
+
+  await page.goto("/audit");
+  for (const deed of [
+    "downloaded",
+    "uploaded",
+    "sent data from production/dc1 to staging/dc1",
+    "restored staging/dc1",
+    "set a new ACL token",
+    "rolled back staging/dc1",
+  ])
+    await expect(rowWith(deed).first()).toBeVisible();
+  expect(await readKey(staging.target(), "owner")).toBe("staging");
+  expect(await readKey(production.target(), "owner")).toBe("production");
+  expect(await callConsul(production.target(), "GET", "/v1/agent/members")).toHaveLength(1);
+});
