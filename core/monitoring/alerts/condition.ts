@@ -126,7 +126,7 @@ export type ConditionKind = {
   seenWith?: Permission;
   /** It affects all clusters, so the permission for any of them is enough. */
   isShared?: true;
-  /** For how long after its start channels get reminders. Default: until it ends. */
+  /** For how long after its start channels get reminders, unless it is critical. Default: until it ends. */
   remindsForMs?: number;
   /** Whether it has become worse than a message has said, although its severity is the same. */
   hasSpread?: (now: Pick<Said, "title" | "detail">, sent: Pick<Said, "title" | "detail">) => boolean;

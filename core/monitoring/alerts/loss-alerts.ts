@@ -16,7 +16,7 @@ import { link, nameOf, utc } from "./condition-words.ts";
 import { datacenterOf } from "./datacenter-outcomes.ts";
 import { wasRestored } from "./restored-loss.ts";
 
-/** After this time, an open loss was probably intended. It stays, without reminders or an effect on heartbeats. */
+/** After this time, an open loss was probably intended. Heartbeats resume, and only a critical one gets reminders. */
 export const lossUrgentMs = dayMs;
 
 /** Both conditions of one check read the same list, because a loss that becomes large in between would be in neither. */

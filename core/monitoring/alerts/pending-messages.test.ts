@@ -81,3 +81,14 @@ it.each([
   const due = pendingMessages(every24h, { open, ended: [] }, allArrived, new Date("2027-03-09T12:00:00Z"));
   expect(due.map(({ kind }) => kind)).toEqual(kinds);
 });
+
+it.each([
+  ["removal", "critical", ["repeated"]],
+  ["loss", "critical", ["repeated"]],
+  ["removal", "warning", []],
+  ["loss", "warning", []],
+] as const)("after a day, an open %s that is %s sends %j", (condition, severity, kinds) => {
+  const open = [{ ...told("2027-03-01T12:00:00Z"), condition, severity }];
+  const due = pendingMessages(every24h, { open, ended: [] }, allArrived, new Date("2027-03-02T13:00:00Z"));
+  expect(due.map(({ kind }) => kind)).toEqual(kinds);
+});

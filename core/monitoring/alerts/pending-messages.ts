@@ -63,8 +63,9 @@ export function pendingMessages(
     channel.repeatHours > 0 &&
     // If the clock was set back, the last time is in the future.
     Math.abs(now.getTime() - Date.parse(at)) >= channel.repeatHours * hourMs;
-  const isUrgent = ({ condition, since, sends }: Sendable): boolean => {
+  const isUrgent = ({ condition, since, sends, severity }: Sendable): boolean => {
     if (sends === "once") return false;
+    if (severity === "critical") return true;
     const { remindsForMs } = kindOf(condition);
     return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
   };
