@@ -1,5 +1,5 @@
 // npm run bench: measures the figures of the manual on this host. docs/benchmarks.md says which part feeds which page.
-// --only a,b         of usual, tenfold, gigabyte, crowd, memory, keys, audit, take-over, losses, live, fleet (all)
+// --only a,b         of usual, tenfold, gigabyte, crowd, memory, keys, search, audit, take-over, losses, live, fleet (all)
 // --runs N           rounds per figure (5, but 1 for tenfold and gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
@@ -21,6 +21,7 @@ import { measureLive } from "./bench/live-figures.mjs";
 import { measureLosses } from "./bench/loss-figures.mjs";
 import { measureManyKeys, measureMemory, toMemoryFigures } from "./bench/memory.mjs";
 import { measureRestores } from "./bench/restore-figures.mjs";
+import { measureSearch } from "./bench/search-figures.mjs";
 import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
@@ -41,6 +42,7 @@ const names = [
   "crowd",
   "memory",
   "keys",
+  "search",
   "audit",
   "take-over",
   "losses",
@@ -171,6 +173,7 @@ function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
         ...(await onNoise("keys", 0, step, (stage) => measureManyKeys({ stage, file }))),
       ];
     },
+    search: () => measureSearch({ runs, keys: size.keys.usual, environment }),
     audit: () => measureAudit({ entries: size.auditEntries, environment }),
     "take-over": async () => measureTakeOver({ runs, folder, environment, programs: await findPostgresql() }),
     losses: measureLosses,

@@ -14,6 +14,7 @@ const folder: FoundKey = {
   isUtf8: true,
   isFolder: true,
   missing: null,
+  isMissingWhole: true,
 };
 const last = { snapshotId: "s-1", takenAt: "2026-07-23T18:55:00Z", raftIndex: 1 };
 const now = Date.parse("2026-07-23T20:00:00Z");
@@ -50,6 +51,13 @@ describe("search results", () => {
     expect(
       findsOf("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
     ).toBe("folder");
+  });
+  it.each([
+    [null, "not fully checked for deletions"],
+    [{ keys: 8, of: 24, last }, "at least 8 of 24 keys are gone since 18:55 UTC"],
+  ])("says if a folder may have lost more than %j", (missing, hint) => {
+    const keys = [{ ...folder, missing, isMissingWhole: false }];
+    expect(findsOf("gateway", [], { keys, snapshots: [] }, createTimes("UTC", now))[0]?.hint).toBe(hint);
   });
   it("reach every datacenter of a fleet, and the keys of each", () => {
     const fleet = ["site-30", "site-31", "site-32", "site-33", "site-34", "site-3"].map(dc);

@@ -169,10 +169,10 @@ function keyFind(key: FoundKey, times: Times): Find {
 }
 
 /** `8 of 24 keys are gone since 18:55` */
-function missingHint({ isFolder, missing }: FoundKey, times: Times): string | null {
-  if (missing === null) return null;
+function missingHint({ isFolder, missing, isMissingWhole }: FoundKey, times: Times): string | null {
+  if (missing === null) return isMissingWhole ? null : "not fully checked for deletions";
   const since = `gone since ${times.short(missing.last.takenAt)}`;
   if (!isFolder) return since;
   const { keys, of } = missing;
-  return `${formatNumber(keys)} of ${countOf(of, "key")} ${keys === 1 ? "is" : "are"} ${since}`;
+  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${countOf(of, "key")} ${keys === 1 ? "is" : "are"} ${since}`;
 }

@@ -3,6 +3,9 @@ import { useEffect, useMemo } from "react";
 import { apiPagesQuery } from "#app/_client/api-query.ts";
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import { bestKeysFirst } from "#core/inspect/changes/names.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { keySearchOf } from "./finds.ts";
 
@@ -26,23 +29,31 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   useEffect(() => {
     if (goesOn && !isFetching) void fetchNextPage();
   }, [goesOn, isFetching, fetchNextPage, data]);
-  const all = useMemo(
-    () => (data?.pages ?? []).flatMap(({ rows }) => rows).sort(bestKeysFirst(q)),
-    [data, q],
-  );
+  const all = useMemo(() => {
+    // A key that was deleted twice can be on two pages. The first has its latest deletion.
+    const byKey = groupBy(
+      data?.pages.flatMap(({ rows }) => rows) ?? [],
+      (row) => `${keyOf(row)} ${row.keyId}`,
+    );
+    return [...byKey.values()].flatMap((same) => same.slice(0, 1)).sort(bestKeysFirst(q));
+  }, [data, q]);
   const rows = useMemo(() => all.slice(0, limit), [all]);
   const hasMore = all.length > limit || data?.pages.some((page) => page.hasMore);
+  const unread = data?.pages.reduce((sum, page) => sum + page.unread, 0) ?? 0;
+  const howToNarrow =
+    isNarrowed || among.length < 2
+      ? "Type more of the name."
+      : `Type more of the name, or a datacenter first: ${among.at(-1)?.datacenter} ${q}`;
   const notes = [
-    isError && "Could not search the keys of all datacenters.",
-    goesOn && "Searching keys in more datacenters…",
-    hasMore &&
-      !isNarrowed &&
-      `More keys match. To search one datacenter, type its name first: ${among.at(-1)?.datacenter} ${q}`,
+    isError && "Could not search the keys of all snapshots.",
+    goesOn && "Searching keys in more snapshots…",
+    unread > 0 && `${countOf(unread, "snapshot")} could not be searched.`,
+    hasMore && `More keys match. ${howToNarrow}`,
   ];
   return {
     rows,
     isSearching: isFetching || goesOn,
     hasBegun: data !== undefined && !isPlaceholderData,
-    note: notes.find((note) => typeof note === "string") ?? null,
+    note: notes.filter(Boolean).join(" ") || null,
   };
 }

@@ -62,7 +62,7 @@ export const missingKeys = z.object({
   keys: z.number(),
   /** The latest good snapshot, in which they are missing. */
   from: heldBy,
-  /** False: there may be more, because older snapshots were not searched. */
+  /** False: there may be more, because some snapshots were not searched, or `places` is full. */
   isWhole: z.boolean(),
 });
 export type MissingKeys = z.infer<typeof missingKeys>;
@@ -74,14 +74,16 @@ export const findKeysInput = z.object({
   /** Only in this cluster, or in datacenters of this name. */
   clusterId: z.string().max(60).optional(),
   datacenter: z.string().max(200).optional(),
-  cursor: z.string().max(300).optional(),
+  cursor: z.string().max(400).optional(),
 });
 export const foundKey = keyName.extend({
   clusterId: z.string(),
   datacenter: z.string(),
   isFolder: z.boolean(),
-  /** Keys that were removed within 30 days and are still missing; null: none. */
+  /** Keys that were removed and are still missing; null: none were found. */
   missing: missingPath.pick({ keys: true, of: true, last: true }).nullable(),
+  /** False: not all earlier snapshots were compared for `missing`. It covers up to 30 days of a folder's changes. */
+  isMissingWhole: z.boolean(),
 });
 export type FoundKey = z.infer<typeof foundKey>;
 export const foundKeys = z.object({
@@ -89,7 +91,9 @@ export const foundKeys = z.object({
   rows: z.array(foundKey),
   /** Whether there were more results than the limit. */
   hasMore: z.boolean(),
-  /** A request searches for about a second. This continues with the remaining datacenters. */
+  /** How many snapshots this request had to skip, because their indexes couldn't be read. */
+  unread: z.number(),
+  /** A request searches for about a second. This continues with the remaining datacenters and older snapshots. */
   nextCursor: z.string().nullable(),
 });
 export type FoundKeys = z.infer<typeof foundKeys>;

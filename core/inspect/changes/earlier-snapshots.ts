@@ -1,4 +1,4 @@
-import { type Earlier, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
+import type { Earlier, KeyPath } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -12,7 +12,7 @@ const snapshotsMax = 2_000;
 const removalsMax = 200;
 
 export type Good = Awaited<ReturnType<ChangeStore["goodOf"]>>[number];
-export type EarlierSnapshots = {
+type EarlierSnapshots = {
   latest: Good;
   /** null: its index can't be read. */
   openLatest: () => Promise<ContentsIndex | null>;
@@ -20,8 +20,6 @@ export type EarlierSnapshots = {
   earlier: readonly Earlier<Good>[];
   /** False: there were too many. */
   isWhole: boolean;
-  /** The snapshot before the latest one, until both have been compared. Keys can have been removed anywhere since. */
-  uncompared: Earlier<Good> | null;
 };
 
 export type IndexAccess = { archives: ArchiveStore; contents: Pick<ContentsService, "openExisting"> };
@@ -43,25 +41,25 @@ export function createEarlierSnapshots(deps: IndexAccess & { store: ChangeStore 
 
   return async (filter: ChangeFilter & Datacenter): Promise<EarlierSnapshots | null> => {
     const removals = await store.removals(filter, removalsMax);
-    const good = await store.goodOf(filter, removals.length === 0 ? 2 : snapshotsMax);
+    const good = await store.goodOf(filter, removals.length === 0 ? 1 : snapshotsMax);
     const latest = good[0];
     if (latest === undefined) return null;
     const found = new Map<Good, KeyPath[]>();
+    let isCutOff = false;
     for (const { beforeAt, removedFromJson } of removals) {
       // If the previous snapshot was deleted, an older one may have the keys, too.
       const source = good.find(({ takenAt }) => beforeAt !== null && takenAt <= beforeAt);
       const keyPaths = toPaths(removedFromJson).map(({ added, changed, removed, ...keyPath }) => keyPath);
       if (source !== undefined) found.set(source, [...(found.get(source) ?? []), ...keyPaths]);
+      else isCutOff ||= good.length === snapshotsMax;
     }
     const earlier = [...found].map(([source, keyPaths]) => ({
       source,
       keyPaths,
       open: open(source),
     }));
-    const [, before] = good;
-    const isCompared = before === undefined || (await store.find(latest.id)) !== null;
-    const uncompared = isCompared ? null : { source: before, keyPaths: [rootFolder], open: open(before) };
-    return { latest, openLatest: open(latest), earlier, isWhole: removals.length < removalsMax, uncompared };
+    const isWhole = removals.length < removalsMax && !isCutOff;
+    return { latest, openLatest: open(latest), earlier, isWhole };
   };
 }
 

@@ -5,7 +5,7 @@ import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import type { IndexAccess } from "./earlier-snapshots.ts";
-import { createKeyFinder } from "./find-keys.ts";
+import { createKeyFinder } from "./key-search/find-keys.ts";
 import { toChange } from "./rows.ts";
 import { createStillMissing } from "./still-missing.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";

@@ -29,7 +29,7 @@ export function createStillMissing(deps: IndexAccess & { store: ChangeStore }) {
       })),
       keys: found.keyPaths.reduce((sum, { keys }) => sum + keys, 0),
       from: toHeldBy(latest),
-      isWhole: found.isWhole && snapshots.isWhole,
+      isWhole: found.isWhole && snapshots.isWhole && found.keyPaths.length <= pathsMax,
     };
   };
 }

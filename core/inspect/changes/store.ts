@@ -174,12 +174,23 @@ export function createChangeStore({ prisma, dialect }: Database) {
       return new Set(found.map(({ id }) => id));
     },
     /** The good snapshots of a datacenter, newest first. */
-    goodOf: ({ clusterId, datacenter }: Datacenter, limit: number) =>
+    goodOf: ({ clusterId, datacenter }: Datacenter, limit: number, cursor: TimeCursor | null = null) =>
       prisma.snapshot.findMany({
-        where: { clusterId, datacenter, ...good },
+        where: { AND: [{ clusterId, datacenter, ...good }, behind("takenAt", cursor)] },
         orderBy: newestFirst,
         take: limit,
         select: { id: true, takenAt: true, stateSha256: true },
+      }),
+    findGood: ({ clusterId, datacenter }: Datacenter, id: string) =>
+      prisma.snapshot.findFirst({
+        where: { id, clusterId, datacenter, ...good },
+        select: { id: true, takenAt: true, stateSha256: true },
+      }),
+    /** What these snapshots were compared with, and where they have lost keys since. */
+    removalsIn: (ids: string[]) =>
+      prisma.snapshotChange.findMany({
+        where: { id: { in: ids }, ...compared },
+        select: { id: true, beforeId: true, removedFromJson: true },
       }),
     /** Removed keys of a datacenter with their times and folders, newest first. */
     removals: (filter: ChangeFilter & Datacenter, limit: number) =>

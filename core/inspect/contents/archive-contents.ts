@@ -63,9 +63,9 @@ export async function openStored(
   const readFile = (offset: number, length: number) =>
     store.read(id, { start: offset, end: offset + length - 1 }, "contents");
   const endAt = Math.max(0, facts.bytes - endBytes);
-  const end = readFile(endAt, facts.bytes - endAt);
+  const end = await readFile(endAt, facts.bytes - endAt);
   const read = async (offset: number, length: number): Promise<Uint8Array> =>
-    offset < endAt ? readFile(offset, length) : (await end).subarray(offset - endAt, offset - endAt + length);
+    offset < endAt ? readFile(offset, length) : end.subarray(offset - endAt, offset - endAt + length);
   return await openContentsIndex({ bytes: facts.bytes, read }, { stateSha256, cacheBytes });
 }
 

@@ -115,12 +115,18 @@ export const keyHistory = z.object({
   keyId: z.string(),
   /** Newest first, at most 200. */
   steps: z.array(historyStep),
-  /** The latest snapshot with it, and whether that is the latest of all. null: no snapshot has it. */
+  /** How many earlier steps were left out. */
+  olderSteps: z.number(),
+  /** The latest snapshot with it, and whether that is the latest of all. null: no searched snapshot has it. */
   last: heldBy.extend({ isNewest: z.boolean(), keys: z.number() }).nullable(),
   /**
    * Keys that were removed from a folder within the last 30 days and are still missing, if the folder still has others.
    */
   missing: z.object({ keys: z.number(), of: z.number(), last: heldBy }).nullable(),
+  /** False: some changes of the folder weren't compared for `missing`: they are too old, too many or unreadable. */
+  isMissingWhole: z.boolean(),
+  /** Only the latest 2,000 snapshots are searched. If there are more, the time of the newest one that wasn't. */
+  unsearchedUntil: z.string().nullable(),
   /** How many snapshots were searched, and how many more could not be read. */
   snapshots: z.number(),
   unread: z.number(),

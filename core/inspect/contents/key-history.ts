@@ -3,10 +3,12 @@ import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-ind
 import type { HistoryStep, KeyHistory } from "./contract.ts";
 import { type FolderState, findWrites, smallFolderKeys, sumOfIndexes } from "./folder-writes.ts";
 
+/** The latest snapshots of a datacenter: five years with one per day. */
+export const historySnapshotsMax = 2_000;
 const stepsMax = 200;
 /** How many indexes are opened at once: enough to use the disk fully. */
 const openedAtOnce = 32;
-/** If a folder shrank longer ago, its keys don't count as missing. */
+/** If a folder shrank longer ago, its keys don't count as missing: a restore would start from a very old snapshot. */
 const missingWithinMs = 30 * 24 * 3_600_000;
 /** How many snapshots before a change of the folder are compared with the latest one. */
 const comparedMax = 50;
@@ -28,12 +30,14 @@ type Held = {
 /**
  * Finds when a key or a folder was added, changed and removed, in all snapshots of a datacenter. Each index needs one
  * or two of its blocks, so searching a thousand snapshots takes less than a second.
- * @param snapshots oldest first.
+ * @param kept oldest first.
  */
-export async function historyOf(name: string, snapshots: readonly Looked[]): Promise<KeyHistory> {
+export async function historyOf(name: string, kept: readonly Looked[]): Promise<KeyHistory> {
+  const snapshots = kept.slice(-historySnapshotsMax);
+  const lookOrSkip = (snapshot: Looked) => look(name, snapshot).catch(() => null);
   const found: (Held | null)[] = [];
   for (let at = 0; at < snapshots.length; at += openedAtOnce)
-    found.push(...(await Promise.all(snapshots.slice(at, at + openedAtOnce).map((one) => look(name, one)))));
+    found.push(...(await Promise.all(snapshots.slice(at, at + openedAtOnce).map(lookOrSkip))));
   const all = found.filter((one) => one !== null);
   const isKey = !name.endsWith("/") && all.some(({ keys }) => keys.length > 0);
   const measures = all.map(isKey ? measureKey : measureFolder);
@@ -48,15 +52,21 @@ export async function historyOf(name: string, snapshots: readonly Looked[]): Pro
   }
   const lastAt = measures.findLastIndex(({ keys }) => keys > 0);
   const last = all[lastAt];
-  const isNewest = lastAt === all.length - 1;
+  const isNewest = last === found.at(-1);
   const newestFirst = steps.reverse();
+  const { missing, isMissingWhole } =
+    isKey || last === undefined || !isNewest
+      ? { missing: null, isMissingWhole: true }
+      : await lossOf(name, newestFirst, snapshots, last);
   return {
     kind: isKey ? "key" : "folder",
     keyId: Buffer.from(name).toString("base64url"),
     steps: newestFirst.slice(0, stepsMax),
+    olderSteps: Math.max(0, steps.length - stepsMax),
     last: last === undefined ? null : { ...last.snapshot, isNewest, keys: measures[lastAt]?.keys ?? 0 },
-    missing:
-      isKey || last === undefined || !isNewest ? null : await lossOf(name, newestFirst, snapshots, last),
+    missing,
+    isMissingWhole: isMissingWhole && (isKey || all.length === kept.length),
+    unsearchedUntil: kept.at(-historySnapshotsMax - 1)?.takenAt.toISOString() ?? null,
     snapshots: all.length,
     unread: found.length - all.length,
     unchecked,
@@ -69,23 +79,26 @@ async function lossOf(
   steps: readonly HistoryStep[],
   snapshots: readonly Looked[],
   { snapshot: latest }: Held,
-): Promise<KeyHistory["missing"]> {
+): Promise<Pick<KeyHistory, "missing" | "isMissingWhole">> {
   const openOf = (id: string) => snapshots.find((one) => one.id === id)?.open() ?? Promise.resolve(null);
   const sinceMs = Date.parse(latest.takenAt) - missingWithinMs;
-  const earlier = steps
-    .flatMap(({ change, takenAt, before }) =>
-      change !== "added" && before !== null && Date.parse(takenAt) >= sinceMs ? [before] : [],
-    )
+  const changes = steps.filter(({ change }) => change === "changed" || change === "removed");
+  const earlier = changes
+    .flatMap(({ takenAt, before }) => (before !== null && Date.parse(takenAt) >= sinceMs ? [before] : []))
     .slice(0, comparedMax)
     .map((source) => ({
       source,
       keyPaths: [{ ...toKeyName(Buffer.from(name)), isFolder: true }],
       open: () => openOf(source.snapshotId),
     }));
-  const index = earlier.length === 0 ? null : await openOf(latest.snapshotId);
-  if (index === null) return null;
-  const [loss] = (await findLastHolders(index, earlier)).keyPaths;
-  return loss === undefined ? null : { keys: loss.keys, of: loss.of, last: loss.source };
+  if (earlier.length === 0) return { missing: null, isMissingWhole: changes.length === 0 };
+  const index = await openOf(latest.snapshotId);
+  const losses = index && (await findLastHolders(index, earlier).catch(() => null));
+  const loss = losses?.keyPaths[0];
+  return {
+    missing: loss === undefined ? null : { keys: loss.keys, of: loss.of, last: loss.source },
+    isMissingWhole: losses?.isWhole === true && earlier.length === changes.length,
+  };
 }
 
 async function look(name: string, { id, takenAt, open }: Looked): Promise<Held | null> {
@@ -98,7 +111,10 @@ async function look(name: string, { id, takenAt, open }: Looked): Promise<Held |
     keys,
     below,
     sum: below.keys > smallFolderKeys ? null : await sumOfIndexes(index, name),
-    readSum: () => open().then((again) => again && sumOfIndexes(again, name)),
+    readSum: () =>
+      open()
+        .then((again) => again && sumOfIndexes(again, name))
+        .catch(() => null),
   };
 }
 

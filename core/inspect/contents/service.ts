@@ -32,14 +32,12 @@ import type {
 } from "./contract.ts";
 import { createDueIndexes } from "./due-indexes.ts";
 import { findKey } from "./find-key.ts";
-import { historyOf } from "./key-history.ts";
+import { historyOf, historySnapshotsMax } from "./key-history.ts";
 import { createOpenIndexes } from "./open-indexes.ts";
 import { toKeyChild, toKeyEntry, toKeyValue, toRecordRow, toRevealed, toSummary } from "./rows.ts";
 
 /** A search pauses after this time, so that its caller can show the first results. */
 const searchBudgetMs = 200;
-/** The latest snapshots of a datacenter: five years with one per day. */
-const historySnapshotsMax = 2_000;
 /** Two blocks are looked at in each, once. */
 const historyCacheBytes = 256 * 1024;
 
@@ -115,7 +113,7 @@ export function createContentsService(deps: {
     return (await openIndex()) ?? ((await dueIndexes.createIfDue(archive)) ? openIndex() : null);
   }
 
-  /** The same, but also null after an error of the disk. */
+  /** The same, but also null after an error of the disk. Callers must report null as "not searched", never as "not found". */
   const openExisting = (archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> =>
     openStoredOrDue(archive, cacheBytes).catch(() => null);
 
@@ -136,7 +134,7 @@ export function createContentsService(deps: {
 
     /** The history of a key or folder in all good snapshots of a datacenter. */
     async history({ clusterId, datacenter, name }: z.output<typeof historyInput>): Promise<KeyHistory> {
-      const kept = await snapshots.goodOf(clusterId, datacenter, historySnapshotsMax);
+      const kept = await snapshots.goodOf(clusterId, datacenter, historySnapshotsMax + 1);
       return historyOf(
         name,
         kept.map(({ archive, takenAt }) => ({

@@ -7,8 +7,9 @@ import { utcShort, utcTime } from "#core/kernel/time-words.ts";
 import { bytesText, countOf, formatCount } from "#core/kernel/words.ts";
 import { toWithin } from "#core/restore/differences/index.ts";
 import type { Phrase, Timeline, TimelineRow, timelineInput } from "./contract.ts";
+import { historyLimitsText, presenceLimitText, similarLimitsText } from "./key-limits.ts";
 import { existsNowOf, type Presence, presenceOf } from "./key-presence.ts";
-import { named, say, saySentences, sentences, textOf } from "./phrase.ts";
+import { named, say, saySentences, textOf } from "./phrase.ts";
 import { row } from "./timeline-rows.ts";
 
 type Deps = {
@@ -36,6 +37,7 @@ function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Timelin
   const word = { first: "Present", added: "Added", changed: "Changed", removed: "Deleted" }[change];
   // The link shows a removed key in the last snapshot that has it.
   const shownId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
+  const oldest = `in the oldest snapshot${history.unread === 0 && history.unsearchedUntil === null ? "" : " that was searched"}`;
   const facts = [
     ...(kind === "folder" && keys > 0 ? [countOf(keys, "key")] : []),
     ...(keys > 0 ? [bytesText(valueBytes)] : []),
@@ -47,9 +49,7 @@ function stepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Timelin
     at: takenAt,
     snapshotId: (before ?? step).snapshotId,
     ...(before !== null && { focus: { changedIn: step.snapshotId, within: withinOf(history) } }),
-    title: say(
-      `${word} ${before === null ? "in the oldest snapshot" : spanWords(before.takenAt, takenAt, nowMs)}`,
-    ),
+    title: say(`${word} ${before === null ? oldest : spanWords(before.takenAt, takenAt, nowMs)}`),
     detail: facts.join(", "),
     href: `/snapshots/${shownId}?${new URLSearchParams(kind === "key" ? { key: keyId } : { prefix: keyId })}`,
   });
@@ -70,9 +70,15 @@ function nowPhrase(name: Phrase, presence: Presence | null, existsNow: boolean |
 }
 
 /** Which snapshot has it. */
-function heldText({ kind, last, snapshots, missing }: KeyHistory, nowMs: number): string {
+function heldText(
+  { kind, last, snapshots, missing, unread, unsearchedUntil }: KeyHistory,
+  nowMs: number,
+): string {
+  if (snapshots === 0) return unread === 0 ? "There is no good snapshot to search." : "";
   if (last === null)
-    return snapshots === 0 ? "There is no good snapshot to search." : "It isn't in any snapshot.";
+    return unread === 0 && unsearchedUntil === null
+      ? "It isn't in any snapshot."
+      : "It isn't in the snapshots that were searched.";
   if (missing !== null)
     return `In this folder, the ${utcShort(missing.last.takenAt, nowMs)} snapshot has ${countOf(missing.keys, "key")} that the latest snapshot doesn't.`;
   const keys = kind === "key" ? "" : `, with ${countOf(last.keys, "key")}`;
@@ -80,14 +86,6 @@ function heldText({ kind, last, snapshots, missing }: KeyHistory, nowMs: number)
     ? `It is in the latest snapshot${keys}.`
     : `It was last seen in the ${utcShort(last.takenAt, nowMs)} snapshot${keys}.`;
 }
-
-const skippedText = ({ unread, unchecked }: KeyHistory): string =>
-  sentences(
-    unread === 0 ? "" : `${countOf(unread, "snapshot")} could not be searched.`,
-    unchecked === 0
-      ? ""
-      : `For ${countOf(unchecked, "snapshot")}, only the size of this large folder was compared. Search a subfolder to see every write.`,
-  );
 
 /** The timeline of one key or folder: when it was added, changed and removed. */
 export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
@@ -99,19 +97,21 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
     const history = await contents.history({ ...dc, name });
     const isUnknown = history.last === null;
     const search = { q: name.trim().slice(0, searchCharsMax), limit: similarMax };
-    const similar = isUnknown && search.q !== "" ? (await changes.findKeys(search, [dc])).rows : [];
+    const similar = isUnknown && search.q !== "" ? await changes.findKeys(search, [dc]) : null;
     const snapshotId = (history.missing?.last ?? history.last)?.snapshotId ?? null;
     const index = snapshotId === null ? null : await contents.openWhole(snapshotId, null).catch(() => null);
     const hasKey = (key: Uint8Array) => losses.hasKey(dc, key);
-    const presence = index === null ? null : await presenceOf(index, name, hasKey);
+    const presence = index === null ? null : await presenceOf(index, name, hasKey).catch(() => null);
     // The live check can only be asked for whole keys, so a folder that no snapshot has is unknown.
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
     const existsNow = presence === null ? byName : existsNowOf(presence);
     const nowMs = clock.nowMs();
     const textParts = saySentences(
       nowPhrase(named(name), presence, existsNow),
+      presenceLimitText(presence),
       heldText(history, nowMs),
-      skippedText(history),
+      historyLimitsText(history, nowMs),
+      similarLimitsText(similar),
     );
     return {
       rows: history.steps.map((step) => stepRow(step, history, nowMs)),
@@ -124,7 +124,7 @@ export function createKeyTimeline({ contents, changes, losses, clock }: Deps) {
         textParts,
         snapshotId,
         focus: { within: withinOf(history) },
-        similar: similar.map(({ text }) => text),
+        similar: similar?.rows.map(({ text }) => text) ?? [],
       },
     };
   };

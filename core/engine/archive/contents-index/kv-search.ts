@@ -16,6 +16,8 @@ export type SearchQuery = {
   readonly pattern?: string | undefined;
   readonly limit: number;
   readonly after?: string | undefined;
+  /** Skips the keys that sort before this one. A cursor in `after` takes its place. */
+  readonly from?: Uint8Array | undefined;
   /** The page ends after this time, whatever it found. Default: 250 ms. At least one block is always searched. */
   readonly budgetMs?: number | undefined;
 };
@@ -35,7 +37,7 @@ export async function searchKeys(keys: KvSequence, query: SearchQuery): Promise<
   const glob = parseGlob(query.pattern ?? "");
   const question = `search ${prefix.toString("hex")} ${query.pattern ?? ""}`;
   const common = prefix.length > glob.head.length ? prefix : glob.head;
-  const after = query.after === undefined ? null : decodeCursor(question, query.after);
+  const after = query.after === undefined ? (query.from ?? null) : decodeCursor(question, query.after);
   if (!startsWith(common, prefix) || !startsWith(common, glob.head)) {
     return { items: [], next: null, ended: "end", scanned: 0 };
   }

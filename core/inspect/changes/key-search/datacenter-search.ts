@@ -1,0 +1,113 @@
+import { findLastHolders, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
+import { type ContentsIndex, keyBytesOfId } from "#core/engine/archive/contents-index/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { FoundKey } from "../contract.ts";
+import { type Good, type IndexAccess, openIndexOf, toHeldBy } from "../earlier-snapshots.ts";
+import type { ChangeStore } from "../store.ts";
+import { hasMatch, matchesIn } from "./matches.ts";
+import { batchSnapshots, type Older, olderThan } from "./older-snapshots.ts";
+
+// These only limit the count of a folder's missing keys, and `isMissingWhole` says so. They never hide a result.
+/** Otherwise, last year's cleanup would outweigh yesterday's accident. */
+const missingWithinMs = 30 * dayMs;
+const comparedSnapshotsMax = 50;
+/** A tenth of a second. */
+const comparedKeysMax = 150_000;
+
+export type DatacenterSearch = ReturnType<typeof createDatacenterSearch>;
+type Query = { q: string; limit: number; dc: Datacenter; latest: Good };
+
+/** Searches the snapshots of one datacenter during one request. Each step returns null if it can't read its index. */
+export function createDatacenterSearch(
+  deps: IndexAccess & { store: ChangeStore },
+  { q, limit, dc, latest }: Query,
+) {
+  const open = (snapshot: Good) => openIndexOf(deps, snapshot);
+  const seenIds = new Set<string>();
+  let hasSearchedLatest = false;
+  /** Summaries only name what the next snapshot lacks. That isn't enough if the next one wasn't searched. */
+  let hasSearchedNext = false;
+
+  /** One match beyond the limit proves that there are more. */
+  const isFull = (): boolean => seenIds.size > limit;
+
+  async function newMatches(snapshot: Good, prefixes: readonly Uint8Array[]): Promise<KeyPath[] | null> {
+    const matches = new Map<string, KeyPath>();
+    async function collect(index: ContentsIndex | null): Promise<boolean> {
+      if (index === null) return false;
+      for (const prefix of prefixes)
+        for await (const match of matchesIn(index, prefix, q)) {
+          if (!seenIds.has(match.keyId)) matches.set(match.keyId, match);
+          if (seenIds.size + matches.size > limit) return true;
+        }
+      return true;
+    }
+    hasSearchedNext = await collect(await open(snapshot)).catch(() => false);
+    if (!hasSearchedNext) return null;
+    for (const keyId of matches.keys()) seenIds.add(keyId);
+    return [...matches.values()];
+  }
+
+  function matchesInLatest(): Promise<KeyPath[] | null> {
+    hasSearchedLatest = true;
+    // Names that start with the text come first.
+    return newMatches(latest, [Buffer.from(q), new Uint8Array()]);
+  }
+
+  /** @param holder the newest snapshot that has the match */
+  async function toRow(match: KeyPath, holder: Good): Promise<FoundKey> {
+    const row = { ...dc, ...match, missing: null };
+    const older = match.isFolder ? await olderThan(deps.store, dc, holder) : [];
+    const shrunk = older.filter(({ keyPaths }) => keyPaths.some((keyPath) => overlaps(match, keyPath)));
+    const recent = shrunk
+      .filter(({ next }) => holder.takenAt.getTime() - next.takenAt.getTime() <= missingWithinMs)
+      .slice(0, comparedSnapshotsMax);
+    const sources = [...(holder === latest ? [] : [holder]), ...recent.map(({ source }) => source)];
+    const isWhole = recent.length === shrunk.length && older.length < batchSnapshots;
+    if (sources.length === 0) return { ...row, isMissingWhole: isWhole };
+    const earlier = sources.map((source) => ({ source, keyPaths: [match], open: () => open(source) }));
+    const index = await open(latest);
+    const losses = index && (await findLastHolders(index, earlier, comparedKeysMax).catch(() => null));
+    const isMissingWhole = isWhole && losses?.isWhole === true;
+    if (losses?.keyPaths[0] === undefined) return { ...row, isMissingWhole };
+    const { keys, of, source, lastIndex } = losses.keyPaths[0];
+    return {
+      ...row,
+      isMissingWhole,
+      missing: { keys, of, last: { ...toHeldBy(source), raftIndex: lastIndex } },
+    };
+  }
+
+  return {
+    latest,
+    isFull,
+    async inLatest(): Promise<FoundKey[] | null> {
+      const matches = await matchesInLatest();
+      return matches && Promise.all(matches.map((match) => toRow(match, latest)));
+    },
+    /** The matches that this snapshot was the last to have. */
+    async inOlder({ source, next, keyPaths }: Older): Promise<FoundKey[] | null> {
+      const isUnreadNext = hasSearchedLatest && !hasSearchedNext;
+      if (!hasSearchedLatest) {
+        // An earlier request has returned these.
+        await matchesInLatest();
+        hasSearchedNext &&= next.id === latest.id;
+      }
+      const prefixes = (hasSearchedNext ? keyPaths : [rootFolder]).map(({ keyId }) => keyBytesOfId(keyId));
+      if (prefixes.length === 0 || isFull()) return [];
+      const matches = await newMatches(source, prefixes);
+      if (matches === null) return null;
+      const rows: FoundKey[] = [];
+      for (const match of matches) {
+        const index = isUnreadNext ? null : await open(next);
+        const wasReturned = index !== null && (await hasMatch(index, match).catch(() => false));
+        if (!wasReturned) rows.push(await toRow(match, source));
+      }
+      return rows;
+    },
+  };
+}
+
+const overlaps = (folder: KeyPath, { text, isFolder }: KeyPath): boolean =>
+  text.startsWith(folder.text) || (isFolder && folder.text.startsWith(text));

@@ -1,0 +1,97 @@
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { kvRecord, makeIndex, testFacts } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import { openStored } from "#core/inspect/contents/archive-contents.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { ago, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
+import { type FoundKeys, findKeysInput } from "../contract.ts";
+import { createChangeStore } from "../store.ts";
+import { createKeyFinder } from "./find-keys.ts";
+
+const newFixture = prepareDeletionFixtures();
+const times = <Item>(length: number, toItem: (at: number) => Item): Item[] =>
+  Array.from({ length }, (_, at) => toItem(at));
+
+/**
+ * Stores the snapshots `s-0`, `s-1` … with these keys, oldest first.
+ * @param stepMs how long the search of a snapshot takes
+ */
+async function withSnapshots(states: string[][], { everyMs = minuteMs, stepMs = 0 } = {}) {
+  const fixture = await newFixture();
+  const { stateSha256 } = testFacts;
+  const rows = states.map((_, at) => [
+    `s-${at}`,
+    { stateSha256, takenAt: ago((states.length - at) * everyMs) },
+  ]);
+  await fixture.addSnapshots(Object.fromEntries(rows));
+  const indexFile = (at: number) => fixture.archiveFile(`s-${at}`, "contents");
+  for (const [at, keys] of states.entries())
+    writeFileSync(indexFile(at), makeIndex(keys.map((key) => kvRecord(key))));
+  function monotonicMs(): number {
+    fixture.pass(stepMs);
+    return fixture.clock.monotonicMs();
+  }
+  const findKeys = createKeyFinder({
+    store: createChangeStore(fixture.db),
+    archives: fixture.local,
+    contents: { openExisting: (archive) => openStored(archive).catch(() => null) },
+    clock: { ...fixture.clock, monotonicMs },
+  });
+  const find = (q: string, cursor?: string) => findKeys(findKeysInput.parse({ q, cursor }), [dc1]);
+  return { find, indexFile };
+}
+
+it("a large folder hides no other match, and more matches than the limit are reported", async () => {
+  const { find } = await withSnapshots([
+    [
+      ...times(1_200, (at) => `apps/payments/${at}`),
+      "apps/payments0",
+      "secrets/payments/1",
+      ...times(6, (at) => `${at}/redis/url`),
+    ],
+  ]);
+  expect(await find("payments")).toMatchObject({
+    rows: [{ text: "apps/payments/" }, { text: "apps/payments0" }, { text: "secrets/payments/" }],
+    hasMore: false,
+  });
+  expect(await find("redis")).toMatchObject({ rows: { length: 5 }, hasMore: true });
+});
+
+it.each([
+  [0, 1],
+  [20, 5],
+])("at %i ms per snapshot, %i requests find each key of 230 days once", async (stepMs, requests) => {
+  const keysAt = (at: number) => [
+    "hook/kept",
+    ...(at <= 3 ? ["old-hook"] : []),
+    ...(at <= 220 ? ["new-hook"] : []),
+  ];
+  const { find } = await withSnapshots(times(230, keysAt), { everyMs: dayMs, stepMs });
+  const pages: FoundKeys[] = [];
+  while (pages.at(-1)?.nextCursor !== null)
+    pages.push(await find("hook", pages.at(-1)?.nextCursor ?? undefined));
+  expect(pages).toHaveLength(requests);
+  expect(pages.flatMap(({ rows }) => rows)).toMatchObject([
+    { text: "hook/", missing: null, isMissingWhole: false },
+    { text: "new-hook", missing: { last: { snapshotId: "s-220" } } },
+    { text: "old-hook", missing: { last: { snapshotId: "s-3" } } },
+  ]);
+});
+
+it.each([
+  [50, minuteMs, { missing: { keys: 1 }, isMissingWhole: true }],
+  [51, minuteMs, { missing: null, isMissingWhole: false }],
+  [2, 31 * dayMs, { missing: null, isMissingWhole: false }],
+])("a folder that lost a key %i snapshots of %i ms ago has %j", async (later, everyMs, row) => {
+  const { find } = await withSnapshots([["app/kept", "app/lost"], ...times(later, () => ["app/kept"])], {
+    everyMs,
+  });
+  expect((await find("app")).rows).toMatchObject([row]);
+});
+
+it("an unreadable index is counted, and older snapshots are still searched", async () => {
+  const { find, indexFile } = await withSnapshots([["url"], ["url"]]);
+  rmSync(indexFile(1));
+  mkdirSync(indexFile(1));
+  expect(await find("url")).toMatchObject({ rows: [{ text: "url", isMissingWhole: false }], unread: 1 });
+});

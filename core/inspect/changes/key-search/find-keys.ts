@@ -1,0 +1,90 @@
+import type { z } from "zod";
+import type { Clock } from "#core/kernel/clock.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { FoundKey, FoundKeys, findKeysInput } from "../contract.ts";
+import type { Good, IndexAccess } from "../earlier-snapshots.ts";
+import { bestKeysFirst } from "../names.ts";
+import type { ChangeStore } from "../store.ts";
+import { createDatacenterSearch, type DatacenterSearch } from "./datacenter-search.ts";
+import { batchSnapshots, type Older, olderThan } from "./older-snapshots.ts";
+
+/** A request starts no further snapshot after this time, because the user is typing. Its cursor says where to go on. */
+const budgetMs = 1_000;
+/** Each request has to search the latest snapshot again, so it should get further than that even on a slow host. */
+const stepsMin = 4;
+
+type Input = z.output<typeof findKeysInput>;
+/** The search of one snapshot, and the cursor that starts with it. `older` is null for the latest snapshot. */
+type Step = { cursor: string; search: DatacenterSearch; older: Older | null };
+
+/**
+ * Finds keys by a part of their name: first in the latest snapshot of each datacenter, then in all older ones. The
+ * search of a datacenter only ends early if it has more matches than the limit.
+ */
+export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
+  const { store, clock } = deps;
+
+  async function* olderSteps(
+    dc: Datacenter,
+    search: DatacenterSearch,
+    searchedId?: string,
+  ): AsyncGenerator<Step> {
+    // If the cursor's snapshot was deleted or is of another datacenter, all snapshots are searched.
+    const searched = searchedId === undefined ? null : await store.findGood(dc, searchedId);
+    let start: Good | undefined = searched ?? search.latest;
+    while (start !== undefined) {
+      const batch: Older[] = await olderThan(store, dc, start);
+      for (const older of batch) {
+        if (search.isFull()) return;
+        yield { cursor: `${older.next.id} ${keyOf(dc)}`, search, older };
+      }
+      start = batch[batchSnapshots - 1]?.source;
+    }
+  }
+
+  /** A cursor names a datacenter. In the second pass, it starts with the snapshot that was searched last. */
+  async function* stepsOf(
+    datacenters: readonly Datacenter[],
+    { q, limit, cursor = "" }: Input,
+  ): AsyncGenerator<Step> {
+    const [, searchedId, fromKey = cursor] = /^(s-\S+) (.*)$/s.exec(cursor) ?? [];
+    const remaining = datacenters.filter((dc) => keyOf(dc) >= fromKey);
+    const searches = new Map<Datacenter, DatacenterSearch>();
+    async function searchOf(dc: Datacenter): Promise<DatacenterSearch | undefined> {
+      const [latest] = searches.has(dc) ? [] : await store.goodOf(dc, 1);
+      if (latest !== undefined) searches.set(dc, createDatacenterSearch(deps, { q, limit, dc, latest }));
+      return searches.get(dc);
+    }
+    for (const dc of searchedId === undefined ? remaining : []) {
+      const search = await searchOf(dc);
+      if (search !== undefined) yield { cursor: keyOf(dc), search, older: null };
+    }
+    for (const dc of searchedId === undefined ? datacenters : remaining) {
+      const search = await searchOf(dc);
+      if (search !== undefined) yield* olderSteps(dc, search, searchedId);
+    }
+  }
+
+  return async (input: Input, reach: Reach): Promise<FoundKeys> => {
+    const { q, limit, clusterId, datacenter } = input;
+    const endMs = clock.monotonicMs() + budgetMs;
+    const datacenters = (await store.datacenters(reach, undefined, clusterId))
+      .filter((dc) => (datacenter ?? dc.datacenter) === dc.datacenter)
+      .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+    const results: (FoundKey[] | null)[] = [];
+    let nextCursor: string | null = null;
+    let isCutOff = false;
+    for await (const { cursor, search, older } of stepsOf(datacenters, input)) {
+      if (results.length >= stepsMin && clock.monotonicMs() > endMs) {
+        nextCursor = cursor;
+        break;
+      }
+      results.push(await (older === null ? search.inLatest() : search.inOlder(older)));
+      isCutOff ||= search.isFull();
+    }
+    const rows = results.flatMap((result) => result ?? []).sort(bestKeysFirst(q));
+    const unread = results.filter((result) => result === null).length;
+    return { rows: rows.slice(0, limit), hasMore: isCutOff || rows.length > limit, unread, nextCursor };
+  };
+}

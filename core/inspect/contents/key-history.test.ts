@@ -1,0 +1,45 @@
+import { expect, it } from "vitest";
+import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { kvRecord, makeIndex, sourceOf } from "#core/engine/archive/contents-index/index-for-tests.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { historyOf, type Looked } from "./key-history.ts";
+
+type Open = Looked["open"];
+
+function having(...keys: string[]): Open {
+  const index = openContentsIndex(sourceOf(makeIndex(keys.map((key) => kvRecord(key)))), {});
+  return () => index;
+}
+const [withLost, one, two] = [having("a/1", "a/2", "a/lost"), having("a/1"), having("a/1", "a/2")];
+const changing = (length: number): Open[] => Array.from({ length }, (_, at) => (at % 2 === 0 ? one : two));
+const history = (name: string, opens: Open[], everyMs = minuteMs) =>
+  historyOf(
+    name,
+    opens.map((open, at) => ({ id: `s-${at}`, takenAt: new Date(at * everyMs), open })),
+  );
+
+it("says from when on snapshots weren't searched, and how many steps it left out", async () => {
+  expect(await history("a/lost", [withLost, ...changing(2_000)])).toMatchObject({
+    last: null,
+    unsearchedUntil: new Date(0).toISOString(),
+  });
+  expect(await history("a/2", changing(204))).toMatchObject({ olderSteps: 3, unsearchedUntil: null });
+});
+
+it.each([
+  ["50 changes", changing(50), minuteMs, { missing: { keys: 1 }, isMissingWhole: true }],
+  ["52 changes", changing(52), minuteMs, { missing: null, isMissingWhole: false }],
+  ["31 days", [two, two], 31 * dayMs, { missing: null, isMissingWhole: false }],
+])(
+  "finds a key that a folder lost %s ago, or says that it didn't look",
+  async (_, later, everyMs, expected) => {
+    expect(await history("a/", [withLost, ...later], everyMs)).toMatchObject(expected);
+  },
+);
+
+it("doesn't claim that an unreadable latest snapshot has the key", async () => {
+  expect(await history("a/1", [one, async () => null])).toMatchObject({
+    last: { isNewest: false },
+    unread: 1,
+  });
+});

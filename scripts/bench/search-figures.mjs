@@ -1,0 +1,21 @@
+import { inRepo } from "../lib/paths.mjs";
+import { runNode } from "../lib/run.mjs";
+import { Trouble } from "../lib/trouble.mjs";
+import { median, toRow } from "./statistics.mjs";
+
+/** About as many as the default retention rules keep. */
+const snapshots = 140;
+
+/** The time until the key search first answers, and until it has searched every snapshot. */
+export async function measureSearch({ runs, keys, environment }) {
+  const args = ["--import", "tsx", inRepo("scripts/bench/search.ts"), ...[runs, keys, snapshots].map(String)];
+  const { code, output } = await runNode(args, { env: environment });
+  if (code !== 0) throw new Trouble(`The key search could not be measured:\n${output.slice(-2_000)}`);
+  return JSON.parse(output.slice(output.indexOf('{"results"'))).results.map(({ name, rounds }) => {
+    const ms = (field) => `${median(rounds.map((round) => round[field])).toFixed(0)} ms`;
+    return toRow({
+      name: `searching ${snapshots} snapshots for ${name}`,
+      ours: `first answer ${ms("firstMs")}, whole ${ms("wholeMs")}, CPU ${ms("cpuMs")}`,
+    });
+  });
+}
