@@ -108,11 +108,20 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await dialog.getByLabel("Monthly").fill("24");
     await dialog.getByLabel("Time zone").fill("Europe/Berlin");
     await expect(dialog.getByText("Saving won't delete anything.")).toBeVisible();
+    // Meanwhile, a colleague changes another setting.
+    await send(page, "put", "/destinations", {
+      id: (await readSaved())?.id,
+      name: "second disk",
+      checkDays: 9,
+    });
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await expect(dialog.getByRole("alert")).toContainText("days between checks: 7 → 9");
+    expect(await readSaved()).toMatchObject({ rules: null, checkDays: 9 });
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog).toBeHidden();
     expect(await readSaved()).toMatchObject({
       rules: { monthly: 24, timeZone: "Europe/Berlin" },
-      checkDays: 7,
+      checkDays: 9,
     });
     await page.goto("/destinations");
     await page.getByRole("link", { name: "All copies" }).click();

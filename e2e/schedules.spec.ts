@@ -1,4 +1,5 @@
 import type { RetentionList } from "#core/backup/retention/contract.ts";
+import { usualRules } from "#core/backup/retention/names.ts";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import { desktop, expectGoodLooks, phone } from "./support/accessible.ts";
 import { send, stored } from "./support/acts.ts";
@@ -82,9 +83,15 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   await page.getByRole("button", { name: "Actions for dc1" }).click();
   await page.getByRole("menuitem", { name: "Edit…" }).click();
   await expect(page.getByLabel("Daily", { exact: true })).toHaveValue("7");
+  await page.getByLabel("Weekly", { exact: true }).fill("8");
+  // Meanwhile, a colleague changes another rule.
+  await send(page, "put", "/retention", { clusterId: "c-environment", datacenter: "dc1", ...usualRules });
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("daily: 7 → 30");
+  expect(await rules()).toMatchObject([{ daily: 30, weekly: 12 }]);
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
   await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(rules).toMatchObject([{ enabled: false }]);
+  await expect.poll(rules).toMatchObject([{ enabled: false, daily: 30, weekly: 8 }]);
   expect((await stored<ScheduleList>(page, "/api/v1/schedules")).schedules).toEqual([]);
   await send(page, "delete", `/retention/${(await rules())[0]?.id}`, {});
 });

@@ -6,16 +6,21 @@ import { type ActionResult, unwrapped } from "./action-result.ts";
 /**
  * Runs a server action for the user, then reloads all data on the page. Stays pending until the new data is shown.
  * @param onDone runs before that, for example to close a dialog.
+ * @param check throws if the action must not be sent.
  */
 export function useAction<Output, Input = void>(
   act: (input: Input) => Promise<ActionResult<Output>>,
   onDone?: (output: Output, input: Input) => unknown,
+  check?: () => Promise<void>,
 ) {
   const client = useQueryClient();
   return useMutation({
     // Not cached, because the input can contain a password or a token.
     gcTime: 0,
-    mutationFn: (input: Input) => unwrapped(act(input)),
+    async mutationFn(input: Input) {
+      if (check !== undefined) await check();
+      return unwrapped(act(input));
+    },
     onSuccess: (output, input) => {
       onDone?.(output, input);
       return client.invalidateQueries();

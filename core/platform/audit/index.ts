@@ -1,6 +1,6 @@
+export { editsOf } from "#core/kernel/edits.ts";
 export { readAnchors } from "./anchors.ts";
 export { verifyArchive } from "./archive-file.ts";
-export { editsOf } from "./edits.ts";
 export { exportName, exportTypes } from "./export.ts";
 export type { Receiver } from "./feeds.ts";
 export { createAuditOperations } from "./operations.ts";

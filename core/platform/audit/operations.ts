@@ -2,6 +2,7 @@ import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { operation } from "#core/engine/db/index.ts";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { editsOf } from "#core/kernel/edits.ts";
 import { type OperationTarget, ticketOwnerId } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { actionFiltersOf } from "./action-filters.ts";
@@ -23,7 +24,6 @@ import {
   exportTicket,
   lastChainReport,
 } from "./contract.ts";
-import { editsOf } from "./edits.ts";
 import { sentenceOf } from "./sentence.ts";
 import type { AuditService } from "./service.ts";
 import type { Shown } from "./target-words.ts";

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
+import { editsOf } from "#core/kernel/edits.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
 import { actionWords } from "./action-words.ts";
 import { auditOutcomes, editText } from "./contract.ts";
-import { editsOf } from "./edits.ts";
 import { sentenceText } from "./sentence.ts";
 import type { Shown } from "./target-words.ts";
 

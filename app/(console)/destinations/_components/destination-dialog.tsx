@@ -3,8 +3,9 @@ import { Checkbox, SegmentedControl, Switch, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
+import { fetchSaved, findConflict } from "#app/_client/outdated-form.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { choiceOf, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
@@ -39,6 +40,18 @@ const keepingOf = (saved: Destination | null): Keeping => ({
   rules: saved?.rules ?? null,
 });
 
+const draftOf = (saved: Destination | null, suggestion?: DestinationSuggestion) => ({
+  name: (saved ?? suggestion)?.name ?? "",
+  config: saved?.placeFields ?? {},
+  scope: choiceOf(saved),
+  ...keepingOf(saved),
+  giveUpDays: saved?.giveUpDays ?? null,
+  adopts: saved?.adopts ?? false,
+  enabled: saved?.enabled ?? true,
+  // The form has no field for the interval of checks, which the API or a settings file may have set.
+  checkDays: saved?.checkDays,
+});
+
 /** The changed fields of a saved destination. Its secret isn't shown, and stays unless the user types another. */
 function changesOf({ placeFields }: Destination, typed: Record<string, string>) {
   const changes = Object.entries(typed).filter(([field, text]) => text !== (placeFields[field] ?? ""));
@@ -65,15 +78,13 @@ function isAboutAdvanced(error: unknown): boolean {
   return names.includes(field) || /certificate|CA file|KMS|Object Lock/.test(error.message);
 }
 
-export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded }: Props) {
-  const [name, setName] = useState((saved ?? suggestion)?.name ?? "");
+export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...props }: Props) {
+  const [saved, setSaved] = useState(props.saved);
+  const [draft, setDraft] = useState(draftOf(saved, suggestion));
+  const { name, config: typed, scope: dc, giveUpDays, adopts, enabled, checkDays, ...keeping } = draft;
+  const change = (fields: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...fields }));
+  const setTyped = (config: Record<string, string>) => change({ config });
   const [kind, setKind] = useState<DestinationKind>((saved ?? suggestion)?.kind ?? "folder");
-  const [typed, setTyped] = useState<Record<string, string>>(saved?.placeFields ?? {});
-  const [dc, setDc] = useState<DatacenterChoice | null>(choiceOf(saved));
-  const [keeping, setKeeping] = useState(keepingOf(saved));
-  const [giveUpDays, setGiveUpDays] = useState(saved?.giveUpDays ?? null);
-  const [adopts, setAdopts] = useState(saved?.adopts ?? false);
-  const [enabled, setEnabled] = useState(saved?.enabled ?? true);
   // Only an encrypted destination gets the instance key. An alert is open until one has it.
   const [encrypts, setEncrypts] = useState(saved === null);
   const client = useQueryClient();
@@ -82,6 +93,19 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
   const settings = { name, ...scope, ...keeping, giveUpDays, adopts, enabled };
   // A user can insist after a failed test, for example on a disk that is mounted later, or on a key that only reads.
   const [test, setTest] = useState<"due" | "failed" | "skipped">("due");
+  async function assertUnchanged(): Promise<void> {
+    if (saved === null) return;
+    const current = (await fetchSaved(destinationsQuery)).destinations.find(
+      (destination) => destination.id === saved.id,
+    );
+    // The server refuses to change a removed destination.
+    if (current === undefined) return;
+    const conflict = findConflict({ opened: draftOf(saved), typed: draft, saved: draftOf(current) });
+    if (conflict === null) return;
+    setSaved(current);
+    setDraft(conflict.merged);
+    throw conflict.error;
+  }
   async function testAndSave(input: SaveDestinationInput) {
     if (saved === null && input.config !== undefined && test !== "skipped") {
       const tried = await tryDestination({ name, config: input.config });
@@ -94,18 +118,21 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
     }
     return saveDestination(input);
   }
-  const save = useAction(testAndSave, async (output) => {
-    const { id } = output;
-    if (sayIfWaiting(output) || saved !== null) return onClose();
-    const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
-    const added = destinations.find((one) => one.id === id);
-    const enable = () => saveDestination({ id, ...settings });
-    if (added !== undefined) onAdded?.(added, encrypts ? enable : null);
-  });
+  const save = useAction(
+    testAndSave,
+    async (output) => {
+      const { id } = output;
+      if (sayIfWaiting(output) || saved !== null) return onClose();
+      const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
+      const added = destinations.find((one) => one.id === id);
+      const enable = () => saveDestination({ id, ...settings });
+      if (added !== undefined) onAdded?.(added, encrypts ? enable : null);
+    },
+    assertUnchanged,
+  );
   const onSave = () =>
     save.mutate({
-      // The form has no field for the interval of checks, which the API or a settings file may have set.
-      ...(saved === null ? {} : { id: saved.id, checkDays: saved.checkDays }),
+      ...(saved === null ? {} : { id: saved.id, checkDays }),
       ...(isKnown(saved) ? changesOf(saved, typed) : { config: { kind, ...given } as Config }),
       ...settings,
       enabled: enabled && !encrypts,
@@ -141,7 +168,7 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
         value={name}
         maxLength={60}
         placeholder="Backup disk"
-        onChange={(event) => setName(event.currentTarget.value)}
+        onChange={(event) => change({ name: event.currentTarget.value })}
       />
       <SegmentedControl
         aria-label="Type"
@@ -181,7 +208,7 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
         <DatacenterSelect
           label="Datacenter"
           value={dc}
-          onChange={setDc}
+          onChange={(choice) => change({ scope: choice })}
           none="All datacenters"
           description="A destination for all datacenters also gets Snapkeep's database backups."
         />
@@ -196,20 +223,20 @@ export function DestinationDialog({ saved, suggestion, opened, onClose, onAdded 
         <KeepingFields
           id={saved?.id ?? null}
           value={keeping}
-          onChange={setKeeping}
+          onChange={change}
           isChanged={JSON.stringify(keeping) !== JSON.stringify(keepingOf(saved))}
         />
         <Switch
           label={<b className="med">Enabled</b>}
           checked={enabled}
-          onChange={(event) => setEnabled(event.currentTarget.checked)}
+          onChange={(event) => change({ enabled: event.currentTarget.checked })}
         />
-        <RemoveLocalField days={giveUpDays} onChange={setGiveUpDays} />
+        <RemoveLocalField days={giveUpDays} onChange={(days) => change({ giveUpDays: days })} />
         <Switch
           label="Import snapshots found here"
           description="Adds .snap files from other tools to the snapshot history, including future files. The files stay where they are."
           checked={adopts}
-          onChange={(event) => setAdopts(event.currentTarget.checked)}
+          onChange={(event) => change({ adopts: event.currentTarget.checked })}
         />
       </Fold>
       {test !== "due" && (

@@ -1,16 +1,15 @@
 "use client";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { findConflict } from "#app/_client/outdated-form.ts";
 import { type SettingsPart, settingsParts } from "#app/_client/settings-url.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
-import type { Retention } from "#core/backup/retention/contract.ts";
-import type { Schedule } from "#core/backup/schedules/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { saveSettings } from "../../_lib/save-settings.ts";
+import { fetchSavedLists, type SavedLists } from "../../_lib/saved-lists.ts";
 import {
   changedParts,
   entryAt,
@@ -40,7 +39,7 @@ export type SettingsRequest = {
   canChoose?: boolean;
   onClose: () => void;
 };
-type Props = SettingsRequest & { schedules: Schedule[]; retentions: Retention[]; drills: DrillSchedule[] };
+type Props = SettingsRequest & SavedLists;
 
 /** The only form for the schedule, the retention and the drills of a datacenter. */
 export function SettingsForm({ start, part, schedules, retentions, drills, onClose, ...request }: Props) {
@@ -51,13 +50,19 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
   const [isWhole, setWhole] = useState(mayEditCluster && (request.isWhole ?? isInherited));
   const [typed, setTyped] = useState<Partial<SettingsDraft>>({});
   const [typedZone, setTypedZone] = useState<string | null>(null);
+  // The form follows the saved settings until the first input. From then on, saving compares with those.
+  const [opened, setOpened] = useState<SavedLists | null>(null);
+  const lists = opened ?? { schedules, retentions, drills };
+  if (opened === null && (typedZone !== null || Object.keys(typed).length > 0)) setOpened(lists);
 
   const target = isWhole ? { ...dc, datacenter: null } : dc;
-  const before = toDraft({
-    schedule: entryAt(schedules, target),
-    retention: entryAt(retentions, target),
-    drill: entryAt(drills, dc),
-  });
+  const draftOf = (saved: SavedLists) =>
+    toDraft({
+      schedule: entryAt(saved.schedules, target),
+      retention: entryAt(saved.retentions, target),
+      drill: entryAt(saved.drills, dc),
+    });
+  const before = draftOf(lists);
   const suggested = request.turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
   const whyLocked = {
     schedule: useWhyLocked("schedule.manage", target, schedules),
@@ -76,7 +81,23 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
   const deleted = hasNewRules ? (preview.data?.now.deleted ?? 0) : 0;
   const client = useQueryClient();
   const save = useMutation({
-    mutationFn: () => saveSettings(target, changes, dc.datacenter === null ? [] : [dc.datacenter]),
+    async mutationFn() {
+      const saved = await fetchSavedLists();
+      const conflict = findConflict({
+        opened: before,
+        typed: { ...before, ...changes },
+        saved: draftOf(saved),
+      });
+      if (conflict === null)
+        return saveSettings(target, changes, dc.datacenter === null ? [] : [dc.datacenter]);
+      setOpened(saved);
+      setTyped(
+        Object.fromEntries(
+          Object.entries(conflict.merged).filter(([name]) => name in changes || name in typed),
+        ),
+      );
+      throw conflict.error;
+    },
     onSuccess: onClose,
     onSettled: () => void client.invalidateQueries(),
   });

@@ -1,5 +1,6 @@
-import { changedSecret } from "#core/kernel/audit-changes.ts";
-import type { Edit, Told } from "./contract.ts";
+import { type Changes, changedSecret } from "./audit-changes.ts";
+
+type Edit = { field: string; label: string; before: string | null; after: string };
 
 /** Fields whose names don't say what they are. Others are split into words. */
 const labels = new Map([
@@ -30,8 +31,8 @@ const labels = new Map([
   ["tlsVerify", "verify TLS"],
 ]);
 
-/** The fields that an entry has changed, with old and new values in words. Empty if it added or removed its target. */
-export function editsOf({ changes }: Pick<Told, "changes">): Edit[] {
+/** The fields that were changed, with old and new values in words. Empty if their object was added or removed. */
+export function editsOf({ changes }: { changes: Changes | null }): Edit[] {
   if (changes?.before == null || changes.after === null) return [];
   const [before, after] = [new Map(flatten(changes.before, [])), new Map(flatten(changes.after, []))];
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((field): Edit[] => {
@@ -47,7 +48,7 @@ export function editsOf({ changes }: Pick<Told, "changes">): Edit[] {
 const labelOf = (name: string): string =>
   labels.get(name) ?? name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 function flatten(fields: Record<string, unknown>, path: readonly string[]): [string, unknown][] {

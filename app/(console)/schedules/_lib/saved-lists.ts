@@ -1,0 +1,19 @@
+import { fetchSaved } from "#app/_client/outdated-form.ts";
+import { schedulesQuery } from "#app/_client/schedule-queries.ts";
+import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
+import type { Retention } from "#core/backup/retention/contract.ts";
+import type { Schedule } from "#core/backup/schedules/contract.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
+import { retentionsQuery } from "../queries.ts";
+
+/** The saved settings of all datacenters. */
+export type SavedLists = { schedules: Schedule[]; retentions: Retention[]; drills: DrillSchedule[] };
+
+export async function fetchSavedLists(): Promise<SavedLists> {
+  const [{ schedules }, { retentions }, drills] = await Promise.all([
+    fetchSaved(schedulesQuery),
+    fetchSaved(retentionsQuery),
+    fetchSaved(drillSchedulesQuery),
+  ]);
+  return { schedules, retentions, drills: drills.schedules };
+}

@@ -1,0 +1,19 @@
+import { expect, it } from "vitest";
+import { findConflict } from "./outdated-form.ts";
+
+const rules = (daily: number, weekly: number) => ({ rules: { daily, weekly } });
+const [opened, typed] = [rules(3, 12), rules(3, 8)];
+
+it.each([
+  ["nothing", opened, null],
+  ["the same as the user", typed, null],
+  ["another field", rules(30, 12), rules(30, 8)],
+  ["the same field", rules(3, 52), typed],
+  ["no rules at all", { rules: null }, typed],
+])("a form is only refused if it would undo a change: someone has saved %s", (_, saved, merged) => {
+  expect(findConflict<{ rules: object | null }>({ opened, typed, saved })?.merged ?? null).toEqual(merged);
+});
+
+it("the error names the change", () => {
+  expect(findConflict({ opened, typed, saved: rules(30, 12) })?.error.message).toContain("daily: 3 → 30");
+});
