@@ -5,6 +5,8 @@ import { countOf } from "#core/kernel/words.ts";
 
 type Props = {
   effect: Effect;
+  /** How many of the kept ones expire within a day, where that is known. */
+  expiring?: number;
   /** Whether the form has unsaved changes. */
   isChanged: boolean;
   /** The noun in singular and plural. */
@@ -12,11 +14,16 @@ type Props = {
 };
 
 /** The effect of retention rules on existing snapshots or copies. */
-export function EffectNote({ effect: { deleted, freedBytes, kept }, isChanged, words }: Props) {
+export function EffectNote({ effect: { deleted, freedBytes, kept }, expiring = 0, isChanged, words }: Props) {
+  const soon =
+    expiring === 0 ? "" : ` for now, and ${formatNumber(expiring)} of them will expire within a day`;
   if (deleted === 0) {
     return (
-      <Note tone="good" title={isChanged ? "Saving won't delete anything." : "Nothing is due for deletion."}>
-        {`${countOf(kept, ...words)} will be kept.`}
+      <Note
+        tone={expiring === 0 ? "good" : "idle"}
+        title={isChanged ? "Saving won't delete anything." : "Nothing is due for deletion."}
+      >
+        {`${countOf(kept, ...words)} will be kept${soon}.`}
       </Note>
     );
   }
@@ -30,7 +37,7 @@ export function EffectNote({ effect: { deleted, freedBytes, kept }, isChanged, w
           : `Retention will soon delete ${what}.`
       }
     >
-      {formatNumber(kept)} will be kept.{isChanged && " You can change the rules until then."}
+      {formatNumber(kept)} will be kept{soon}.{isChanged && " You can change the rules until then."}
     </Note>
   );
 }

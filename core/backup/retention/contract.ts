@@ -115,6 +115,8 @@ export const preview = z.object({
     })
     .nullable(),
   now: effect,
+  /** How many of the snapshots that stay now expire within a day, if all scheduled snapshots succeed. */
+  expiring: z.number(),
   /** The size of the latest archives, to estimate the space for a year. */
   archiveBytes: z.number(),
 });

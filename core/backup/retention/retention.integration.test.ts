@@ -180,7 +180,9 @@ it("the preview of an unsaved form shows what it would keep in a year, and delet
   expect(found.now).toMatchObject({ kept: 2, deleted: 4 });
   expect(found.now.freedBytes).toBeGreaterThan(0);
   const unreadable = await snapkeep.execute("retention.preview", { ...dc, cron: "never", last: 2 });
-  expect(unreadable).toMatchObject({ year: null, now: { kept: 2 } });
+  expect(unreadable).toMatchObject({ year: null, now: { kept: 2 }, expiring: 0 });
+  const hourly = await snapkeep.execute("retention.preview", { ...dc, cron: "0 * * * *", last: 27 });
+  expect(hourly).toMatchObject({ now: { kept: 6, deleted: 0 }, expiring: 3 });
 });
 
 it("shows what it deletes next and why, and what stops it", async () => {

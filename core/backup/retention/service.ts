@@ -3,7 +3,14 @@ import type { KeptSnapshot, SnapshotService } from "#core/backup/snapshots/index
 import type { Tx } from "#core/engine/db/index.ts";
 import { changesNothing } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { assertTimetable, assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
+import {
+  assertTimetable,
+  assertTimeZone,
+  assertUnambiguousZone,
+  isTimeZone,
+  timesUntil,
+} from "#core/kernel/cron.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
@@ -20,6 +27,7 @@ import type {
   saveRetentionInput,
   WhyKept,
 } from "./contract.ts";
+import { forecast } from "./forecast.ts";
 import type { SharedHoldDeps } from "./holds.ts";
 import { graceMs } from "./names.ts";
 import { nowByClockOf, withOwnClocks } from "./own-clocks.ts";
@@ -201,20 +209,36 @@ export function createRetentionService(deps: RetentionServiceDeps) {
             ? own.every((one) => one.datacenter !== dc.datacenter)
             : dc.datacenter === datacenter),
       );
-      const judged = (await Promise.all(concerned.map((dc) => judgeWithLosses(dc, rules)))).flat();
+      const byDatacenter = await Promise.all(concerned.map((dc) => judgeWithLosses(dc, rules)));
+      const judged = byDatacenter.flat();
+      const timetable = isReadable({ cron, timeZone }, now) ? { cron, timeZone } : null;
+      const until = now + dayMs;
+      const runs =
+        timetable === null ? [] : timesUntil(timetable, new Date(now), new Date(until)).map(Number);
+      const expiredIds = new Set(
+        byDatacenter.flatMap(
+          (its) =>
+            forecast(
+              its.map(({ row }) => row),
+              rules,
+              { now, until, runs, most: 0 },
+            ).ids,
+        ),
+      );
       const going = judged
         .filter(({ reasons, isHeld }) => reasons.length === 0 && !isHeld)
         .map(({ row }) => row);
       const newest = judged.map(({ row }) => row).sort((a, b) => b.takenAt - a.takenAt);
       return {
-        year: isReadable({ cron, timeZone }, now)
-          ? await simulateInThread({ cron, timeZone }, rules, now)
-          : null,
+        year: timetable && (await simulateInThread(timetable, rules, now)),
         now: {
           kept: judged.length - going.length,
           deleted: going.length,
           freedBytes: bytesOf(going),
         },
+        expiring: judged.filter(
+          ({ row, reasons, isHeld }) => reasons.length > 0 && !isHeld && expiredIds.has(row.id),
+        ).length,
         archiveBytes: newest[0]?.archiveBytes ?? 0,
       };
     },

@@ -12,10 +12,10 @@ import css from "../retention.module.css";
 type Props = { preview: RetentionPreview; isChanged: boolean };
 
 /** What the rules of the form keep: of the existing snapshots, and after a year of the schedule. */
-export function RetentionPreviewChart({ preview: { now, year, archiveBytes }, isChanged }: Props) {
+export function RetentionPreviewChart({ preview: { now, expiring, year, archiveBytes }, isChanged }: Props) {
   return (
     <>
-      <EffectNote effect={now} isChanged={isChanged} words={["snapshot", "snapshots"]} />
+      <EffectNote effect={now} expiring={expiring} isChanged={isChanged} words={["snapshot", "snapshots"]} />
       {year !== null && (
         <Fold title="After one year without failed runs">
           <Year year={year} archiveBytes={archiveBytes} />
