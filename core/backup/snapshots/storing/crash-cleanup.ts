@@ -133,7 +133,8 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   );
   const { takenAt, fileName } = row;
   const changes = { before: { takenAt, fileName }, after: null };
-  const writeOutcome = (act: AuditSubject, how: string) => deps.audit.write({ ...act, changes }, "ok", how);
+  const writeOutcome = (act: AuditSubject, how: string) =>
+    deps.audit.write({ ...act, changes }, "ok", fileName === null ? how : `${fileName}, ${how}`);
   for (const act of openIntents) await writeOutcome(act, "finished after a restart");
   if (openIntents.length > 0) return;
   // So far, the audit log only says that the deletion has failed.

@@ -271,7 +271,7 @@ describe("a delete that a SIGKILL met", () => {
     const about = audit.filter((entry) => entry.action === "snapshot.delete" && entry.targetId === id);
     expect(about.map((entry) => [entry.outcome, entry.detail])).toEqual([
       ["intent", null],
-      ["ok", "finished after a restart"],
+      ["ok", expect.stringMatching(/^consul-\S+\.snap, finished after a restart$/)],
     ]);
     expect(new Set(about.map((entry) => entry.correlationId)).size).toBe(1);
   });
