@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
+import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { anchorsName, wholeFilesOf } from "./held.ts";
 import type { HeldFile } from "./series.ts";
 
@@ -23,7 +24,7 @@ export function createHeldFiles(dataFolder: string): () => Promise<HeldFile[]> {
       for (const file of await wholeFilesOf(path.join(dataFolder, folder))) {
         const name = `${folder}/${file}`;
         if (name === anchorsName) continue;
-        const facts = await stat(path.join(dataFolder, name)).catch(() => null);
+        const facts = await stat(path.join(dataFolder, name)).catch(nullIfMissing);
         if (facts === null) continue;
         const key = `${name} ${facts.size} ${facts.mtimeMs}`;
         const sha256 = sums.get(key) ?? (await sumOf(path.join(dataFolder, name)));

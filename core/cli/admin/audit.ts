@@ -21,7 +21,7 @@ async function verify(args: readonly string[], io: CommandIo): Promise<ExitCode>
     if (positionals.length > 0) return verifyFiles(local, positionals, format, io);
     const report = await local.execute("audit.verify", {});
     await io.out.write(format === "json" ? `${JSON.stringify(report)}\n` : `${chainText(report)}\n`);
-    return report.state === "broken" ? exitCodes.found : exitCodes.fine;
+    return report.state === "broken" || report.state === "unchecked" ? exitCodes.found : exitCodes.fine;
   });
 }
 
@@ -35,15 +35,17 @@ async function verifyFiles(
 ): Promise<ExitCode> {
   let exitCode: ExitCode = exitCodes.fine;
   for (const file of files) {
-    const { header, broken } = await local.verifyAuditArchive(file);
+    const { header, broken, isUnread } = await local.verifyAuditArchive(file);
     if (broken !== null) exitCode = exitCodes.found;
     const range = header === null ? "" : `entries ${header.firstEntry} to ${header.lastEntry}, `;
     const status =
       broken === null
         ? "intact"
-        : `broken${broken.entry === null ? "" : ` at entry ${broken.entry}`}: ${broken.words}`;
+        : `${isUnread ? "couldn't be checked" : "broken"}${broken.entry === null ? "" : ` at entry ${broken.entry}`}: ${broken.words}`;
     const line =
-      format === "json" ? JSON.stringify({ file, header, broken }) : `${visible(file)}: ${range}${status}`;
+      format === "json"
+        ? JSON.stringify({ file, header, broken, isUnread })
+        : `${visible(file)}: ${range}${status}`;
     await io.out.write(`${line}\n`);
   }
   return exitCode;
@@ -52,6 +54,7 @@ async function verifyFiles(
 function chainText(report: ChainReport): string {
   if (report.broken !== null)
     return `The hash chain is broken at entry ${report.broken.entry} (${report.broken.kind}): ${report.broken.words}`;
+  if (report.state === "unchecked") return `The hash chain couldn't be checked. ${report.readError}`;
   if (report.state === "empty") return "The audit log is empty.";
   const archived =
     report.archivedThrough === null ? "" : `, entries up to ${report.archivedThrough} in archive files`;

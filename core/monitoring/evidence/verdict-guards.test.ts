@@ -67,6 +67,7 @@ it.each<[string, string[], object]>([
 
 it.each<[string, string[], object]>([
   ["a broken audit log", ["chain"], { chain: { state: "broken" } }],
+  ["an unreadable audit log", ["chain"], { chain: { state: "unchecked" } }],
   ["a loss", ["losses"], { losses: [dc1] }],
   ["a critical alert", ["alerts"], { criticalAlerts: [{ ...dc1, count: 1 }] }],
 ])("a period with %s has the exceptions %j", (_, kinds, change) => {

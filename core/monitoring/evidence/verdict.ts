@@ -7,7 +7,7 @@ import { type ExceptionKind, exceptionKinds } from "./names.ts";
 type Figures = Pick<Evidence, "datacenters" | "losses" | "criticalAlerts" | "chain">;
 type Datacenter = Evidence["datacenters"][number];
 type NamedCount = { name: string; count: number };
-type Rule = { find: (figures: Figures) => NamedCount[]; text: (count: number) => string };
+type Rule = { find: (figures: Figures) => NamedCount[]; text: (count: number, figures: Figures) => string };
 
 export const nameOf = ({
   clusterName,
@@ -39,8 +39,11 @@ const failedStates = ["failed", "refused", "unknown", "interrupted"];
 
 const rules: Record<ExceptionKind, Rule> = {
   chain: {
-    find: ({ chain }) => [{ name: "Snapkeep", count: Number(chain.state === "broken") }],
-    text: () => "The hash chain of the audit log is broken.",
+    find: ({ chain }) => [
+      { name: "Snapkeep", count: Number(chain.state === "broken" || chain.state === "unchecked") },
+    ],
+    text: (_, { chain }) =>
+      `The hash chain of the audit log ${chain.state === "broken" ? "is broken" : "couldn't be checked"}.`,
   },
   "no-snapshot": {
     find: inEach((one) => wasCovered(one) && one.snapshots.good === 0),
@@ -101,7 +104,7 @@ export function verdictOf(figures: Figures): Pick<Evidence, "verdict" | "excepti
       if (count > 0) counts.set(name, (counts.get(name) ?? 0) + count);
     const where = [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count);
     const total = where.reduce((sum, { count }) => sum + count, 0);
-    return total === 0 ? [] : [{ kind, text: rules[kind].text(total), where }];
+    return total === 0 ? [] : [{ kind, text: rules[kind].text(total, figures), where }];
   });
   if (exceptions.length > 0) return { verdict: "exceptions", exceptions };
   return { verdict: figures.datacenters.some(wasCovered) ? "passed" : "empty", exceptions };

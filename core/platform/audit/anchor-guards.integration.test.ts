@@ -51,7 +51,14 @@ const line = (entry: number, hash = hashes.get(entry)) => `${JSON.stringify({ at
 
 function host() {
   const folder = fixture.archives;
-  return { store, seals, clock: systemClock, folder, folderFiles: createFolderFiles({ store, folder }) };
+  return {
+    store,
+    seals,
+    clock: systemClock,
+    log: createLogger("silent"),
+    folder,
+    folderFiles: createFolderFiles({ store, folder }),
+  };
 }
 function openAnchors() {
   const settings = { file: null, url: null, everyMs: 60_000, post: () => Promise.resolve() };

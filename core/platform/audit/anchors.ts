@@ -3,6 +3,7 @@ import path from "node:path";
 import { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -213,10 +214,7 @@ async function appendLine(file: string, line: string): Promise<void> {
 
 /** The anchors in a file, in order. Unreadable lines are ignored, because a crash can truncate them. */
 export async function readAnchors(file: string): Promise<Anchor[]> {
-  const text = await readFile(file, "utf8").catch((error: unknown) => {
-    if (error instanceof Error && "code" in error && error.code === "ENOENT") return "";
-    throw error;
-  });
+  const text = (await readFile(file, "utf8").catch(nullIfMissing)) ?? "";
   return text.split("\n").flatMap((line) => {
     const read = parseLine(line);
     return read === null ? [] : [read];

@@ -26,6 +26,8 @@ const header = z.object({
 export type ArchiveHeader = z.infer<typeof header>;
 export type ArchiveCheck = {
   ok: boolean;
+  /** The disk has failed or denied access, which says nothing about the file's content. */
+  isUnread?: true;
   header: ArchiveHeader | null;
   /** The first problem; `entry` is null if it concerns the whole file. */
   broken: { entry: number | null; words: string } | null;
@@ -98,7 +100,9 @@ export async function verifyArchive(
     return { header: facts, ...(await checkArchive(facts, rows, seals)) };
   } catch (error) {
     const words = `Can't read the file: ${error instanceof Error ? error.message : String(error)}`;
-    return { ok: false, header: null, broken: { entry: null, words } };
+    const isUnread =
+      error instanceof Error && "syscall" in error && "code" in error && error.code !== "ENOENT";
+    return { ok: false, header: null, broken: { entry: null, words }, ...(isUnread && { isUnread }) };
   }
 }
 

@@ -75,6 +75,7 @@ it.each([
   const bounds = await store.bounds();
   const broken = await checkSegment(host, bounds.segments[0] ?? expect.unreachable(), {
     bounds,
+    noteUnread: (what) => expect.unreachable(what),
     walk: { entry: 0, hash: firstPreviousHash },
     anchored: new Map(),
     archives: { here: [], elsewhere: 0 },

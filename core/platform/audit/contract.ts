@@ -58,7 +58,6 @@ export const edit = z.object({
   before: z.string().nullable(),
   after: z.string(),
 });
-export type Edit = z.infer<typeof edit>;
 /** `creator` is null for a token from the command line. */
 const auditToken = z.object({ id: z.string(), name: z.string(), creator: z.string().nullable() });
 export type AuditToken = z.infer<typeof auditToken>;
@@ -177,7 +176,10 @@ export const brokenEntry = z.object({
 export type BrokenEntry = z.infer<typeof brokenEntry>;
 
 export const chainReport = z.object({
-  state: z.enum(["intact", "broken", "empty"]),
+  /** `unchecked`: no break was found, but a part of the log couldn't be read. */
+  state: z.enum(["intact", "broken", "empty", "unchecked"]),
+  /** What couldn't be read, as a sentence. */
+  readError: z.string().nullable(),
   checkedAt: z.string(),
   /** The number of checked entries, without archived ones. */
   entries: z.number(),

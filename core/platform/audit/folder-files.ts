@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { hostname } from "node:os";
 import path from "node:path";
 import { z } from "zod";
+import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { AuditStore } from "./store.ts";
@@ -46,7 +47,7 @@ export function createFolderFiles({
   async function identify(): Promise<string> {
     const file = path.join(folder, idName);
     const before = await readKnown();
-    const found = (await readFile(file, "utf8").catch(() => "")).trim();
+    const found = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? "";
     const id = found || before?.hosts[host] || randomUUID();
     if (found === "") {
       await makeFolder(folder);

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { archiveName, readArchive, sha256 } from "./archive-file.ts";
 import { canonicalOf, chainHash, entryOf, type Seals, type StoredRow } from "./canonical.ts";
 import type { BrokenEntry } from "./contract.ts";
@@ -10,15 +11,23 @@ import type { AuditStore, Bounds, SegmentRow } from "./store.ts";
 export type Archives = { here: number[]; elsewhere: number };
 /** The current position in the chain. */
 export type Walk = { entry: number; hash: string };
+/** Records a failed read. The check goes on, so that it still finds a break elsewhere. */
+export type NoteUnread = (what: string, error: unknown) => null;
 
 type Deps = { store: AuditStore; seals: Seals; folder: string; folderFiles: FolderFiles };
-type Context = { walk: Walk; bounds: Bounds; anchored: Map<number, string>; archives: Archives };
+type Context = {
+  walk: Walk;
+  bounds: Bounds;
+  anchored: Map<number, string>;
+  archives: Archives;
+  noteUnread: NoteUnread;
+};
 
 /** The seal covers the hash of the file, so the rows of an unchanged file needn't be checked. */
 export async function checkSegment(
   { store, seals, folder, folderFiles }: Deps,
   segment: SegmentRow,
-  { walk, bounds, anchored, archives }: Context,
+  { walk, bounds, anchored, archives, noteUnread }: Context,
 ): Promise<BrokenEntry | null> {
   const { firstEntry: entry, lastEntry, file } = segment;
   const bad = (words: string): BrokenEntry => ({ entry, kind: "archive", words });
@@ -30,15 +39,17 @@ export async function checkSegment(
   if (file !== archiveName(entry, lastEntry))
     return bad(`The record of entry ${entry} refers to the wrong file.`);
   const where = path.join(folder, file);
-  const bytes = await readFile(where).catch(() => null);
+  const [read] = await Promise.allSettled([readFile(where).catch(nullIfMissing)]);
+  const bytes = read.status === "fulfilled" ? read.value : null;
   // An interrupted archiving leaves rows that are also in the file. Other rows were inserted.
   const rowsLeft =
     bounds.first !== null && bounds.first <= lastEntry
       ? await store.chainRows(Number.MIN_SAFE_INTEGER, lastEntry, lastEntry - entry + 2)
       : [];
   if (bytes === null) {
-    if (await folderFiles.hadArchive(entry)) return bad(`The archive file ${file} is missing.`);
-    archives.elsewhere += 1;
+    if (!(await folderFiles.hadArchive(entry))) archives.elsewhere += 1;
+    else if (read.status === "rejected") noteUnread(`The archive file ${file}`, read.reason);
+    else return bad(`The archive file ${file} is missing.`);
     return inserted(firstUnlinked(rowsLeft, segment, seals));
   }
   archives.here.push(entry);

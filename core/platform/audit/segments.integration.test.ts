@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import {
   copyFileSync,
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -287,4 +288,24 @@ describe("a crash", () => {
     expect(await entries()).toEqual({ first: 11, last: 35 });
     expect(await verdict()).toBe("intact");
   });
+});
+
+it("an unreadable archive file is neither a break nor intact, and hides no later break", async () => {
+  await fixture.audit.archive(20);
+  rmSync(fileOf(1));
+  mkdirSync(fileOf(1));
+  const readError = "The archive file audit-1-10.jsonl.gz couldn't be read (EISDIR).";
+  expect(await fixture.audit.verify()).toMatchObject({ state: "unchecked", broken: null, readError });
+  expect(await verifyArchive(fileOf(1), testChainKey)).toMatchObject({ ok: false, isUnread: true });
+  await fixture.tamper((ask) => ask(`UPDATE "AuditEntry" SET "reason" = 'x' WHERE "entry" = 30`));
+  expect(await verdict()).toBe("changed 30");
+});
+
+it("a failed query doesn't break the chain", async () => {
+  // SQLite can't rename a column of this view.
+  await fixture.raw((ask) => ask(`DROP VIEW IF EXISTS "AuditAppend"`));
+  await fixture.raw((ask) => ask(`ALTER TABLE "AuditEntry" RENAME COLUMN "userAgent" TO "away"`));
+  expect(await verdict()).toBe("unchecked");
+  await fixture.raw((ask) => ask(`ALTER TABLE "AuditEntry" RENAME COLUMN "away" TO "userAgent"`));
+  expect(await verdict()).toBe("intact");
 });

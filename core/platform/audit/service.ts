@@ -152,6 +152,7 @@ export function createAuditService(deps: AuditDeps) {
           store,
           seals,
           clock,
+          log,
           folder,
           folderFiles,
           readAnchors: anchors.read,

@@ -1,11 +1,13 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#core/kernel/clock.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { Anchor, KnownAnchors } from "./anchors.ts";
 import { entryOf, type Seals, type StoredRow } from "./canonical.ts";
 import { diagnose, followLines, isIntact, type RowsOf } from "./chain-check.ts";
 import { type BrokenEntry, type ChainReport, firstPreviousHash } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
-import { type Archives, checkSegment, disagrees, type Walk } from "./segment-check.ts";
+import { isUndecodable, readErrorText } from "./read-error.ts";
+import { type Archives, checkSegment, disagrees, type NoteUnread, type Walk } from "./segment-check.ts";
 import type { AuditStore, Bounds, SegmentRow } from "./store.ts";
 
 /** About 15 ms of work on a slow processor, so that other requests aren't delayed. */
@@ -15,6 +17,7 @@ type Deps = {
   store: AuditStore;
   seals: Seals;
   clock: Clock;
+  log: Logger;
   folder: string;
   folderFiles: FolderFiles;
   readAnchors: () => Promise<KnownAnchors>;
@@ -23,26 +26,34 @@ type Deps = {
 export async function verifyChain(deps: Deps): Promise<ChainReport> {
   const { store, clock } = deps;
   const startedMs = clock.monotonicMs();
+  const readErrors: string[] = [];
+  const noteUnread: NoteUnread = (what, error) => {
+    deps.log.error({ err: error, what }, "audit log could not be read for its check");
+    readErrors.push(readErrorText(what, error));
+    return null;
+  };
   // Read the anchors first: a later one could name an entry after `bounds`.
-  const { anchors, fault } = await deps.readAnchors();
+  const { anchors = [], fault = null } =
+    (await deps.readAnchors().catch((error) => noteUnread("The anchors", error))) ?? {};
   const bounds = await store.bounds();
   const archivedThrough = lastArchived(bounds);
   const nothing = bounds.head === null && bounds.last === null && bounds.segments.length === 0;
-  const empty = nothing && anchors.length === 0 && fault === null;
   const archives: Archives = { here: [], elsewhere: 0 };
-  const broken = empty
-    ? null
-    : await explained(
-        store,
-        (nothing ? removed(anchors) : await firstFault(deps, { bounds, anchors, archives })) ??
-          lostAnchors(fault),
+  const firstBreak = nothing
+    ? removed(anchors)
+    : await firstFault(deps, { bounds, anchors, archives, noteUnread }).catch((error) =>
+        noteUnread("Some entries", error),
       );
+  const broken = await explained(store, firstBreak ?? lostAnchors(fault));
   // Another process has archived a segment in the meantime, so its rows are missing here.
   if (broken !== null && lastArchived(await store.bounds()) !== archivedThrough) return verifyChain(deps);
-  await deps.folderFiles.noteArchives(archives.here);
+  await deps.folderFiles.noteArchives(archives.here).catch((error) => noteUnread("The audit folder", error));
+  const [readError = null] = readErrors;
+  const unbroken = readError !== null ? "unchecked" : nothing ? "empty" : "intact";
   const firstEntry = bounds.last === null ? null : archivedThrough + 1;
   return {
-    state: empty ? "empty" : broken === null ? "intact" : "broken",
+    state: broken === null ? unbroken : "broken",
+    readError,
     checkedAt: new Date(clock.nowMs()).toISOString(),
     entries: bounds.last === null ? 0 : Math.max(0, bounds.last - archivedThrough),
     firstEntry,
@@ -81,7 +92,11 @@ const lostAnchors = (words: string | null): BrokenEntry | null =>
 
 async function firstFault(
   deps: Deps,
-  { bounds, anchors, archives }: { bounds: Bounds; anchors: readonly Anchor[]; archives: Archives },
+  {
+    bounds,
+    anchors,
+    ...findings
+  }: { bounds: Bounds; anchors: readonly Anchor[]; archives: Archives; noteUnread: NoteUnread },
 ): Promise<BrokenEntry | null> {
   const anchored = new Map<number, string>();
   for (const { entry, hash } of anchors) {
@@ -90,7 +105,7 @@ async function firstFault(
   }
   const walk: Walk = { entry: 0, hash: firstPreviousHash };
   for (const segment of bounds.segments.filter(isArchived)) {
-    const fault = await checkSegment(deps, segment, { walk, bounds, anchored, archives });
+    const fault = await checkSegment(deps, segment, { walk, bounds, anchored, ...findings });
     if (fault !== null) return fault;
     walk.entry = segment.lastEntry;
     walk.hash = segment.lastHash;
@@ -115,6 +130,7 @@ async function checkRows(
   while (walk.entry < through) {
     while (stops[0] !== undefined && stops[0] <= walk.entry) stops.shift();
     const end = Math.min(through, stops[0] ?? through);
+    // After an error, the loop below reads these rows again, and tells a bad row from a failed read.
     const lines = await store.chainLines(walk.entry + 1, end, batchRows).catch(() => "");
     const { entry, hash, whole } = followLines(lines, walk, seals);
     const moved = entry > walk.entry;
@@ -162,7 +178,10 @@ async function readable(store: AuditStore, first: number, through: number): Prom
   try {
     return await store.chainRows(first, through, batchRows);
   } catch {
-    return store.chainRows(first, through, 1).catch(() => [[["unreadable", first], null, null] as const]);
+    return store.chainRows(first, through, 1).catch((error: unknown) => {
+      if (!isUndecodable(error)) throw error;
+      return [[["unreadable", first], null, null] as const];
+    });
   }
 }
 

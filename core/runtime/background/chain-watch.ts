@@ -13,7 +13,7 @@ export function createChainWatch(deps: { audit: AuditService; keepDays: number |
   const { audit, keepDays, log } = deps;
 
   async function verifyAndArchive(): Promise<void> {
-    const { broken } = await audit.verify();
+    const { broken, readError } = await audit.verify();
     if (broken !== null) {
       log.error(
         { entry: broken.entry, kind: broken.kind, words: broken.words },
@@ -21,6 +21,8 @@ export function createChainWatch(deps: { audit: AuditService; keepDays: number |
       );
       return;
     }
+    // Rounds that keep failing raise an alert.
+    if (readError !== null) throw new Error(readError);
     if (keepDays === null) return;
     const report = await audit.archive(keepDays);
     if (report.archived.length > 0) log.info({ report }, "old audit log entries archived");

@@ -3,6 +3,7 @@ import path from "node:path";
 import { z } from "zod";
 import type { OldDatabase, OldDatabaseCause } from "#core/backup/retention/index.ts";
 import { postgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "../base.ts";
 import { databaseOf } from "./open-records.ts";
@@ -32,9 +33,11 @@ export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Pro
   const file = path.join(deps.dataFolder, counterName);
   const stored = await readSetting(db.prisma, settingKey);
   const before = storedOrigin.readOr(stored, null);
-  const counted = Number(await readFile(file, "utf8").catch(() => "")) || 0;
+  const [counter] = await Promise.allSettled([readFile(file, "utf8").catch(nullIfMissing)]);
+  const counted = counter.status === "fulfilled" ? Number(counter.value) || 0 : 0;
   const now: Origin = { count: counted, ...(await identityOf(deps)) };
-  const doubt = stored !== null && before === null ? "unreadable" : causeOf(before, now);
+  const isUnreadable = stored !== null && (before === null || counter.status === "rejected");
+  const doubt = isUnreadable ? "unreadable" : causeOf(before, now);
   const cause = deps.isRestored ? "restored" : doubt;
   if (cause !== null) await deps.oldDatabase.note(cause);
 

@@ -1,3 +1,4 @@
+import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { createDatabaseImages, readSetting, writeSetting } from "#core/engine/db/index.ts";
@@ -11,16 +12,17 @@ import { isOnlyMoved } from "./moved-database.ts";
 
 const newFixture = prepareRetentionFixtures();
 
-it.each<[string, string | null, { origin?: object; isRestored?: true }]>([
+it.each<[string, string | null, { origin?: object; isRestored?: true; isCounterUnreadable?: true }]>([
   ["is the same", null, {}],
   ["was restored", "restored from a backup", { isRestored: true }],
   ["has missed a start", "an older one", { origin: { count: 0 } }],
   ["is another file", "a copy of another", { origin: { marks: ["other"] } }],
   ["was moved by a command", null, { origin: { marks: [], kind: isOnPostgresql ? "sqlite" : "postgresql" } }],
   ["has an unreadable origin", "can't tell", { origin: { marks: null } }],
+  ["has an unreadable counter", "can't tell", { isCounterUnreadable: true }],
 ])(
   "if the database %s, the reason to keep earlier snapshots is: %s",
-  async (_, reason, { origin, isRestored = false }) => {
+  async (_, reason, { origin, isRestored = false, isCounterUnreadable }) => {
     const fixture = await newFixture();
     const { db, folder } = fixture;
     const parent = path.dirname(folder);
@@ -28,6 +30,7 @@ it.each<[string, string | null, { origin?: object; isRestored?: true }]>([
       ? null
       : createDatabaseImages(db, path.join(parent, "snapkeep.db"), () => false);
     const deps = { ...fixture, images, dataFolder: folder, env: readEnv({ SNAPKEEP_DATA: parent }) };
+    if (isCounterUnreadable) mkdirSync(path.join(folder, "starts"));
     const key = "database.origin";
     await db.prisma.setting.deleteMany({ where: { key } });
     await checkDatabaseOrigin({ ...deps, isRestored: false });

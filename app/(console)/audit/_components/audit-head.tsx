@@ -6,6 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { verifyChain } from "../actions.ts";
 import { chainQuery } from "../queries.ts";
 import css from "./audit-head.module.css";
@@ -27,7 +28,9 @@ export function AuditHead({ url }: { url: AuditUrl }) {
         <PageHead
           title="Audit log"
           badge={<ChainBadge report={report} unchecked={unchecked} checking={verify.isPending} />}
-          {...(report === null ? {} : { sub: <ChainFacts report={report} /> })}
+          {...(report === null || report.state === "unchecked"
+            ? {}
+            : { sub: <ChainFacts report={report} /> })}
           actions={
             <>
               <Button
@@ -48,7 +51,15 @@ export function AuditHead({ url }: { url: AuditUrl }) {
           This doesn't mean the log was changed.
         </ErrorNote>
       )}
-      {report?.broken != null && <BrokenNote broken={report.broken} onOpen={url.open} />}
+      {report?.state === "unchecked" && (
+        <Note tone="warn" role="alert" title={report.readError}>
+          This doesn't mean the log was changed. Snapkeep's server log has the error. Fix it, then verify
+          again.
+        </Note>
+      )}
+      {report?.broken != null && (
+        <BrokenNote broken={report.broken} readError={report.readError} onOpen={url.open} />
+      )}
     </>
   );
 }

@@ -33,6 +33,12 @@ export function ChainBadge({ report, unchecked, checking }: Props) {
           {unchecked > 0 && ` of ${formatNumber((report.lastEntry ?? 0) + unchecked)}`}
         </span>
       );
+    case "unchecked":
+      return (
+        <span className={css.chain} role="status">
+          Hash chain couldn't be checked
+        </span>
+      );
     case "broken":
       return (
         <span className={css.chain} data-tone="bad" role="status">
@@ -65,8 +71,10 @@ export function ChainFacts({ report }: { report: ChainReport }) {
   );
 }
 
+type BrokenProps = { broken: BrokenEntry; readError: string | null; onOpen: (entry: number) => void };
+
 /** A manipulated log is the most serious message of this page. */
-export function BrokenNote({ broken, onOpen }: { broken: BrokenEntry; onOpen: (entry: number) => void }) {
+export function BrokenNote({ broken, readError, onOpen }: BrokenProps) {
   return (
     <Note
       tone="bad"
@@ -84,8 +92,8 @@ export function BrokenNote({ broken, onOpen }: { broken: BrokenEntry; onOpen: (e
             ),
           })}
     >
-      {broken.words} All earlier entries are intact. Don't trust the log from this entry on: keep a copy of
-      the database as it is now, and compare it with an anchor, an archive file or a backup.
+      {broken.words} {readError ?? "All earlier entries are intact."} Don't trust the log from this entry on:
+      keep a copy of the database as it is now, and compare it with an anchor, an archive file or a backup.
     </Note>
   );
 }

@@ -36,7 +36,7 @@ function Verdict({ report, entry }: { report: ChainReport | undefined; entry: nu
     const word = entry === broken.entry ? "broken here" : `broken at ${formatNumber(broken.entry)}`;
     return <StateText state="failed" word={word} small />;
   }
-  const covered = report?.lastEntry != null && entry <= report.lastEntry;
+  const covered = report?.lastEntry != null && report.readError === null && entry <= report.lastEntry;
   if (covered) return <StateText state="verified" word="intact" small />;
   return <span className="t3 fs12">not verified yet</span>;
 }
