@@ -33,3 +33,12 @@ it("names the next steps, starting with the most important one", () => {
 it.each(["refused", "failed"] as const)("a restore ends with 1 if sending ends as %s", (state) => {
   expect(exitOf[fromRefusal({ state, text: "", consulStatus: null }).outcome]).toBe(1);
 });
+
+it.each([
+  ["the whole archive", "unproven", true],
+  ["a part of the archive", "unchanged", false],
+])("if a new leader has the previous data after %s was sent, the outcome is %s", (_, outcome, isAllSent) => {
+  const sent = { state: "unknown", text: "No response.", consulStatus: null, isAllSent } as const;
+  const examination = { snapshot: identityReport({}), safety: null, tokenAt: 0, isMissingOnNewLeader: true };
+  expect(fromCheck("dc1", sent, { ...examination, verdict: "safety" }, true).outcome).toBe(outcome);
+});

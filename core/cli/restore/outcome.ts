@@ -64,7 +64,7 @@ export function fromRefusal({ state, text }: Outcome): OutcomeWords {
 /** The outcome after data was sent. `restored` and `unchanged` require a comparison. */
 export function fromCheck(
   datacenter: string,
-  { state, text: before, consulStatus, cutBy }: Outcome,
+  { state, text: before, consulStatus, cutBy, isAllSent = false }: Outcome,
   examination: ExaminationResult | Unexamined,
   hasSafety: boolean,
 ): OutcomeWords {
@@ -77,6 +77,7 @@ export function fromCheck(
     consulStatus,
     cutBy: cutBy ?? null,
     hasSafety,
+    mayServersDiffer: isAllSent && examination.isMissingOnNewLeader === true,
   });
   return { outcome: end, text, verdict: examination.verdict, report: examination.snapshot };
 }
