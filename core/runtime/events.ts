@@ -37,6 +37,7 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
   // Most writes only renew the time of the check, so its writer announces the others.
   LossReport: [],
   SnapshotAges: [],
+  Outage: ["datacenters", "retention"],
   Passkey: ["account"],
   Recovery: ["recoveries"],
   Restore: ["restores", "snapshots"],
