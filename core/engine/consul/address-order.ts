@@ -74,7 +74,9 @@ function mayDifferByAddress(failure: AppError): boolean {
 export const isSilence = (failure: AppError): boolean =>
   failure.code === "consul_unreachable" || failure.code === "consul_tls";
 
-/** An error from Consul is more informative than an unreachable address. */
+/** An error from Consul is more informative than a TLS error, and that more than an unreachable address. */
 export function moreTelling(before: AppError | null, next: AppError): AppError {
-  return before !== null && !isSilence(before) && isSilence(next) ? before : next;
+  const rankOf = ({ code }: AppError): number =>
+    code === "consul_unreachable" ? 0 : code === "consul_tls" ? 1 : 2;
+  return before !== null && rankOf(before) > rankOf(next) ? before : next;
 }

@@ -10,6 +10,8 @@ export type ConsulAddress = {
   host: string;
   tls: boolean;
   socketPath: string | null;
+  /** Connect to this one of the host's IP addresses. The URL and the TLS name stay the same. */
+  ip?: string;
 };
 
 const defaultPort = 8500;

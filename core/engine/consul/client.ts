@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
@@ -13,11 +13,13 @@ import {
 } from "./answer-bodies.ts";
 import type { ChangeRequest, FreshAnswer, ItemsOptions, QueryOptions } from "./client-types.ts";
 import type { ConsulConnection } from "./connection.ts";
+import { consulSays } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
 import { freshnessOf, headerOf, pairsOf } from "./headers.ts";
 import { jsonItems } from "./json-items.ts";
 import { type Patience, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, createSender, toFailure } from "./sender.ts";
+import { type AskAddress, readRaftStatus, restartedText, statusTimeoutMs } from "./server-status.ts";
 import { pageTitle } from "./server-text.ts";
 import { createSnapshotEndpoint } from "./snapshot-endpoint.ts";
 
@@ -26,7 +28,6 @@ const jsonBytesMax = 16 * 1024 * 1024;
 const queryTimeoutMs = 10_000;
 /** For a whole list, as long as it keeps arriving. */
 const listTimeoutMs = 120_000;
-const leaderTimeoutMs = 3_000;
 /** A transaction only returns after raft has committed it, which is slow on a busy leader. */
 const changeTimeoutMs = 30_000;
 
@@ -48,8 +49,11 @@ export function createConsulClient(
   const addressOrder = createAddressOrder(sender.addresses);
   const { toRefusal, refusalIn } = createRefusalReader(sender);
 
-  const askLeader = (address: ConsulAddress) =>
-    queryFrom(address, "/v1/status/leader", { timeoutMs: leaderTimeoutMs });
+  const askAt =
+    (address: ConsulAddress, token?: string): AskAddress =>
+    (path) =>
+      queryFrom(address, path, { token, timeoutMs: statusTimeoutMs });
+  const askLeader = (address: ConsulAddress) => askAt(address)("/v1/status/leader");
   const knowsLeader = (address: ConsulAddress): Promise<boolean> =>
     askLeader(address).then(
       ({ json }) => json !== "",
@@ -99,7 +103,7 @@ export function createConsulClient(
     });
     const { statusCode: status } = answer;
     if (status !== 200 && !options.acceptStatuses?.includes(status))
-      throw fromAnswer(await refusalIn(answer, options.token));
+      throw await explainUnloadedAcls(fromAnswer(await refusalIn(answer, options.token)), address, path);
     const { json, text } = await readJson(bodyOf(answer), jsonBytesMax, options.keepOfItem);
     if (json !== undefined) {
       const headers = pairsOf(answer);
@@ -113,6 +117,18 @@ export function createConsulClient(
       code: "consul_error",
       userMessage: `${address.text} doesn't seem to be Consul: the response to ${path} isn't JSON.`,
     });
+  }
+
+  /** A restarted server asks for an ACL bootstrap, as a new one does, until a leader makes it load its tokens. */
+  async function explainUnloadedAcls(
+    failure: AppError,
+    address: ConsulAddress,
+    path: string,
+  ): Promise<AppError> {
+    if (!consulSays("notBootstrapped", failure) || path.startsWith("/v1/status/")) return failure;
+    const status = await readRaftStatus(askAt(address), "").catch(nullIfExpected);
+    if (status === null || status.hasLeader || status.peers.length === 0) return failure;
+    return new AppError({ code: "consul_no_leader", userMessage: restartedText, retryable: true });
   }
 
   /** Resolves with the unread body of a response with 200 or 404. */
@@ -198,7 +214,7 @@ export function createConsulClient(
       throw lastFailure ?? noAddress();
     },
 
-    ...createSnapshotEndpoint({ sender, addressOrder, isResponding }),
+    ...createSnapshotEndpoint({ sender, addressOrder, isResponding, askAt }),
 
     /** Finishes the running requests and accepts no new ones. */
     closeGently: () => sender.close(),

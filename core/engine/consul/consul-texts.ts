@@ -13,6 +13,7 @@ export const withoutForwarding = (text: string): string => text.replace(forwarde
 const texts = {
   aclsDisabled: /ACL support disabled/i,
   aclNotFound: /ACL not found/i,
+  notBootstrapped: /ACL system must be bootstrapped/i,
   denied: /permission denied/i,
   /** Consul names the missing permission only since 1.12, and not for every endpoint. */
   deniedWithoutRule: /permission denied\.?$/i,
@@ -27,6 +28,8 @@ const texts = {
     /^rpc error\b|(?:^|: )(?:(?:unexpected )?EOF|stream closed|session shutdown|connection is shut down|i\/o (?:timeout|deadline reached)|connection reset(?: by peer)?|broken pipe|leadership lost while committing log)$/i,
   /** Go's error for a body that didn't arrive in time. */
   timedOut: /i\/o timeout/,
+  /** Raft refuses before it writes anything. */
+  noSnapshotYet: /nothing new to snapshot|cannot take snapshot now/i,
   snapshotOvertaken: /failed to open snapshot/i,
   keyNameInvalid: /invalid key name/i,
   keyNotFound: /doesn't exist/,

@@ -53,16 +53,6 @@ export async function readClock(client: ConsulClient): Promise<number | null> {
   return Number.isNaN(timeMs) ? null : timeMs;
 }
 
-/** `/v1/status/peers`: the raft addresses of the servers. */
-export async function readPeers(
-  client: ConsulClient,
-  datacenter: string,
-  address?: string,
-): Promise<string[]> {
-  const path = `/v1/status/peers?${dcQuery(datacenter)}`;
-  return parseAs(z.array(z.string()), await client.getJson(path, { ...(address ? { address } : {}) }), path);
-}
-
 /** `/v1/catalog/datacenters`, nearest first. */
 export async function readDatacenters(client: ConsulClient): Promise<string[]> {
   const path = "/v1/catalog/datacenters";

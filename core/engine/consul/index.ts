@@ -26,7 +26,6 @@ export {
   readClusterId,
   readDatacenters,
   readLeader,
-  readPeers,
   readTokenSelf,
 } from "./facts.ts";
 export type { HeaderPair } from "./headers.ts";
@@ -41,6 +40,7 @@ export { redactAnswer } from "./redact-answer.ts";
 export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "./renewal.ts";
 export { type Right, readRights } from "./rights.ts";
 export { assertUnchanged, type Outcome, sendArchive } from "./send-archive.ts";
+export { raftAddressOf, readServerStatus, type ServerStatus, statusTimeoutMs } from "./server-status.ts";
 export { createTransfer, explainSilence } from "./snapshot-transfer.ts";
 export { type ListRequest, openStaleList } from "./stale-list.ts";
 export { parseGoDuration } from "./transfer-limits.ts";

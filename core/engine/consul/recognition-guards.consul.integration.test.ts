@@ -27,6 +27,10 @@ const texts: Record<ConsulText, string[]> = {
     "ACL system must be bootstrapped before making any requests that require authorization: ACL not found",
     "token has expired: ACL not found",
   ],
+  notBootstrapped: [
+    "ACL system must be bootstrapped before making any requests that require authorization: ACL not found",
+  ],
+  noSnapshotYet: ["Raft error when taking snapshot: nothing new to snapshot"],
   denied: [
     "Permission denied: Failed JWT authorization: no known key successfully validated the token signature",
   ],

@@ -34,7 +34,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
     return address;
   });
   /** The final URL of each address after redirects. */
-  const redirectedUrls = new Map<ConsulAddress, string>();
+  const redirectedUrls = new WeakMap<ConsulAddress, string>();
 
   function renew(): void {
     const next = read();
@@ -104,6 +104,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
 
   return {
     addresses,
+    resolve: (address: ConsulAddress) => transport.resolve(address),
     /** Removes credentials from a response, because gateways repeat requests on their pages. */
     clean: (text: string, token: string | undefined) => redactAnswer(text, secretsOf(token)),
 

@@ -10,6 +10,8 @@ import { isBeforeWork, isNeverSent } from "./no-work.ts";
 import { retryIfOvertaken } from "./overtaken.ts";
 import { RateLimitError, waitOutRateLimit } from "./rate-limit.ts";
 import { type Answer, type createSender, toFailure } from "./sender.ts";
+import type { AskAddress } from "./server-status.ts";
+import { explainRestart, isAboutOneServer, newestFirst } from "./snapshot-sources.ts";
 
 type SnapshotOrRefusal =
   | { snapshot: SnapshotAnswer; refusal?: never }
@@ -21,13 +23,35 @@ export function createSnapshotEndpoint(deps: {
   addressOrder: ReturnType<typeof createAddressOrder>;
   /** Whether an address responds within a few seconds. */
   isResponding: (address: ConsulAddress) => Promise<boolean>;
+  askAt: (address: ConsulAddress, token: string | undefined) => AskAddress;
 }) {
-  const { sender, addressOrder, isResponding } = deps;
+  const { sender, addressOrder, isResponding, askAt } = deps;
   const { refusalIn } = createRefusalReader(sender);
   const snapshotRefusalIn = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> => ({
     ...(await refusalIn(answer, token)),
     isSnapshot: true,
   });
+
+  async function addressesFor({
+    address,
+    stale,
+    datacenter,
+    token,
+  }: SnapshotRequest): Promise<ConsulAddress[]> {
+    const named = address === undefined ? addressOrder.inOrder() : addressOrder.only(address);
+    const resolved = (await Promise.all(named.map(sender.resolve))).flat();
+    return stale ? newestFirst(resolved, (candidate) => askAt(candidate, token), datacenter) : resolved;
+  }
+
+  async function toSnapshotFailure(refusal: ConsulAnswer, address: ConsulAddress, request: SnapshotRequest) {
+    const failure = fromAnswer(refusal);
+    const mayTryNext = isBeforeWork(refusal) || isAboutOneServer(failure, request.stale);
+    if (!mayTryNext || !request.stale || failure instanceof RateLimitError) return { failure, mayTryNext };
+    return {
+      failure: await explainRestart(failure, askAt(address, request.token), request.datacenter),
+      mayTryNext,
+    };
+  }
 
   async function askEachAddress(request: SnapshotRequest): Promise<SnapshotAnswer> {
     const path = `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}${request.stale ? "&stale=" : ""}`;
@@ -45,16 +69,15 @@ export function createSnapshotEndpoint(deps: {
       return { snapshot: toSnapshot(answer, address, path, { startedAt, clean }) };
     };
     let lastFailure: AppError | null = null;
-    for (const address of request.address === undefined
-      ? addressOrder.inOrder()
-      : addressOrder.only(request.address)) {
+    for (const address of await addressesFor(request)) {
       // A snapshot can take Consul half an hour. An address that doesn't respond must not block for that long.
       if (lastFailure !== null && !(await isResponding(address))) continue;
       try {
         const { snapshot, refusal } = await retryIfOvertaken(() => askOnce(address), request.signal);
         if (snapshot !== undefined) return snapshot;
-        lastFailure = moreTelling(lastFailure, fromAnswer(refusal));
-        if (!isBeforeWork(refusal)) break;
+        const { failure, mayTryNext } = await toSnapshotFailure(refusal, address, request);
+        lastFailure = moreTelling(lastFailure, failure);
+        if (!mayTryNext) break;
       } catch (error) {
         const failure = toFailure(error, request.signal, address.text);
         // Consul may have started this snapshot. An earlier address's RateLimitError would make the caller request it again.

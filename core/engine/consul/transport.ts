@@ -1,7 +1,8 @@
+import { isIP, type LookupFunction } from "node:net";
 import { Agent, type Dispatcher, ProxyAgent } from "undici";
 import { AppError } from "#core/kernel/errors.ts";
 import { createProxyChoice, noProxies, proxyAuthorization } from "#core/kernel/proxies.ts";
-import { refusalOfHost, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { literalAddress, refusalOfHost, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
 import { bareServerName, type ConsulConnection } from "./connection.ts";
 
@@ -27,14 +28,28 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
   return {
     proxyFor,
 
+    /** One address for each IP address of a name. A proxy resolves names itself, so behind one, the name stays whole. */
+    async resolve(address: ConsulAddress): Promise<ConsulAddress[]> {
+      const url = new URL(address.base);
+      const isName = address.socketPath === null && literalAddress(url.hostname) === null;
+      const ips = isName && proxyFor(url, address) === null ? await allowedIps(url.hostname, targets) : [];
+      return ips.length > 1 ? ips.map((ip) => ({ ...address, ip })) : [address];
+    },
+
     dispatcherFor(url: URL, address: ConsulAddress): Dispatcher {
-      const { socketPath } = address;
+      const { socketPath, ip } = address;
       if (socketPath !== null)
         return cachedDispatcher(
           `unix:${socketPath}`,
           () => new Agent({ ...pool, connect: { ...connect, socketPath } }),
         );
       const proxy = proxyFor(url, address);
+      // A redirect can lead to another host.
+      if (proxy === null && ip !== undefined && url.hostname === new URL(address.base).hostname)
+        return cachedDispatcher(
+          ip,
+          () => new Agent({ ...pool, connect: { ...connect, lookup: resolveTo(ip) } }),
+        );
       if (proxy === null) return cachedDispatcher("direct", () => new Agent({ ...pool, connect }));
       return cachedDispatcher(
         proxy.href,
@@ -79,6 +94,20 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       Promise.all([...dispatchers.values()].map((dispatcher) => dispatcher.destroy())).then(() => undefined),
   };
 }
+
+/** Empty if the name is unknown, or if the policy refuses it. The connection to the name then reports that. */
+const allowedIps = (hostname: string, targets: TargetPolicy): Promise<string[]> =>
+  new Promise((resolve) =>
+    targets.lookup(hostname, { all: true }, (error, entries) =>
+      resolve(error === null && Array.isArray(entries) ? entries.map(({ address }) => address) : []),
+    ),
+  );
+
+const resolveTo =
+  (ip: string): LookupFunction =>
+  (_, { all }, callback) =>
+    // Node expects the result after the call, as from a real lookup.
+    process.nextTick(callback, null, all ? [{ address: ip, family: isIP(ip) }] : ip, isIP(ip));
 
 const pool = {
   // Each request to a silent datacenter keeps a connection until its timeout. By default, an agent accepts 200 from one

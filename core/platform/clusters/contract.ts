@@ -154,6 +154,8 @@ export const datacenterHealth = z.object({
   unclearAnswer: z.string().optional(),
   /** When Snapkeep last found that all servers had been replaced at once. */
   newServersSince: z.string().optional(),
+  /** When Snapkeep last found a leader after an outage. */
+  recoveredAt: z.string().optional(),
   serversTotal: z.number().nullable(),
   serversHealthy: z.number().nullable(),
   /** Only with a leader, and if the token has operator:read. */
@@ -184,6 +186,9 @@ export const serverAnswer = z.object({
   answers: z.boolean(),
   /** "yes", "timed out", "refused" or Consul's words. */
   answerText: z.string(),
+  /** It runs and has its data, but gives no snapshot until there is a leader. */
+  isRestarted: z.boolean().optional(),
+  /** The last raft index that it has stored. */
   index: z.number().nullable(),
   knownLeader: z.boolean().nullable(),
   lastContactMs: z.number().nullable(),

@@ -106,6 +106,9 @@ export function createHealthMonitor(deps: HealthDeps) {
     lastKnown: () =>
       known.all().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
+    /** The same with all facts. During an outage, `serverIds` are those from before it. */
+    lastReadings: known.all,
+
     isUnreachable: (dc: Datacenter): boolean => known.get(keyOf(dc))?.state === "unreachable",
 
     refresh,

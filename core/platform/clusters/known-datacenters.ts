@@ -3,6 +3,7 @@ import { compareNames } from "#core/kernel/compare-names.ts";
 import { areOtherServers } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
+import { troubleOf } from "./names.ts";
 import type { Needed } from "./needed.ts";
 import type { HealthReading } from "./read-health.ts";
 import type { SeenDatacenter } from "./seen.ts";
@@ -36,6 +37,8 @@ export function createKnownDatacenters(clock: Clock) {
     const newServersSince = areOtherServers(before?.serverIds, found.serverIds)
       ? new Date(nowMs).toISOString()
       : before?.newServersSince;
+    const hasRecovered = found.state === "ok" && troubleOf({ state: before?.stateBefore ?? "ok" }) !== null;
+    const recoveredAt = hasRecovered ? new Date(nowMs).toISOString() : before?.recoveredAt;
     known.set(key, {
       clusterId: cluster.id,
       clusterName: cluster.name,
@@ -50,6 +53,7 @@ export function createKnownDatacenters(clock: Clock) {
       serverIds: before?.serverIds ?? [],
       isListed: before?.isListed ?? true,
       ...(newServersSince === undefined ? {} : { newServersSince }),
+      ...(recoveredAt === undefined ? {} : { recoveredAt }),
       ...found,
       objectiveMinutes: cluster.objectiveMinutes,
       checkedAt: new Date(nowMs).toISOString(),

@@ -14,6 +14,7 @@ const seenDatacenter = datacenterHealth
     consulVersion: true,
     raftIndex: true,
     newServersSince: true,
+    recoveredAt: true,
   })
   .extend({ serverIds: z.array(z.string()).readonly().default([]) });
 const seenList = z.array(seenDatacenter);

@@ -2,13 +2,15 @@ import {
   type ConsulClient,
   faultWords,
   RateLimitError,
-  readAgentSelf,
-  readPeers,
+  readServerStatus,
+  type ServerStatus,
+  statusTimeoutMs,
 } from "#core/engine/consul/index.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
-import type { ServerAnswer, ServerAnswers } from "./contract.ts";
+import type { ServerAnswer } from "./contract.ts";
 
-const askTimeoutMs = 3_000;
+/** The API leaves out `status`. */
+type AskedServer = ServerAnswer & { status?: ServerStatus };
 
 /**
  * Asks each server of a datacenter separately. Consul forwards a request for another datacenter to any server there, so
@@ -19,9 +21,9 @@ export async function askServers(
   client: ConsulClient,
   datacenter: string,
   nowMs: number,
-): Promise<ServerAnswers> {
+): Promise<{ servers: AskedServer[]; askedAt: string }> {
   const asked = await Promise.all(client.addresses.map((address) => askOne(client, address, datacenter)));
-  const peers = await firstPeers(client, datacenter);
+  const peers = [...new Set(asked.flatMap(({ status }) => status?.peers ?? []))];
   const seen = new Set(asked.map((answer) => answer.serverAddress).filter((address) => address !== null));
   // Raft peers without a known HTTP address. They exist, but their state is unknown.
   const unasked = peers
@@ -45,7 +47,7 @@ export async function askServers(
   return { servers: [...asked, ...leftOver], askedAt: new Date(nowMs).toISOString() };
 }
 
-async function askOne(client: ConsulClient, address: string, datacenter: string): Promise<ServerAnswer> {
+async function askOne(client: ConsulClient, address: string, datacenter: string): Promise<AskedServer> {
   const base = {
     httpAddress: address,
     serverAddress: null,
@@ -54,18 +56,19 @@ async function askOne(client: ConsulClient, address: string, datacenter: string)
     lastContactMs: null,
   };
   try {
-    const path = `/v1/catalog/service/consul?dc=${encodeURIComponent(datacenter)}&stale`;
-    const fresh = await client.getFresh(path, { address, timeoutMs: askTimeoutMs });
-    const self = await readAgentSelf(client, { address }).catch(() => null);
-    const isHome = self !== null && self.datacenter === datacenter;
+    const ask = (path: string) => client.getFresh(path, { address, timeoutMs: statusTimeoutMs });
+    const status = await readServerStatus(ask, datacenter);
+    const { server, isRestarted, hasLeader, lastContactMs } = status;
     return {
       ...base,
-      serverAddress: isHome ? self.serverAddress : null,
+      serverAddress: server?.address ?? null,
       answers: true,
-      answerText: "yes",
-      index: isHome ? self.appliedIndex : null,
-      knownLeader: fresh.knownLeader,
-      lastContactMs: fresh.lastContactMs,
+      answerText: isRestarted ? "restarted, waiting for a leader" : "yes",
+      index: server?.index ?? null,
+      knownLeader: hasLeader,
+      lastContactMs,
+      ...(isRestarted && { isRestarted }),
+      status,
     };
   } catch (error) {
     return { ...base, answers: error instanceof RateLimitError, answerText: shortWords(toAppError(error)) };
@@ -75,10 +78,6 @@ async function askOne(client: ConsulClient, address: string, datacenter: string)
 function shortWords(failure: AppError): string {
   if (failure.code === "consul_unreachable" && failure.cause !== undefined) return faultWords(failure.cause);
   return failure.userMessage;
-}
-
-async function firstPeers(client: ConsulClient, datacenter: string): Promise<string[]> {
-  return readPeers(client, datacenter).catch(() => []);
 }
 
 function hostOf(address: string | null): string {

@@ -1,0 +1,98 @@
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
+import { createTargetPolicy, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { createConsulCertificates } from "#testing/consul/consul-tls.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { writeKey } from "#testing/consul-http.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { createConsulClient } from "./client.ts";
+import type { ConsulConnection } from "./connection.ts";
+
+let behind: SingleServer;
+let ahead: SingleServer;
+let proxy: FaultProxy;
+
+beforeAll(async () => {
+  [behind, ahead] = await Promise.all([startConsulServer({ dev: true }), startConsulServer({ dev: true })]);
+  proxy = await startFaultProxy({ target: behind.server.httpAddress });
+  for (let count = 0; count < 40; count += 1) await writeKey(ahead.target(), "count", String(count));
+});
+afterEach(() => proxy.clear());
+afterAll(() => Promise.all([proxy?.stop(), behind?.stop(), ahead?.stop()]));
+
+const answer = (status: number, text: string) => ({ kind: "answer-at-once", status, text }) as const;
+const loopback = { address: "127.0.0.1", family: 4 };
+/** Every name has two entries. They are equal, because only Linux has other loopback addresses. */
+const twoIps: TargetPolicy = {
+  ...createTargetPolicy(true),
+  lookup: (_, __, done) => void setImmediate(done, null, [loopback, loopback]),
+};
+
+function connect(change: Partial<ConsulConnection> = {}, targets = createTargetPolicy(true)) {
+  const tls = { caPem: "", clientCertPem: "", clientKeyPem: "", tlsServerName: "", tlsVerify: true };
+  const client = createConsulClient(
+    { ...tls, token: null, addresses: [proxy.address, ahead.server.httpAddress], ...change },
+    targets,
+  );
+  onTestFinished(() => client.close());
+  return client;
+}
+
+async function sourceOf(stale: boolean, client = connect()): Promise<string> {
+  const limits = { firstByteTimeoutMs: 60_000, idleTimeoutMs: 60_000, signal: new AbortController().signal };
+  const { address, body } = await client.getSnapshot({ datacenter: "dc1", stale, ...limits });
+  await body.toArray();
+  return address;
+}
+
+it.each([
+  ["Raft error when taking snapshot: nothing new to snapshot", false],
+  ["Raft error when taking snapshot: cannot take snapshot now, wait until", false],
+  ["ACL not found", true],
+])("a snapshot tries the next address after '%s' (stale: %s)", async (text, stale) => {
+  await proxy.use(answer(500, text), { path: "/v1/snapshot" });
+  expect(await sourceOf(stale)).toBe(ahead.server.httpAddress);
+});
+
+it.each([
+  ["ACL not found", false],
+  ["no space left on device", true],
+])("a snapshot ends after '%s' (stale: %s)", async (text, stale) => {
+  await proxy.use(answer(500, text), { path: "/v1/snapshot" });
+  await expect(sourceOf(stale)).rejects.toThrow(text);
+});
+
+it("a stale snapshot starts with the highest index only if there is no leader", async () => {
+  expect(await sourceOf(true)).toBe(proxy.address);
+  await proxy.use(answer(200, '""'), { path: "/v1/status/leader" });
+  expect(await sourceOf(true)).toBe(ahead.server.httpAddress);
+});
+
+it("only a server with a leader gets the advice to bootstrap its ACLs", async () => {
+  const readSelf = () => connect({ addresses: [proxy.address] }).getJson("/v1/agent/self");
+  await proxy.use(answer(403, "ACL system must be bootstrapped: ACL not found"), { path: "/v1/agent/self" });
+  await expect(readSelf()).rejects.toThrow("consul acl bootstrap");
+  await proxy.use(answer(200, '""'), { path: "/v1/status/leader" });
+  await expect(readSelf()).rejects.toThrow("seems to have been restarted");
+});
+
+it("a snapshot tries each IP address of a name", async () => {
+  const address = proxy.address.replace("127.0.0.1", "consul.test");
+  await proxy.use(answer(500, "No cluster leader"), { path: "/v1/snapshot", times: 1 });
+  expect(await sourceOf(false, connect({ addresses: [address] }, twoIps))).toBe(address);
+});
+
+it("the certificate must have the name, and not just the IP address", async () => {
+  const certificates = await createConsulCertificates({ dnsNames: ["consul.test"] });
+  const consul = await startConsulServer({ dev: true, tls: { certificates } });
+  onTestFinished(() => consul.stop().then(certificates.remove));
+  const takeFrom = (host: string) =>
+    sourceOf(
+      false,
+      connect(
+        { addresses: [`https://${host}:${consul.server.ports.https}`], caPem: certificates.ca.certPem },
+        twoIps,
+      ),
+    );
+  expect(await takeFrom("consul.test")).toContain("consul.test");
+  await expect(takeFrom("other.test")).rejects.toMatchObject({ code: "consul_tls" });
+});
