@@ -77,6 +77,8 @@ export const snapshotRow = z.object({
   pinnedUntil: z.string().nullable(),
   byName: z.string(),
   raftIndex: z.number().nullable(),
+  /** The raft index of the previous good snapshot, if this one is stale because its own index is lower. */
+  behindIndex: z.number().nullish(),
   leader: z.string().nullable(),
   /** The node name of the leader at that time. null if only its address is known. */
   leaderName: z.string().nullable().optional(),

@@ -57,6 +57,7 @@ export function createNewSnapshots(deps: {
   const turns = createJobQueue(deps.takesAtOnce);
   /** Archives that a client is waiting for, until it requests them. */
   const deliveries = new Map<string, Delivery>();
+  let onBehind: TakeDeps["onBehind"] = async () => undefined;
 
   function newRow(id: string, state: SnapshotState, source: SnapshotSource, nowMs: number) {
     const now = new Date(nowMs);
@@ -135,7 +136,7 @@ export function createNewSnapshots(deps: {
         const delivery = by.isDelivered === true ? createDelivery() : undefined;
         if (delivery !== undefined) deliveries.set(id, delivery);
         const archiveStore = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
-        const takeDeps = { ...deps, archives: archiveStore, turns };
+        const takeDeps = { ...deps, archives: archiveStore, turns, onBehind };
         const run = (job: TransferJob) =>
           runTake(
             takeDeps,
@@ -145,6 +146,10 @@ export function createNewSnapshots(deps: {
         return jobs.start(id, { progress, run }).done;
       };
       return { id, start };
+    },
+
+    setBehindListener(listener: TakeDeps["onBehind"]): void {
+      onBehind = listener;
     },
 
     /** Returns the delivery for the client that requested the archive. Only works once. */

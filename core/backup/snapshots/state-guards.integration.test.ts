@@ -136,6 +136,7 @@ it.each<[string, boolean, boolean, Step<Fixture>]>([
 it.each<[string, string, SnapshotChange]>([
   ["verified", "as recent as allowed", {}],
   ["stale", "that is older", { lastContactMs: 1_001 }],
+  ["stale", "from a follower that is behind", { behindIndex: 422 }],
   ["stale", "without its age", { lastContactMs: null }],
   ["stale", "without a limit", { maxStaleMs: null, lastContactMs: 0 }],
   ["stale", "without a leader", { knownLeader: false }],

@@ -3,6 +3,7 @@ import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleClock } from "#core/backup/schedules/index.ts";
 import { createSecondLooks, lossCheckName } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import { createWatch } from "#core/monitoring/alerts/index.ts";
 import { systemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
@@ -84,6 +85,11 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       databaseUses: backups.uses,
       proxyFault: services.proxy.fault,
     },
+  });
+  // A rebuilt datacenter has lower indexes, too. Without a new good snapshot, all its later ones would be stale.
+  services.snapshots.setBehindListener(async (dc) => {
+    if (!(await restoringDatacenters()).has(keyOf(dc)))
+      await execute("snapshots.take", as("staleness check"), dc, systemRequest());
   });
   services.events.listen((topics) => {
     if (topics.includes("snapshots")) summarizer.onChange();

@@ -72,7 +72,10 @@ export function phaseWords(progress: Progress, isUpload: boolean): string {
 }
 
 /** `2.4 s stale`, or that the server knew no leader when even that number is missing. */
-export function contactWords(row: Pick<SnapshotRow, "lastContactMs" | "knownLeader">): string {
+export function contactWords(
+  row: Pick<SnapshotRow, "lastContactMs" | "knownLeader" | "behindIndex">,
+): string {
+  if (row.behindIndex != null) return "Index behind";
   if (row.lastContactMs === null || row.lastContactMs === 0)
     return row.knownLeader === false ? "no known leader" : "—";
   // From a minute on the seconds would only make the badge wide.

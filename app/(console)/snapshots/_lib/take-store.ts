@@ -1,6 +1,8 @@
 import { createStore } from "#app/_client/store.ts";
 
 /** Initial values of the dialog for a new snapshot. */
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+
 export type TakeSeed = { clusterId?: string; datacenter?: string; mode?: "consistent" | "stale" };
 
 export type TakeDialogState =
@@ -26,4 +28,13 @@ export function closeTake(): void {
 
 export function useTakeDialog(): TakeDialogState {
   return dialog.useValue((state) => state);
+}
+
+/** Opens the form with the datacenter and the mode of an earlier attempt. */
+export function openTakeAgain({ clusterId, datacenter, mode }: SnapshotRow): void {
+  openTake({
+    ...(clusterId === null ? {} : { clusterId }),
+    ...(datacenter === null ? {} : { datacenter }),
+    ...(mode === "stale" ? { mode } : {}),
+  });
 }

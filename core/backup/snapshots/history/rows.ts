@@ -141,6 +141,10 @@ function toMeta(json: string): SnapshotDetail["meta"] {
   };
 }
 
+/** The raft IDs of the servers that a snapshot's datacenter had. */
+export const serverIdsIn = (metaJson: string | null): string[] =>
+  toMeta(metaJson ?? "")?.servers.map(({ id }) => id) ?? [];
+
 /** Raft names a snapshot `<term>-<index>-<unix ms>`. @returns null if the ID has no plausible time. */
 export function createdAtOf(metaId: string): Date | null {
   const ms = Number(/^\d+-\d+-(\d{12,14})$/.exec(metaId)?.[1] ?? Number.NaN);

@@ -156,7 +156,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
  */
 export function goodStateOf(row: SnapshotRecord): "verified" | "stale" {
   if (row.mode === "file") return "verified";
-  if (row.knownLeader === false) return "stale";
+  if (row.knownLeader === false || row.behindIndex !== null) return "stale";
   if (row.mode !== "stale") return "verified";
   if (row.knownLeader === null || row.lastContactMs === null || row.maxStaleMs === null) return "stale";
   return Number(row.lastContactMs) > row.maxStaleMs ? "stale" : "verified";

@@ -2,6 +2,7 @@ import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd, Turn } from "#core/platform/jobs/index.ts";
 import type { TakeInput } from "../contract.ts";
@@ -12,6 +13,7 @@ import type { Outcomes } from "../storing/outcomes.ts";
 import { commitOrRemove, type OnOutline } from "../storing/store-archive.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";
 import { answerColumns, readClusterFacts, toAnswerFacts } from "./answer-facts.ts";
+import { markIfBehind } from "./behind.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { nameEarlierLeaders } from "./leader-names.ts";
 import { type TurnDeps, takeInTurn } from "./take-turn.ts";
@@ -23,6 +25,8 @@ export type TakeDeps = FetchDeps &
     archives: ArchiveStore;
     outcomes: Outcomes;
     log: Logger;
+    /** A follower that has a leader has given a snapshot with a lower index than the previous good one. */
+    onBehind: (dc: Datacenter) => Promise<void>;
   };
 
 export type Take = {
@@ -65,6 +69,18 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
   await job.end(end);
   if (end.outcome === "ok")
     deps.log.info({ ...logFields, result: end.text, durationMs: elapsedMs() }, "snapshot finished");
+  if (end.outcome === "ok" && row.mode === "stale")
+    await reportIfBehind(deps, take).catch((error: unknown) =>
+      deps.log.warn({ ...logFields, err: error }, "consistent snapshot could not be started"),
+    );
+}
+
+async function reportIfBehind(
+  deps: TakeDeps,
+  { row, input: { clusterId, datacenter } }: Take,
+): Promise<void> {
+  const stored = await deps.store.find(row.id);
+  if (stored?.knownLeader && stored.behindIndex !== null) await deps.onBehind({ clusterId, datacenter });
 }
 
 /**
@@ -101,6 +117,13 @@ async function fetchAndStore(
   });
   progress.enter("storing");
   const facts = toAnswerFacts(await clusterFacts, { inspection, transfer }, elapsedMs());
+  // Before the commit, because a restart after a crash judges a complete archive by its row.
+  rowWithHeaders = await markIfBehind(deps.store, rowWithHeaders, input, report).catch(
+    async (error: unknown) => {
+      await writer.abort();
+      throw error;
+    },
+  );
   await commitOrRemove(deps.deletion, row.id, writer);
   if (before?.leaderName === null)
     await nameEarlierLeaders(deps.store, row, inspection?.servers ?? []).catch((error: unknown) =>

@@ -9,7 +9,7 @@ import { formatSentence } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import { openTake, showTakeProgress } from "../../_lib/take-store.ts";
+import { openTakeAgain, showTakeProgress } from "../../_lib/take-store.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import classes from "./detail.module.css";
 
@@ -36,10 +36,6 @@ export function FailurePanel({ row }: { row: SnapshotDetail }) {
 }
 
 function Again({ row }: { row: SnapshotDetail }) {
-  const seed = {
-    ...(row.clusterId === null ? {} : { clusterId: row.clusterId }),
-    ...(row.datacenter === null ? {} : { datacenter: row.datacenter }),
-  };
   const noLeader = row.failureCode === "consul_no_leader" && row.clusterId !== null;
   return (
     <>
@@ -60,7 +56,7 @@ function Again({ row }: { row: SnapshotDetail }) {
         scopes={[row]}
         size="xs"
         leftSection={<IconCamera size={14} aria-hidden />}
-        onClick={() => openTake(seed)}
+        onClick={() => openTakeAgain(row)}
       >
         Take snapshot…
       </GuardedButton>

@@ -4,7 +4,7 @@ import { isContactLoud, isKept } from "#app/_client/snapshot-facts.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { formatDuration } from "#app/_ui/text/format.ts";
+import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -64,6 +64,8 @@ function stalenessWords(row: SnapshotDetail, times: Times): string {
   const time = times.exact(row.takenAt);
   if (row.mode === "consistent")
     return `Taken from the leader. Includes everything committed before ${time}.`;
+  if (row.behindIndex != null)
+    return `The server was at raft index ${formatNumber(row.raftIndex)}, behind the previous good snapshot at ${formatNumber(row.behindIndex)}. Unless the datacenter was rebuilt, the writes in between are missing.`;
   if (row.knownLeader === false) {
     return `The server had no known leader${heardWords(row)}. Writes committed on other servers since then are missing.`;
   }

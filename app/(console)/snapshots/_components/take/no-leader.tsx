@@ -71,11 +71,7 @@ export function NoLeader({ row }: { row: SnapshotDetail }) {
             )}
           </section>
           {server && <Worth server={server} lastGood={lastGood} />}
-          {servers.data && !server && (
-            <Note tone="bad" title="No server is responding.">
-              You can't take a snapshot until a server is back. Stored archives are not affected.
-            </Note>
-          )}
+          {servers.data && !server && <NoSource servers={servers.data.servers} />}
           {take.isError && <ErrorNote title="Could not start the snapshot." error={take.error} />}
         </div>
         <Footer
@@ -86,6 +82,18 @@ export function NoLeader({ row }: { row: SnapshotDetail }) {
         />
       </Modal.Body>
     </>
+  );
+}
+
+function NoSource({ servers }: { servers: readonly ServerAnswer[] }) {
+  return servers.some(({ isRestarted }) => isRestarted) ? (
+    <Note tone="bad" title="A restarted server gives no snapshot until there is a leader.">
+      It still has its data. Copy its data folder before you change anything.
+    </Note>
+  ) : (
+    <Note tone="bad" title="No server is responding.">
+      You can't take a snapshot until a server is back. Stored archives are not affected.
+    </Note>
   );
 }
 
@@ -162,7 +170,10 @@ function useTakeAgain(row: SnapshotDetail, address: string | null) {
 
 /** The selected server, or else the most current one. */
 function useful(answers: ServerAnswers | undefined, picked: string | null): ServerAnswer | undefined {
-  const usable = answers?.servers.filter((server) => server.answers && server.httpAddress !== null) ?? [];
+  const usable =
+    answers?.servers.filter(
+      (server) => server.answers && !server.isRestarted && server.httpAddress !== null,
+    ) ?? [];
   return usable.find((one) => one.httpAddress === picked) ?? freshest(usable);
 }
 
@@ -180,8 +191,7 @@ function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotR
       {lastGood != null && ahead !== null && ahead > 0
         ? `It has ${formatNumber(ahead)} more raft entries than the ${times.exact(lastGood.takenAt)} snapshot. `
         : ""}
-      Consul commits nothing without a leader, so few writes can be missing.{contact} The snapshot is kept and
-      marked Stale.
+      Writes that never reached this server will be missing.{contact} The snapshot is kept and marked Stale.
     </Note>
   );
 }

@@ -23,7 +23,7 @@ const facts: readonly Column<ServerAnswer>[] = [
     cell: ({ answers, answerText }) => <StateText state={answers ? "ok" : "failed"} word={answerText} />,
   },
   {
-    head: "X-Consul-Index",
+    head: "Raft index",
     numeric: true,
     phone: "hidden",
     cell: ({ index }) => (index === null ? null : formatNumber(index)),
@@ -46,7 +46,7 @@ export function ServersTable({ servers, picked, onPick }: Props) {
       <Radio
         name="server"
         checked={server === picked}
-        disabled={!server.answers || server.httpAddress === null}
+        disabled={!server.answers || server.isRestarted === true || server.httpAddress === null}
         aria-label={`Take from ${nameOf(server)}`}
         onChange={() => onPick(server)}
       />

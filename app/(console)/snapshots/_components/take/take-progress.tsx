@@ -19,7 +19,7 @@ import { useTicking } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { stepWords } from "../../_lib/snapshot-words.ts";
 import { takePhases } from "../../_lib/take-phases.tsx";
-import { closeTake, openTake } from "../../_lib/take-store.ts";
+import { closeTake, openTakeAgain } from "../../_lib/take-store.ts";
 import { cancelTake } from "../../actions.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import { NearLimit } from "../near-limit.tsx";
@@ -131,7 +131,6 @@ function EndFooter({ row }: { row: Row }) {
   const router = useRouter();
   if (row === undefined) return null;
   const again = row.state === "failed" || row.state === "cancelled";
-  const seed = { datacenter: row.datacenter ?? undefined, clusterId: row.clusterId ?? undefined };
   function open() {
     closeTake();
     router.push(`/snapshots/${row?.id ?? ""}`);
@@ -142,7 +141,7 @@ function EndFooter({ row }: { row: Row }) {
         Open
       </Button>
       {again && (
-        <Button leftSection={<IconRefresh aria-hidden />} onClick={() => openTake(withoutGaps(seed))}>
+        <Button leftSection={<IconRefresh aria-hidden />} onClick={() => openTakeAgain(row)}>
           Try again…
         </Button>
       )}
@@ -151,13 +150,6 @@ function EndFooter({ row }: { row: Row }) {
       </Button>
     </ModalFooter>
   );
-}
-
-function withoutGaps(seed: { datacenter: string | undefined; clusterId: string | undefined }) {
-  return {
-    ...(seed.datacenter === undefined ? {} : { datacenter: seed.datacenter }),
-    ...(seed.clusterId === undefined ? {} : { clusterId: seed.clusterId }),
-  };
 }
 
 /** Announces each step politely and the result at once, but no numbers. */
