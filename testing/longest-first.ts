@@ -4,6 +4,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 const longest = [
   "core/runtime/never-lose",
   "core/runtime/instances/two-instances",
+  "core/monitoring/datacenters/outages/outage",
   "core/backup/self/destinations",
   "server/api",
   "core/cli/restore/restore",

@@ -13,6 +13,7 @@ export const workerNames = [
   "health",
   "live checks",
   "open repairs",
+  "outages",
   "plan cleanup",
   "refusal summaries",
   "restore requests",

@@ -9,3 +9,4 @@ export const markIntended = action("losses.markIntended");
 export const markNotNeeded = action("protection.markNotNeeded");
 export const markNeeded = action("protection.markNeeded");
 export const testDestination = action("copies.test");
+export const dismissOffer = action("datacenters.dismissOffer");

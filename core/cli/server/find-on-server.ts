@@ -65,7 +65,15 @@ export async function findIdToRestore(
   flags: ServerFlags & DatacenterFlags & { isStrict: boolean },
   io: CommandIo,
 ): Promise<string> {
-  const { name, lastGood, toRestore } = await readDatacenter(flags);
+  const { name, lastGood, toRestore, newerStale } = await readDatacenter(flags);
+  if (newerStale) {
+    const { id, takenAt, isComplete } = newerStale;
+    const advice = isComplete ? "To restore it instead, use its ID." : "It lacks a large part of the data.";
+    await complain(
+      io,
+      `A stale snapshot has newer data: ${visible(id)}, from ${formatTime(takenAt)}. ${advice}`,
+    );
+  }
   if (toRestore?.pick === "complete" || (toRestore?.pick === "none" && flags.isStrict))
     throw new UsageError(choiceText(toRestore, "Use an ID instead of latest:"));
   if (toRestore?.pick === "none")

@@ -160,6 +160,16 @@ describe("a datacenter", () => {
       ["warning failing: The latest snapshot of dc1 in prod failed."],
     ],
     [
+      "whose stale snapshot is from a past outage",
+      { health: { ...health("ok", 0.5), recoveredAt: ago(0.5) }, lastAttempt: attempt("stale") },
+      [],
+    ],
+    [
+      "whose stale snapshot came after an outage",
+      { health: { ...health("ok", 1.5), recoveredAt: ago(1.5) }, lastAttempt: attempt("stale") },
+      ["warning failing: The latest snapshot of dc1 in prod is stale."],
+    ],
+    [
       "without a leader for an hour",
       { health: health("no_leader", 1) },
       ["critical no-leader: dc1 in prod has no leader."],

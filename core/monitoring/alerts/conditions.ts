@@ -89,7 +89,9 @@ export const conditions = {
       // confirmed.
       const isByConsul = state === "stale" || failureCode?.startsWith("consul_") === true;
       const isYoung = nowMs - Date.parse(takenAt) < patienceMs;
-      if (isByConsul && (isYoung || troubleOf(health) !== null)) return "as before";
+      // After the outage, it would only report the same trouble again.
+      const isOfOutage = troubleOf(health) !== null || takenAt < (health.recoveredAt ?? "");
+      if (isByConsul && (isYoung || isOfOutage)) return "as before";
       return {
         severity: "warning",
         title: isMissing(lastAttempt)

@@ -13,6 +13,7 @@ const tasks: Record<WorkerName, string> = {
   health: "check the health of datacenters",
   "live checks": "check datacenters for missing records",
   summaries: "search new snapshots for losses",
+  outages: "find the writes that an outage has lost",
   "second looks": "confirm losses with a second snapshot",
   copies: "copy snapshots to destinations",
   "database backups": "back up its own database",

@@ -20,6 +20,7 @@ export type DatacenterStatus = {
     DatacenterHealth,
     | "newServersSince"
     | "problem"
+    | "recoveredAt"
     | "serversHealthy"
     | "serversTotal"
     | "since"
@@ -175,6 +176,7 @@ export function createStatusReader(deps: {
         tokenProblem,
         unclearAnswer,
         newServersSince,
+        recoveredAt,
       } = one;
       const dc = { clusterId, datacenter };
       const key = keyOf(dc);
@@ -199,6 +201,7 @@ export function createStatusReader(deps: {
           tokenProblem,
           unclearAnswer,
           newServersSince,
+          recoveredAt,
         },
         objectiveMinutes,
         removal,

@@ -3,7 +3,7 @@ import { snapshotRow } from "#core/backup/snapshots/contract.ts";
 import { fact } from "#core/monitoring/protection/contract.ts";
 import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
 import { snapshotChoice } from "#core/restore/full/contract.ts";
-import { tones } from "./names.ts";
+import { offerKinds, tones } from "./names.ts";
 import { datacenterAction, verdict } from "./verdict-contract.ts";
 
 export type { Fact } from "#core/monitoring/protection/contract.ts";
@@ -28,13 +28,13 @@ export type DatacenterRow = z.infer<typeof datacenterRow>;
 export const serverState = serverAnswer.extend({
   /** Its node name, otherwise its address. */
   name: z.string(),
-  /** `unknown`: Snapkeep has no HTTP address for it. */
+  /** `unknown`: Snapkeep has no response from it, and gossip doesn't call it failed. */
   state: z.enum(["responds", "silent", "unknown"]),
 });
 export type ServerState = z.infer<typeof serverState>;
 
 export const outageStep = z.object({
-  name: z.enum(["stale", "start", "wait", "peers", "new_servers"]),
+  name: z.enum(["stale", "start", "wait", "peers", "new_servers", "copy", "certificate"]),
   title: z.string(),
   text: z.string(),
   /** A command or the contents of a file, to be copied. */
@@ -61,6 +61,19 @@ export const liveState = z.object({
 });
 export type LiveState = z.infer<typeof liveState>;
 
+/** A snapshot with writes that the datacenter may have lost in an outage. */
+const outageOffer = z.object({ kind: z.enum(offerKinds), snapshotId: z.string(), takenAt: z.string() });
+export type OutageOffer = z.infer<typeof outageOffer>;
+
+/** A stale snapshot whose raft index is higher than that of the last good one before its outage. */
+const newerStale = z.object({
+  id: z.string(),
+  takenAt: z.string(),
+  /** false: it lacks a large part of the data, so Snapkeep doesn't preselect it. */
+  isComplete: z.boolean(),
+});
+export type NewerStale = z.infer<typeof newerStale>;
+
 export const datacenterPage = datacenterRow.extend({
   now: liveState,
   /** Only without a leader, or if no server responds. */
@@ -69,5 +82,9 @@ export const datacenterPage = datacenterRow.extend({
   pickedId: z.string().nullable(),
   /** The snapshot for a full restore. null: there is no good one. */
   toRestore: snapshotChoice.nullable(),
+  /** For a restore onto new servers. */
+  newerStale: newerStale.nullable(),
+  /** From the election until the snapshot is restored or dismissed, for up to three days. */
+  offer: outageOffer.nullable(),
 });
 export type DatacenterPage = z.infer<typeof datacenterPage>;

@@ -1,5 +1,8 @@
 export { findLastGood } from "./last-good.ts";
 export { createDatacenterOperations } from "./operations.ts";
+export { withOutageHolds } from "./outages/offers.ts";
+export { createOutages } from "./outages/service.ts";
+export { createOutageStore } from "./outages/store.ts";
 export { named, say, sentences, withoutStop } from "./phrase.ts";
 export { namesInside } from "./pick-groups.ts";
 export { createDatacenterService } from "./service.ts";

@@ -19,6 +19,10 @@ export type VerdictKind = (typeof verdictKinds)[number];
 export const tones = ["good", "neutral", "warning", "bad"] as const;
 export type Tone = (typeof tones)[number];
 
+/** Why a datacenter may lack writes after an outage: all its servers are new, or those that were left were or may have been behind. */
+export const offerKinds = ["new_servers", "behind", "maybe_behind"] as const;
+export type OfferKind = (typeof offerKinds)[number];
+
 export const timelineRowsMax = 200;
 /** How many names a group of the picked snapshot lists. */
 export const groupNamesMax = 100;

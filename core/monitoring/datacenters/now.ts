@@ -44,9 +44,12 @@ export function nowOf(all: Situation): LiveState {
 }
 
 function quorumWords(quorum: Quorum | null): Words {
-  const { all, responding, needed } = votersOf(quorum ?? { peers: [] });
+  const { all, responding, inGossip, needed } = votersOf(quorum ?? { peers: [] });
   if (all.length === 0) return { tone: "bad", title: "No leader", detail: "" };
-  const title = `${responding.length} of ${all.length} servers ${responding.length === 1 ? "is" : "are"} responding`;
+  // Through a client agent, Snapkeep can't ask a single server.
+  const isByGossip = responding.length === 0 && inGossip.length > 0;
+  const { length: count } = isByGossip ? inGossip : responding;
+  const title = `${count} of ${all.length} servers ${count === 1 ? "is" : "are"} ${isByGossip ? "alive in gossip" : "responding"}`;
   return { tone: "bad", title, detail: `Quorum needs ${needed} of ${all.length} servers.` };
 }
 
@@ -81,6 +84,8 @@ function checkWords(all: Situation): Words {
   if (recent.length > 0) return lossesWords(recent, all);
   const detail = check.problem ?? "";
   if (large !== null) return { tone: "bad", title: `The latest snapshot is missing ${large.words}`, detail };
+  if (all.offer !== undefined)
+    return { tone: "warning", title: "Writes from before the outage may be missing", detail };
   if (check.state === "off")
     return {
       tone: "neutral",

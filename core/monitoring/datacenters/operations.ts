@@ -18,10 +18,12 @@ import {
   verdictList,
   verdictListInput,
 } from "./contract.ts";
+import type { Outages } from "./outages/service.ts";
 import type { DatacenterService } from "./service.ts";
 
 type Deps = {
   datacenters: DatacenterService;
+  outages: Pick<Outages, "dismiss">;
   clusters: Pick<ClusterService, "get">;
   health: Pick<HealthMonitor, "datacenters">;
   alerts: Pick<AlertService, "list">;
@@ -38,7 +40,7 @@ export const createDatacenterOperations = (deps: Deps) => ({
   ...listOperations(deps),
 });
 
-function pageOperations({ datacenters, clusters }: Deps) {
+function pageOperations({ datacenters, outages, clusters }: Deps) {
   const one = {
     ...reading,
     seenWith: "snapshot.read",
@@ -64,6 +66,23 @@ function pageOperations({ datacenters, clusters }: Deps) {
       output: datacenterPage,
       ...one,
       run: ({ caller }, dc) => datacenters.check(viewerOf(caller), dc),
+    }),
+    "datacenters.dismissOffer": operation({
+      api: [
+        `DELETE ${path}/offers/{snapshotId}`,
+        "Stop offering a snapshot after an outage, and leave it to retention",
+      ],
+      input: datacenterRef.extend({ snapshotId: z.string().min(1).max(60) }),
+      output: datacenterRef,
+      ...one,
+      permission: "restore.run",
+      audit: "change",
+      auditAction: "snapshot.dismiss",
+      detail: ({ snapshotId }) => `Snapshot ${snapshotId}`,
+      run: async ({ tx }, { snapshotId, ...dc }) => {
+        await outages.dismiss(dc, snapshotId, tx);
+        return dc;
+      },
     }),
     "datacenters.timeline": operation({
       api: [`GET ${path}/timeline`, "List what happened in a datacenter or to one of its keys, newest first"],

@@ -4,7 +4,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { readQuorum } from "./quorum.ts";
+import { readQuorum } from "./read-quorum.ts";
 
 /** A server whose raft configuration has only itself. */
 async function startServer() {
@@ -17,7 +17,7 @@ async function startServer() {
   };
 }
 
-it("the raft configuration is that of the server that has applied the most", async () => {
+it("the raft configuration is that of the server with the longest log", async () => {
   const [behind, ahead] = await Promise.all([startServer(), startServer()]);
   for (let count = 0; count < 40; count += 1) await writeKey(ahead.target, "count", String(count));
   const addresses = [...behind.connection.addresses, ...ahead.connection.addresses];

@@ -1,12 +1,11 @@
-import { z } from "zod";
-import { type ConsulClient, parseAs } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
-import { askServers } from "#core/platform/clusters/index.ts";
-import { type Member, readMembers } from "#core/restore/new-servers/index.ts";
 import type { ServerState } from "./contract.ts";
+import type { Survivor } from "./outages/standing.ts";
 
-export type Peer = ServerState & { id: string; isVoter: boolean };
+/** `id` is empty if it is unknown. Gossip takes up to a minute to notice a failure, so `isOnlyInGossip` proves nothing. */
+export type Peer = ServerState & { id: string; isVoter: boolean; isOnlyInGossip?: true };
+export type RaftServer = { ID: string; Node: string; Address: string; Voter: boolean };
 
 /** The servers of a datacenter without a leader. */
 export type Quorum = {
@@ -17,26 +16,6 @@ export type Quorum = {
   askedAt: string;
 };
 
-const raftServer = z.object({ ID: z.string(), Node: z.string(), Address: z.string(), Voter: z.boolean() });
-export type RaftServer = z.infer<typeof raftServer>;
-const askTimeoutMs = 3_000;
-
-/** Asks every address of the cluster, and the raft configuration of the server that has applied the most. */
-export async function readQuorum(client: ConsulClient, datacenter: string, nowMs: number): Promise<Quorum> {
-  const { servers: answers, askedAt } = await askServers(client, datacenter, nowMs);
-  const [best] = answers.filter((one) => one.answers).sort((a, b) => (b.index ?? 0) - (a.index ?? 0));
-  if (best?.httpAddress == null) return { peers: [], answers, askedAt };
-  const path = `/v1/operator/raft/configuration?dc=${encodeURIComponent(datacenter)}&stale`;
-  const [raft, members] = await Promise.all([
-    client
-      .getJson(path, { address: best.httpAddress, timeoutMs: askTimeoutMs })
-      .then((json) => parseAs(z.object({ Servers: z.array(raftServer) }), json, path).Servers)
-      .catch(() => []),
-    readMembers({ client, datacenter, token: undefined }).catch(() => null),
-  ]);
-  return { peers: peersOf(raft, answers, members ?? []), answers, askedAt };
-}
-
 /**
  * A server without a response of its own is only silent if gossip says so. Its HTTP address can be wrong or blocked
  * while it runs, and a `peers.json` without a running server splits the datacenter.
@@ -44,7 +23,7 @@ export async function readQuorum(client: ConsulClient, datacenter: string, nowMs
 export function peersOf(
   raft: readonly RaftServer[],
   answers: readonly ServerAnswer[],
-  members: readonly Pick<Member, "id" | "isAlive">[],
+  members: readonly { id: string; isAlive: boolean }[],
 ): Peer[] {
   const failed = answers.filter((one) => !one.answers && one.httpAddress !== null);
   const peers = raft.map(({ ID: id, Node, Address, Voter: isVoter }): Peer => {
@@ -59,7 +38,7 @@ export function peersOf(
       return { ...base, state: "silent", answerText: asked?.answerText ?? "failed in gossip" };
     if (isAlive === undefined) return { ...base, state: "unknown" };
     return onHost.length === 0
-      ? { ...base, state: "responds", answerText: "alive in gossip" }
+      ? { ...base, state: "unknown", answerText: "alive in gossip", isOnlyInGossip: true }
       : { ...base, state: "unknown", answerText: "no HTTP response, but alive in gossip" };
   });
   return peers.sort((a, b) => compareNames(a.name, b.name));
@@ -87,10 +66,44 @@ export const serversOf = ({ peers, answers }: Quorum): ServerState[] =>
         state: one.answers ? "responds" : one.httpAddress === null ? "unknown" : "silent",
       }));
 
+export const namesOf = (peers: readonly Peer[]): string[] => peers.map(({ name }) => name);
+
 /** The voters by their state, and how many of them elect a leader. */
 export function votersOf({ peers }: Pick<Quorum, "peers">) {
   const all = peers.filter(({ isVoter }) => isVoter);
-  const that = (state: Peer["state"]) => all.filter((one) => one.state === state);
+  const that = (state: Peer["state"]) => all.filter((peer) => peer.state === state && !peer.isOnlyInGossip);
+  const [responding, silent, unknown] = [that("responds"), that("silent"), that("unknown")];
+  const inGossip = all.filter(({ isOnlyInGossip }) => isOnlyInGossip);
   const needed = Math.floor(all.length / 2) + 1;
-  return { all, responding: that("responds"), silent: that("silent"), unknown: that("unknown"), needed };
+  return {
+    all,
+    responding,
+    inGossip,
+    silent,
+    unknown,
+    needed,
+    isQuorumLost: all.length - silent.length < needed,
+  };
+}
+
+/** Whether every server that responds was restarted, so that none gives a snapshot. */
+export function hasOnlyRestarted(quorum: Quorum | null): boolean {
+  const running = quorum?.answers.filter(({ answers }) => answers) ?? [];
+  return running.length > 0 && running.every(({ isRestarted }) => isRestarted);
+}
+
+/** The servers that seem to run. An index only counts while its server has no leader. */
+export function survivorsOf(quorum: Quorum): Survivor[] {
+  const { all, responding, inGossip, silent } = votersOf(quorum);
+  // A client agent forwards to any server, so its snapshots only say something about the last one that is left.
+  const agent = quorum.answers.find(({ answers, isRestarted }) => answers && !isRestarted);
+  const forwarder = all.length - silent.length === 1 ? (agent?.httpAddress ?? null) : null;
+  return [
+    ...responding.map(({ id, httpAddress, index, knownLeader }) => ({
+      id,
+      httpAddress,
+      index: knownLeader ? null : index,
+    })),
+    ...inGossip.map(({ id }) => ({ id, httpAddress: forwarder, index: null })),
+  ];
 }

@@ -3,7 +3,7 @@ import { utcShort } from "#core/kernel/time-words.ts";
 import type { DatacenterVerdict, Phrase } from "./contract.ts";
 import { intendedAction } from "./loss-words.ts";
 import { say, sentences } from "./phrase.ts";
-import { connectAndRestore, rebuildOf, restoreOntoLabel } from "./rebuilt.ts";
+import { connectAndRestore, newerStaleText, rebuildOf, restoreOntoLabel } from "./rebuilt.ts";
 import type { Situation } from "./situation.ts";
 import { deniedText, replaceToken } from "./token-words.ts";
 
@@ -15,7 +15,7 @@ export function rebuiltVerdict(all: Situation): VerdictWords | null {
   const restore = connectAndRestore(all);
   if (rebuild === null || restore === null) return null;
   const { name, health, toRestore, nowMs } = all;
-  const mustChoose = toRestore?.pick === "none";
+  const mustChoose = toRestore?.pick === "none" && !all.newerStale?.isComplete;
   const reason = toRestore?.reason ?? "";
   const { snapshotId, takenAt } = rebuild.snapshot;
   const snapshot = `${utcShort(takenAt, nowMs)} UTC snapshot`;
@@ -28,6 +28,7 @@ export function rebuiltVerdict(all: Situation): VerdictWords | null {
         sentence(health.tokenProblem ?? ""),
         `If the servers were rebuilt, restore ${mustChoose ? "a snapshot" : `the ${snapshot}`} onto them. Otherwise, replace the token.`,
         reason,
+        newerStaleText(all),
       ),
       actions: [restore, replaceToken],
     };
@@ -35,7 +36,12 @@ export function rebuiltVerdict(all: Situation): VerdictWords | null {
     tone: "bad",
     label: "New servers",
     headline: say(`${name} has new servers that are missing ${rebuild.lacking.words}`),
-    sentence: mustChoose ? reason : `The ${snapshot} has the data of the old servers.`,
+    sentence: all.newerStale?.isComplete
+      ? newerStaleText(all)
+      : sentences(
+          mustChoose ? reason : `The ${snapshot} has the data of the old servers.`,
+          newerStaleText(all),
+        ),
     actions: [
       { kind: "restoreAll", label: restoreOntoLabel, snapshotId },
       intendedAction(rebuild.lacking.loss),

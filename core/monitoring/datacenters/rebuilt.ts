@@ -3,7 +3,9 @@ import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { suggestedOf } from "#core/restore/full/choice/index.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import type { DatacenterAction } from "./contract.ts";
+import { newerStaleOf } from "./outages/standing.ts";
 import type { Situation } from "./situation.ts";
+import { time } from "./verdict-rule.ts";
 
 type SnapshotMoment = { snapshotId: string; takenAt: string };
 
@@ -16,14 +18,40 @@ export type Rebuild = {
 
 export const restoreOntoLabel = "Restore onto new servers…";
 
+/** The stale snapshot that new servers should get, before its check for missing data. */
+export function staleCandidateOf(all: Situation): { id: string; takenAt: string } | null {
+  const { outage, offer, toRestore } = all;
+  const offered = offer?.kind === "new_servers" ? { id: offer.snapshotId, takenAt: offer.takenAt } : null;
+  const stale = (outage && newerStaleOf(outage)) ?? offered;
+  // Once the new servers have data and a snapshot of their own, a full restore of the stale one would lose writes.
+  const otherwise = findRebuild(all)?.snapshot ?? (toRestore && suggestedOf(toRestore));
+  return stale !== null && stale.takenAt > (otherwise?.takenAt ?? "") ? stale : null;
+}
+
+/** Says why a restore onto new servers uses the stale snapshot, or why it doesn't. Empty if there is none. */
+export function newerStaleText(all: Pick<Situation, "newerStale" | "nowMs">): string {
+  if (all.newerStale === undefined) return "";
+  const snapshot = `The stale snapshot from ${time(all.newerStale.takenAt, all)}`;
+  return all.newerStale.isComplete
+    ? `${snapshot} has the most recent data, so it is preselected.`
+    : `${snapshot} is newer, but lacks a large part of the data, so it isn't preselected.`;
+}
+
 /** Opens the form of a restore, which first asks how to reach the servers. null: there is nothing to restore. */
-export function connectAndRestore({ toRestore, health }: Situation): DatacenterAction | null {
-  if (toRestore === null) return null;
-  const from = toRestore.pick === "none" ? health : suggestedOf(toRestore).id;
-  return { kind: "link", label: restoreOntoLabel, href: newRestoreHref(from, true) };
+export function connectAndRestore({ toRestore, newerStale, health }: Situation): DatacenterAction | null {
+  const good = toRestore && (toRestore.pick === "none" ? health : suggestedOf(toRestore).id);
+  const from = newerStale?.isComplete ? newerStale.id : good;
+  return from === null ? null : { kind: "link", label: restoreOntoLabel, href: newRestoreHref(from, true) };
 }
 
 export function rebuildOf(all: Situation): Rebuild | null {
+  const [rebuild, stale] = [findRebuild(all), all.newerStale];
+  return rebuild !== null && stale?.isComplete
+    ? { ...rebuild, snapshot: { snapshotId: stale.id, takenAt: stale.takenAt } }
+    : rebuild;
+}
+
+function findRebuild(all: Situation): Rebuild | null {
   const { health, alerts, toRestore } = all;
   if (health.state !== "ok" || toRestore === null) return null;
   const { id, takenAt } = suggestedOf(toRestore);
@@ -34,8 +62,8 @@ export function rebuildOf(all: Situation): Rebuild | null {
     const isOfNewServers = takenAt >= (health.newServersSince ?? "");
     return emptied === null || isOfNewServers ? emptied : { ...emptied, snapshot };
   }
-  // A restore has removed the token, and the page of that restore offers the previous one.
-  if (alerts.some(({ condition }) => condition === "repairs")) return null;
+  // A restore has removed the token, or may have. The page of that restore asks for another one.
+  if (alerts.some(({ condition }) => condition === "repairs" || condition === "restore")) return null;
   return { snapshot, lacking: null };
 }
 

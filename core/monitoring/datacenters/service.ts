@@ -30,12 +30,13 @@ function rowOf(situation: FullSituation): DatacenterRow {
 }
 
 function pageOf(situation: FullSituation): DatacenterPage {
-  const { live, health, quorum, toRestore } = situation;
+  const { live, toRestore, newerStale = null, offer = null } = situation;
   const loss = leadingLoss(live);
-  const needed = rebuildOf(situation)?.snapshot ?? (loss?.isRestorable ? loss.snapshot : undefined);
+  const isLossLater = loss?.isRestorable && loss.snapshot.takenAt > (offer?.takenAt ?? "");
+  const needed = rebuildOf(situation)?.snapshot ?? (isLossLater ? loss.snapshot : offer);
   const pickedId = needed?.snapshotId ?? (toRestore && suggestedOf(toRestore).id);
-  const steps = stepsOf(health, quorum, connectAndRestore(situation));
-  return { ...rowOf(situation), now: nowOf(situation), steps, pickedId, toRestore };
+  const steps = stepsOf(situation, connectAndRestore(situation));
+  return { ...rowOf(situation), now: nowOf(situation), steps, pickedId, toRestore, newerStale, offer };
 }
 
 /** The verdicts of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */

@@ -5,6 +5,8 @@ import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { SnapshotChoice } from "#core/restore/full/contract.ts";
+import type { NewerStale, OutageOffer } from "./contract.ts";
+import type { OutageSnapshots, Survivor } from "./outages/standing.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** Everything that a verdict depends on. */
@@ -22,8 +24,18 @@ export type Situation = {
   /** The open alerts of the datacenter, of its cluster and of Snapkeep itself, in this order. */
   alerts: readonly AlertView[];
   facts: readonly Pick<Fact, "at" | "name" | "state">[];
+  /** null: the servers haven't been asked yet. */
   quorum: Quorum | null;
+  /** From the start of an outage until Snapkeep knows which servers have the leader. */
+  outage?: (OutageSnapshots & { survivors: readonly Survivor[] }) | undefined;
+  newerStale?: NewerStale | undefined;
+  offer?: OutageOffer | undefined;
   nowMs: number;
+};
+
+/** The part that the steps of an outage depend on. */
+export type OutageSituation = Pick<Situation, "quorum" | "outage" | "newerStale" | "nowMs"> & {
+  health: Pick<DatacenterHealth, "clusterId" | "consulVersion" | "isListed" | "problem" | "state">;
 };
 
 /** The loss that the verdict is about. A notice never is. */

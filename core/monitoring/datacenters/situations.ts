@@ -2,7 +2,6 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
 import { noSuch } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Rights } from "#core/kernel/operation.ts";
@@ -12,12 +11,13 @@ import { onePerCause } from "#core/monitoring/alerts/names.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { reachOf, touches } from "#core/platform/access/contract.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import type { HealthMonitor } from "#core/platform/clusters/index.ts";
 import { onlyLatest } from "#core/restore/full/choice/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterRow } from "./contract.ts";
 import { findLastGood, type LastGoodDeps } from "./last-good.ts";
-import { type Quorum, readQuorum } from "./quorum.ts";
+import type { Outages } from "./outages/service.ts";
+import { staleCandidateOf } from "./rebuilt.ts";
 import type { Situation } from "./situation.ts";
 
 export type FullSituation = Omit<Situation, "facts"> & {
@@ -34,7 +34,7 @@ export type SituationDeps = LastGoodDeps & {
     SnapshotService,
     "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
   >;
-  clusters: Pick<ClusterService, "client">;
+  outages: Pick<Outages, "check" | "read">;
   health: Pick<HealthMonitor, "datacenters">;
   losses: Pick<Losses, "all" | "of" | "searchedUntil">;
   alerts: Pick<AlertService, "open">;
@@ -43,8 +43,6 @@ export type SituationDeps = LastGoodDeps & {
   clock: Clock;
 };
 
-/** An older list of servers isn't shown, because `peers.json` must not be filled from it. */
-const quorumKeptMs = minuteMs;
 const notChecked: Situation["live"] = {
   check: { state: "waiting", checkedAt: null, keys: null, problem: null, notChecked: [] },
   losses: [],
@@ -52,8 +50,12 @@ const notChecked: Situation["live"] = {
 };
 
 /** A list can't read the history of hundreds of datacenters, and the search for losses has seen the rest. */
-const mayLackRecords = ({ live, laterCopy, awaitsSearch }: FullSituation): boolean =>
-  live.losses.length > 0 || live.large !== null || laterCopy !== undefined || awaitsSearch;
+const mayLackRecords = ({ live, laterCopy, awaitsSearch, outage, offer }: FullSituation): boolean =>
+  live.losses.length > 0 ||
+  live.large !== null ||
+  laterCopy !== undefined ||
+  awaitsSearch ||
+  (outage ?? offer) !== undefined;
 
 const datacenterOf = ({ health: { clusterId, datacenter } }: FullSituation): Datacenter => ({
   clusterId,
@@ -63,8 +65,6 @@ const datacenterOf = ({ health: { clusterId, datacenter } }: FullSituation): Dat
 /** Collects what is stored about datacenters. In a list, only those that may lack records add queries. */
 export function createSituations(deps: SituationDeps) {
   const { losses, clock } = deps;
-  const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
-  const asking = new Map<string, Promise<void>>();
 
   /** @param viewer null: Snapkeep itself, which can see everything */
   async function listFor(viewer: Rights | null) {
@@ -105,8 +105,6 @@ export function createSituations(deps: SituationDeps) {
     const liveOf = new Map(lives.map((one) => [keyOf(one), one]));
     const alertsOf = groupBy(alerts, (alert) => keyOf(alert));
     const situations = wanted.map((health, at): FullSituation => {
-      const asked = quorums.get(keyOf(health));
-      const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
       const lastGood = good.get(keyOf(health)) ?? null;
       const latest = suggested.get(keyOf(health));
       const attempt = attempts.get(keyOf(health));
@@ -126,10 +124,12 @@ export function createSituations(deps: SituationDeps) {
         live: liveOf.get(keyOf(health)) ?? notChecked,
         alerts: scopes.flatMap((scope) => alertsOf.get(keyOf(scope)) ?? []),
         facts: facts[at] ?? [],
-        quorum: isCurrent ? asked.quorum : null,
+        quorum: null,
       };
     });
+    const outageOf = await deps.outages.read(only);
     for (const situation of situations) {
+      Object.assign(situation, await outageOf(situation.health));
       const dc = datacenterOf(situation);
       const latest = good.get(keyOf(dc));
       if (latest === undefined) continue;
@@ -147,14 +147,14 @@ export function createSituations(deps: SituationDeps) {
     const { live, awaitsSearch } = situation;
     const toRestore = await deps.findToRestore(datacenterOf(situation));
     situation.toRestore = toRestore;
+    const stale = staleCandidateOf(situation);
+    if (stale !== null) {
+      const choice = await deps.findToRestore(datacenterOf(situation), stale);
+      situation.newerStale = { id: stale.id, takenAt: stale.takenAt, isComplete: choice?.pick === "latest" };
+    }
     // The counts of a new snapshot can show a wipe before the search does. The verdict must not be green meanwhile.
     if (awaitsSearch && toRestore?.complete && live.check.problem === null)
       situation.live = { ...live, check: { ...live.check, state: "waiting" } };
-  }
-
-  async function ask(dc: Datacenter, since: string | null): Promise<void> {
-    const quorum = await readQuorum(await deps.clusters.client(dc.clusterId), dc.datacenter, clock.nowMs());
-    quorums.set(keyOf(dc), { quorum, since, atMs: clock.monotonicMs() });
   }
 
   return {
@@ -174,14 +174,11 @@ export function createSituations(deps: SituationDeps) {
     labels: async (viewer: Rights | null) => (await listFor(viewer)).labelOf,
     lastGood: async (dc: Datacenter) => (await deps.snapshots.lastGood([dc])).get(keyOf(dc)) ?? null,
     suggested: async (dc: Datacenter) => (await deps.snapshots.lastSuggested([dc])).get(keyOf(dc)) ?? null,
-    /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */
+    /** Asks the servers if the datacenter has no leader. */
     async askServers(dc: Datacenter): Promise<void> {
       const key = keyOf(dc);
       const health = (await deps.health.datacenters()).datacenters.find((one) => keyOf(one) === key);
-      if (health?.state !== "no_leader") return;
-      const running = asking.get(key) ?? ask(dc, health.since).finally(() => asking.delete(key));
-      asking.set(key, running);
-      await running;
+      if (health !== undefined) await deps.outages.check(health);
     },
   };
 }

@@ -12,7 +12,7 @@ type Verdict = DatacenterRow["verdict"];
 export function withSnapshotToRestore(verdict: Verdict, all: Situation): Verdict {
   const { toRestore, health } = all;
   const full = verdict.actions.find((action) => action.kind === "restoreAll");
-  if (full === undefined || !toRestore?.complete) return verdict;
+  if (full === undefined || !toRestore?.complete || full.snapshotId === all.newerStale?.id) return verdict;
   const replaced = (by: DatacenterAction) => verdict.actions.map((action) => (action === full ? by : action));
   if (toRestore.pick === "none")
     return {

@@ -1,9 +1,16 @@
 import { expect, it } from "vitest";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { peersOf, type RaftServer, serversOf, votersOf } from "./quorum.ts";
+import type { OutageSituation } from "./situation.ts";
 import { stepsOf } from "./steps.ts";
 
-const health = { clusterId: "c-1", consulVersion: "1.21.3", isListed: true, state: "no_leader" } as const;
+const health = {
+  clusterId: "c-1",
+  consulVersion: "1.21.3",
+  isListed: true,
+  problem: null,
+  state: "no_leader",
+} as const;
 const raft = (count: number): RaftServer[] =>
   Array.from({ length: count }, (_, at) => ({
     ID: `id-${at + 1}`,
@@ -21,8 +28,13 @@ const asked = (number: number, answers: boolean): ServerAnswer => ({
   lastContactMs: null,
 });
 const gossip = (...states: boolean[]) => states.map((isAlive, at) => ({ id: `id-${at + 1}`, isAlive }));
-const steps = (...[servers, answers, members]: Parameters<typeof peersOf>) =>
-  stepsOf(health, { peers: peersOf(servers, answers, members), answers, askedAt: "" });
+const quorumOf = (...[servers, answers, members]: Parameters<typeof peersOf>) => ({
+  peers: peersOf(servers, answers, members),
+  answers,
+  askedAt: "",
+});
+const stepsIn = (change: Partial<OutageSituation>) => stepsOf({ health, quorum: null, nowMs: 0, ...change });
+const steps = (...given: Parameters<typeof peersOf>) => stepsIn({ quorum: quorumOf(...given) });
 const fileOf = (all: ReturnType<typeof steps>) => all.find(({ name }) => name === "peers")?.code ?? null;
 const oneOfThree = [asked(1, true), asked(2, false), asked(3, false)];
 
@@ -32,6 +44,7 @@ it.each<[string, Parameters<typeof peersOf>]>([
   ["the token can't read the members", [raft(3), oneOfThree, []]],
   ["the raft configuration is unknown", [[], oneOfThree, gossip(true, false, false)]],
   ["enough servers respond", [raft(3), [asked(1, true), asked(2, true)], gossip(true, true, false)]],
+  ["gossip has noticed only one of two failures", [raft(3), [asked(1, true)], gossip(true, true, false)]],
   ["no server responds", [raft(3), [], gossip(false, false, false)]],
   [
     "the servers use raft protocol 2",
@@ -65,13 +78,15 @@ it.each([
 ])("decides whether to warn that peers.json drops config entries in Consul %s", (consulVersion, warns) => {
   const peers = peersOf(raft(3), oneOfThree, gossip(true, false, false));
   for (const quorum of [null, { peers, answers: oneOfThree, askedAt: "" }]) {
-    const step = stepsOf({ ...health, consulVersion }, quorum).find(({ name }) => name === "peers");
+    const step = stepsIn({ health: { ...health, consulVersion }, quorum }).find(
+      ({ name }) => name === "peers",
+    );
     expect(step?.text.includes("can drop config entries")).toBe(warns);
   }
 });
 
 it("says how the cluster of CONSUL_HTTP_ADDR gets a new address, and offers no restore without a snapshot", () => {
-  expect(stepsOf({ ...health, clusterId: "c-environment" }, null).at(-1)).toMatchObject({
+  expect(stepsIn({ health: { ...health, clusterId: "c-environment" } }).at(-1)).toMatchObject({
     text: expect.stringContaining("restart Snapkeep with it in CONSUL_HTTP_ADDR"),
     action: null,
   });
@@ -83,10 +98,10 @@ it.each<[string, string, ServerAnswer[], boolean[]]>([
   ["answers", "responds", [asked(1, true)], []],
   ["is only known as a peer", "unknown", [withoutAddress], []],
   ["is alive in gossip, but refuses HTTP", "unknown", [asked(1, false)], [true]],
-  ["is alive in gossip, while another host refuses HTTP", "responds", [asked(2, false)], [true]],
+  ["is alive in gossip, while another host refuses HTTP", "unknown", [asked(2, false)], [true]],
   [
     "is alive in gossip, beside a client agent",
-    "responds",
+    "unknown",
     [{ ...asked(1, true), serverAddress: null }],
     [true],
   ],
@@ -114,3 +129,46 @@ it.each([
   const servers = raft(4).map((one, at) => ({ ...one, Voter: at < voters }));
   expect(votersOf({ peers: peersOf(servers, [], []) }).needed).toBe(needed);
 });
+
+const restarted = { ...asked(1, true), isRestarted: true };
+const clientAgent = { ...asked(9, true), serverAddress: null };
+const expired = { ...asked(2, false), answerText: "the server's certificate has expired" };
+
+it.each<[string, ServerAnswer[], string]>([
+  ["two servers respond", [asked(1, true), asked(2, true)], "stale wait"],
+  ["only gossip vouches for the second one", [asked(1, true)], "stale start peers"],
+  ["the only survivor was restarted", [restarted], "copy start peers"],
+  ["one of two was restarted", [restarted, asked(2, true)], "stale wait"],
+  ["a certificate has expired", [asked(1, true), expired], "certificate stale start peers"],
+])("chooses the steps if %s", (_, answers, names) => {
+  const chosen = steps(raft(3), answers, gossip(true, true, false));
+  expect(chosen.map(({ name }) => name).join(" ")).toBe(`${names} new_servers`);
+});
+
+const atIndex = (number: number, index: number | null): ServerAnswer => ({ ...asked(number, true), index });
+
+it.each<[string, ServerAnswer[], number, RegExp]>([
+  ["all are behind", [atIndex(1, 99), atIndex(2, 90)], 2, /^Every server .+ Restore that snapshot/],
+  ["one is current", [atIndex(1, 99), atIndex(2, 100)], 2, /^From here, a network partition/],
+  ["the index of one is unknown", [atIndex(1, 99), atIndex(2, null)], 2, /may be behind .+ compare that/],
+  ["a client agent got a stale snapshot from the only one", [clientAgent], 1, /^Every server/],
+  ["it got one from either of two", [clientAgent], 2, /may be behind/],
+])(
+  "says whether peers.json loses the writes of a snapshot if, of the survivors, %s",
+  (_, answers, alive, text) => {
+    const good = {
+      id: "s-1",
+      takenAt: "2026-07-23T02:32:00Z",
+      raftIndex: 100,
+      serverIds: [],
+      takenFrom: null,
+    };
+    const stale = [{ ...good, id: "s-2", raftIndex: 95, takenFrom: clientAgent.httpAddress }];
+    const quorum = quorumOf(raft(5), answers, gossip(true, alive === 2, false, false, false));
+    const step = stepsIn({ quorum, outage: { good, stale, survivors: [] } }).find(
+      ({ name }) => name === "peers",
+    );
+    expect(step?.text).toMatch(text);
+    expect(JSON.parse(step?.code ?? "")).toHaveLength(alive);
+  },
+);

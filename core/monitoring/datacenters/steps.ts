@@ -1,44 +1,58 @@
-import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
-import { type Peer, type Quorum, votersOf } from "./quorum.ts";
+import { peersStep } from "./peers-step.ts";
+import { sentences } from "./phrase.ts";
+import { hasOnlyRestarted, namesOf, votersOf } from "./quorum.ts";
+import { newerStaleText } from "./rebuilt.ts";
+import type { OutageSituation } from "./situation.ts";
 
-type Health = Pick<DatacenterHealth, "clusterId" | "consulVersion" | "isListed" | "state">;
 type Voters = ReturnType<typeof votersOf>;
 
 export const takeStale: DatacenterAction = { kind: "take", label: "Take stale snapshot…", mode: "stale" };
 const plain = { code: null, action: null };
-const namesOf = (peers: readonly Peer[]): string[] => peers.map(({ name }) => name);
+/** Snapkeep's words for its own connection, and Go's for that of an agent to the servers. */
+const expiredCertificate = /certificate has expired|expired certificate/i;
 
 /**
  * What to do without a leader, the step that loses the least first. `steps.integration.test.ts` follows these texts
  * with real servers.
- * @param quorum null: the servers haven't been asked yet
- * @param restore the button for new servers, if Snapkeep has taken a good snapshot
+ * @param restore the button for new servers, if Snapkeep has a snapshot for them
  */
-export function stepsOf(
-  health: Health,
-  quorum: Quorum | null,
-  restore: DatacenterAction | null = null,
-): OutageStep[] {
-  if (health.state === "unreachable" && health.isListed) return [startAny, newServersStep(health, restore)];
+export function stepsOf(situation: OutageSituation, restore: DatacenterAction | null = null): OutageStep[] {
+  const { health, quorum } = situation;
+  const problems = [health.problem ?? "", ...(quorum?.answers.map(({ answerText }) => answerText) ?? [])];
+  const first = problems.some((problem) => expiredCertificate.test(problem)) ? [renewCertificate] : [];
+  const last = newServersStep(situation, restore);
+  if (health.state === "unreachable" && health.isListed) return [...first, startAny, last];
   if (health.state !== "no_leader") return [];
   const voters = votersOf(quorum ?? { peers: [] });
-  const repairs = quorumSteps(voters, quorum !== null).map((step) => withDropWarning(step, health));
-  return [staleStep(voters), ...repairs, newServersStep(health, restore)];
+  const save = hasOnlyRestarted(quorum) ? copyFolders : staleStep(voters);
+  const repairs =
+    voters.responding.length >= voters.needed
+      ? [waitStep(voters)]
+      : [startStep(voters), peersStep(situation)];
+  return [...first, save, ...repairs, last];
 }
 
-/** While it applies peers.json, a recent Consul can't assign virtual IPs, and skips the log entries that need one. */
-function withDropWarning(step: OutageStep, { consulVersion }: Health): OutageStep {
-  const version = parseConsulVersion(consulVersion);
-  if (step.name !== "peers" || (version !== null && isOlder(version, [1, 22, 0]))) return step;
-  const before =
-    "Take the stale snapshot first: since Consul 1.22, this step can drop config entries and sidecars of the service mesh.";
-  const after = "Afterwards, compare the stale snapshot with the datacenter, and restore what differs.";
-  return { ...step, text: `${before} ${step.text} ${after}` };
-}
+const renewCertificate: OutageStep = {
+  ...plain,
+  name: "certificate",
+  title: "Renew the expired certificate",
+  text: "The servers may be running with all their data. If it is an agent's certificate, replace its files and run consul reload, which needs no restart. If it is Snapkeep's client certificate, set a new one for the cluster.",
+};
+
+const copyFolders: OutageStep = {
+  ...plain,
+  name: "copy",
+  title: "Copy the data folders of the remaining servers",
+  text: "A restarted server has its data, but gives no snapshot until there is a leader. Copy its data folder before you change anything. The copy may have writes that no snapshot has, and you can create an archive from it.",
+  action: {
+    kind: "link",
+    label: "An archive from a dead server",
+    href: "/manual/disaster-recovery#an-archive-from-a-dead-server",
+  },
+};
 
 const startAny: OutageStep = {
   name: "start",
@@ -49,62 +63,39 @@ const startAny: OutageStep = {
 };
 
 function staleStep({ responding }: Voters): OutageStep {
-  const who = responding.length === 0 ? "a server" : anyOf(namesOf(responding));
-  const text = `This saves the current data of ${who} before you change anything.`;
-  return { ...plain, name: "stale", title: "Take a stale snapshot", text, action: takeStale };
-}
-
-function quorumSteps(voters: Voters, wasAsked: boolean): OutageStep[] {
-  const { all, responding, silent, unknown, needed } = voters;
-  if (all.length === 0) {
-    const why = wasAsked
-      ? "No server returned its raft configuration. Reading it needs operator:read."
-      : "Snapkeep hasn't asked the servers yet.";
-    return [startAny, withoutFile(why)];
-  }
-  if (responding.length >= needed) {
-    const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${allOf(namesOf(responding))}, and check their disks and the network between them.`;
-    return [{ ...plain, name: "wait", title: "Wait for the election", text }];
-  }
-  const down = [...silent, ...unknown];
-  const missing = needed - responding.length;
-  const title =
-    missing === down.length
-      ? `Start ${allOf(namesOf(down))}`
-      : `Start ${missing === 1 ? anyOf(namesOf(down)) : `${missing} of ${allOf(namesOf(down))}`}`;
-  const text = `Quorum needs ${countOf(missing, "more server")}. If you keep the data folders, no committed write is lost.`;
-  return [{ ...startAny, title, text }, peersStep(voters)];
-}
-
-const withoutFile = (why: string): OutageStep => ({
-  ...plain,
-  name: "peers",
-  title: "If they are gone for good, use peers.json",
-  text: `${why} Snapkeep can't fill in the file, because a wrong one splits the datacenter. Follow the disaster recovery guide.`,
-});
-
-function peersStep({ responding, silent, unknown }: Voters): OutageStep {
-  if (unknown.length > 0) return withoutFile(`The state of ${allOf(namesOf(unknown))} is unknown.`);
-  if (responding.length === 0) return withoutFile("No voting server is responding.");
-  // Before raft protocol 3, the ID is the address, and the file has another format.
-  if (responding.some(({ id, serverAddress }) => id === serverAddress))
-    return withoutFile("The servers use a raft protocol before version 3.");
-  const [left, gone] = [allOf(namesOf(responding)), allOf(namesOf(silent))];
-  const how =
-    responding.length === 1
-      ? "in its data folder, readable for Consul's user, and start it again"
-      : "in the data folder of each, readable for Consul's user, and start them again";
-  const file = responding.map(({ id, serverAddress }) => ({ id, address: serverAddress, non_voter: false }));
+  const sources = responding.filter(({ isRestarted }) => !isRestarted);
+  const who = sources.length === 0 ? "a server" : anyOf(namesOf(sources));
+  const text = `Take a stale snapshot first, to save the current data of ${who}. After a restart, a server gives no snapshot until there is a leader.`;
   return {
-    name: "peers",
-    title: `If ${gone} ${silent.length === 1 ? "is" : "are"} gone for good, use peers.json`,
-    text: `Writes that never reached ${left} are lost. Make sure that ${gone} can't start again. Stop ${left}, save this as raft/peers.json ${how}. Then add servers with empty data folders.`,
-    code: JSON.stringify(file, null, 2),
-    action: null,
+    ...plain,
+    name: "stale",
+    title: "Don't restart the remaining servers yet",
+    text,
+    action: takeStale,
   };
 }
 
-function newServersStep({ clusterId, consulVersion }: Health, restore: DatacenterAction | null): OutageStep {
+function waitStep({ responding }: Voters): OutageStep {
+  const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${allOf(namesOf(responding))}, and check their disks and the network between them.`;
+  return { ...plain, name: "wait", title: "Wait for the election", text };
+}
+
+function startStep({ all, responding, inGossip, silent, unknown, needed }: Voters): OutageStep {
+  if (all.length === 0) return startAny;
+  const missing = needed - responding.length - inGossip.length;
+  if (missing <= 0) {
+    const text = `Check ${allOf(namesOf([...silent, ...unknown, ...inGossip]))}. Gossip can take a minute to notice that a server has failed. Keep the data folders. If the servers are running, read their logs, and check the network between them.`;
+    return { ...startAny, text };
+  }
+  const down = namesOf([...silent, ...unknown]);
+  const which =
+    missing === down.length ? allOf(down) : missing === 1 ? anyOf(down) : `${missing} of ${allOf(down)}`;
+  const text = `Quorum needs ${countOf(missing, "more server")}. If you keep the data folders, no committed write is lost.`;
+  return { ...startAny, title: `Start ${which}`, text };
+}
+
+function newServersStep(situation: OutageSituation, restore: DatacenterAction | null): OutageStep {
+  const { clusterId, consulVersion } = situation.health;
   const consul = consulVersion === null ? "the same version of Consul" : `Consul ${consulVersion}`;
   const connect =
     clusterId === environmentClusterId
@@ -114,7 +105,10 @@ function newServersStep({ clusterId, consulVersion }: Health, restore: Datacente
   return {
     name: "new_servers",
     title: "If that fails, restore onto new servers",
-    text: `Writes after the snapshot are lost. Stop the old servers. Start ${consul} with empty data folders; the old node names are fine.${connect}${upload}`,
+    text: sentences(
+      newerStaleText(situation),
+      `Writes after the snapshot are lost. Stop the old servers. Start ${consul} with empty data folders; the old node names are fine.${connect}${upload}`,
+    ),
     code: null,
     action: restore,
   };

@@ -39,6 +39,7 @@ export function createDatacenterStore({ prisma }: Database) {
           leader: true,
           knownLeader: true,
           lastContactMs: true,
+          behindIndex: true,
           maxStaleMs: true,
           failureText: true,
         },

@@ -56,7 +56,15 @@ export const timelineRow = z.object({
   focus: differenceFocus.optional(),
   /** Only for a snapshot. `keys` is null until it has been compared. */
   snapshot: snapshotRow
-    .pick({ state: true, mode: true, leader: true, knownLeader: true, lastContactMs: true, maxStaleMs: true })
+    .pick({
+      state: true,
+      mode: true,
+      leader: true,
+      knownLeader: true,
+      lastContactMs: true,
+      maxStaleMs: true,
+      behindIndex: true,
+    })
     .extend({ keys: z.number().nullable(), isLatest: z.boolean() })
     .nullable(),
   /** Only for a folded row: requests its snapshots. */

@@ -45,6 +45,7 @@ export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: b
   }
   const by = source === "manual" && `taken by ${one.byName}`;
   const lastContactMs = one.lastContactMs === null ? null : Number(one.lastContactMs);
+  const behindIndex = one.behindIndex === null ? null : Number(one.behindIndex);
   return row({
     ...common,
     kind: "snapshot",
@@ -57,7 +58,7 @@ export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: b
       one.note !== "" && `“${one.note}”`,
       one.pinned && "pinned",
     ),
-    snapshot: { state, mode, leader, knownLeader, lastContactMs, maxStaleMs, keys, isLatest },
+    snapshot: { state, mode, leader, knownLeader, lastContactMs, maxStaleMs, behindIndex, keys, isLatest },
   });
 }
 

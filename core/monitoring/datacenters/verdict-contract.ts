@@ -14,6 +14,8 @@ export const datacenterAction = z.discriminatedUnion("kind", [
   /** The input for the plan of a partial restore. */
   z.object({ kind: z.literal("restorePart"), label, snapshotId: z.string(), selections: z.array(selection) }),
   z.object({ kind: z.literal("restoreAll"), label, snapshotId: z.string() }),
+  /** Ends the offer of a snapshot after an outage. */
+  z.object({ kind: z.literal("dismiss"), label, snapshotId: z.string() }),
   /** `id`, of a loss or a removal, and `count` are the input for marking it. `what`: "30 keys". */
   z.object({
     kind: z.literal("intended"),

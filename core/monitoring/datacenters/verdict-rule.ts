@@ -13,7 +13,7 @@ export type RuleResult = {
 /** Returns null if it doesn't apply. */
 export type Rule = (situation: Situation) => RuleResult | null;
 
-export const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
+export const time = (at: string, { nowMs }: Pick<Situation, "nowMs">): string => `${utcShort(at, nowMs)} UTC`;
 
 export function withSentences(
   verdict: DatacenterVerdict,

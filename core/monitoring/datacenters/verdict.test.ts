@@ -400,3 +400,31 @@ it.each<[string, Partial<Situation["health"]>, string]>([
   const situation = { ...checked("off"), health: { ...fine.health, ...health }, alerts: [outage] };
   expect(verdictOf(situation).tone).toBe(tone);
 });
+
+it("leads to a restore with an unknown outcome if Consul rejects the token", () => {
+  const action = { kind: "link", label: "View", href: "/restores/r-1" } as const;
+  const alerts = [alert("token", "critical", ""), { ...alert("restore", "critical", ""), action }];
+  expect(verdictOf({ ...fine, ...rejected, alerts }).actions[0]).toEqual(action);
+});
+
+it.each<[string, Partial<Situation>, string]>([
+  ["nothing seems to be missing", {}, "warning"],
+  ["most records are missing", live({ large }), "removal"],
+])("leads to the differences after a recovery from servers that were behind, if %s", (_, change, kind) => {
+  const situation = { ...fine, ...change, offer: { kind: "behind", ...snapshot } } as const;
+  expect(verdictOf(situation)).toMatchObject({
+    kind,
+    actions: [{ href: "/comparisons?a=s-1&b=live" }, { kind: "dismiss" }],
+  });
+  expect(nowOf(situation).tone).not.toBe("good");
+});
+
+it.each([
+  ["complete", true, "s-stale"],
+  ["incomplete", false, "s-1"],
+])("chooses the snapshot for new servers if the newer stale one is %s", (_, isComplete, snapshotId) => {
+  const newerStale = { id: "s-stale", takenAt: at("02:40"), isComplete };
+  const verdict = verdictOf({ ...fine, ...live({ large }, replaced), newerStale });
+  expect(verdict.actions[0]).toMatchObject({ kind: "restoreAll", snapshotId });
+  expect(verdict.sentence).toContain("The stale snapshot from 02:40 UTC");
+});

@@ -11,8 +11,9 @@ import { conditionOf, datacenterHref } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, DatacenterVerdict, VerdictKind } from "./contract.ts";
 import { largeLoss, otherLoss, withNotice } from "./loss-verdicts.ts";
 import { restoreActions } from "./loss-words.ts";
+import { withOffer } from "./offer-verdict.ts";
 import { say, sentences, textOf, withoutStop } from "./phrase.ts";
-import { votersOf } from "./quorum.ts";
+import { hasOnlyRestarted, namesOf, votersOf } from "./quorum.ts";
 import { connectAndRestore } from "./rebuilt.ts";
 import { rebuiltVerdict } from "./rebuilt-verdict.ts";
 import { leadingLoss, type Situation } from "./situation.ts";
@@ -52,7 +53,9 @@ const unreachable: Rule = (all) => {
 const noLeader: Rule = (all) => {
   const { name, health, quorum } = all;
   if (health.state !== "no_leader") return null;
-  const silent = quorum === null ? [] : votersOf(quorum).silent.map((one) => one.name);
+  const voters = votersOf(quorum ?? { peers: [] });
+  // Gossip notices failures one by one, and the first name alone would suggest that the other servers are fine.
+  const silent = voters.isQuorumLost ? namesOf(voters.silent) : [];
   const why =
     silent.length === 0 ? "" : `: ${allOf(silent)} ${silent.length === 1 ? "isn't" : "aren't"} responding`;
   const since = health.since === null ? "" : `No leader since ${time(health.since, all)}.`;
@@ -61,7 +64,7 @@ const noLeader: Rule = (all) => {
     label: "No leader",
     headline: say(`${name} has no leader${why}`),
     sentence: sentences(since, unsavedText(all)),
-    actions: [takeStale],
+    actions: hasOnlyRestarted(quorum) ? [checkCluster] : [takeStale],
   };
 };
 
@@ -114,7 +117,11 @@ const warning: Rule = (all) => {
       ? doubtAfterOutage(health, new Date(since)) === null
       : judgedAbove.includes(condition);
   const open = alerts.filter((alert) => alert.severity !== "notice" && !isJudgedAbove(alert));
-  const worst = open.find(({ severity }) => severity === "critical") ?? open[0];
+  // A restore with an unknown outcome explains a rejected token, and the alert of the outage before it.
+  const worst =
+    open.find(({ condition }) => condition === "restore") ??
+    open.find(({ severity }) => severity === "critical") ??
+    open[0];
   if (all.denial !== null && (worst?.severity !== "critical" || worst.condition === "token")) {
     // Servers that don't know the token at all may have lost everything else, too.
     const tone = health.tokenProblem === undefined ? "warning" : "bad";
@@ -214,8 +221,10 @@ function toVerdict(kind: VerdictKind, { headline, ...rest }: RuleResult): Datace
   };
 }
 
-/** Decides the verdict of a datacenter for pages, the API and metrics: the first rule that applies. */
-export function verdictOf(all: Situation): DatacenterVerdict {
+/** Decides the verdict of a datacenter for pages, the API and metrics. */
+export const verdictOf = (all: Situation): DatacenterVerdict => withOffer(byFirstRule(all), all);
+
+function byFirstRule(all: Situation): DatacenterVerdict {
   // Programs know a rebuilt datacenter by the kind of its symptom, so only the words and the tone change.
   const rebuilt = rebuiltVerdict(all);
   for (const [kind, rule] of Object.entries(rules)) {

@@ -193,6 +193,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "snapshot.check": "verify {snapshot} again",
   "snapshot.compare": "compare {comparison}",
   "snapshot.delete": "delete {snapshot}",
+  "snapshot.dismiss": "decline the snapshot that was offered after an outage of {datacenter}",
   "snapshot.download": "download {snapshot}",
   "snapshot.drill": "run a restore drill on {snapshot}",
   "snapshot.exportDifferences": "export the differences between {comparison}",

@@ -1,5 +1,5 @@
 export { type Archived, archivedKinds, createArchived } from "./archived.ts";
-export { type Member, readMembers, type Where } from "./consul-nodes.ts";
+export type { Where } from "./consul-nodes.ts";
 export { planRepair, type RepairPlan, repairNodes } from "./repair.ts";
 export { findReplaced, type ReplacedNode, replacedAmong, replacedNode } from "./replaced.ts";
 export { readServerIds } from "./server-ids.ts";

@@ -7,6 +7,7 @@ import {
   createUsualCounts,
 } from "#core/inspect/changes/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
+import { withOutageHolds } from "#core/monitoring/datacenters/index.ts";
 import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
@@ -55,7 +56,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     losses: stores.lossRows,
     ownWrites: ownWrites.between,
   });
-  const { read: lossHolds, whyNeeded } = createLossHolds({ ...deps, store: stores.lossRows });
+  const { read: readLossHolds, whyNeeded } = createLossHolds({ ...deps, store: stores.lossRows });
   snapshots.addChangeGuard(whyNeeded);
   const restoringDatacenters = () => findRestoringDatacenters(stores);
   return {
@@ -68,7 +69,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     snapshots,
     contents,
     usualCounts,
-    lossHolds,
+    lossHolds: withOutageHolds(readLossHolds, { ...deps, store: stores.outageRows }),
     restoringDatacenters,
   };
 }

@@ -6,6 +6,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { createChangeStore, createLossStore } from "#core/inspect/changes/index.ts";
 import { createAlertStore } from "#core/monitoring/alerts/index.ts";
+import { createOutageStore } from "#core/monitoring/datacenters/index.ts";
 import { createApprovalStore } from "#core/platform/approvals/index.ts";
 import { createDrillStore } from "#core/restore/drills/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
@@ -22,6 +23,7 @@ export function createStores(db: Database) {
     alerts: createAlertStore(db),
     partialRestores: createPartialRestoreStore(db),
     lossRows: createLossStore(db),
+    outageRows: createOutageStore(db),
     restores: createRestoreStore(db),
     retention: createRetentionStore(db),
     schedules: createScheduleStore(db),

@@ -19,6 +19,9 @@ import css from "./verdict.module.css";
 const IntendedDialog = lazy(() =>
   import("./intended-dialog.tsx").then((module) => ({ default: module.IntendedDialog })),
 );
+const DismissDialog = lazy(() =>
+  import("./dismiss-dialog.tsx").then((module) => ({ default: module.DismissDialog })),
+);
 
 export const looks = {
   primary: { variant: "primary" },
@@ -65,7 +68,8 @@ export function ActionButton({ action, ...rest }: Props) {
     case "restorePart":
       return <PartButton action={action} {...rest} />;
     case "intended":
-      return <IntendedButton action={action} {...rest} />;
+    case "dismiss":
+      return <ConfirmButton action={action} {...rest} />;
     default:
       return action satisfies never;
   }
@@ -91,21 +95,27 @@ function PartButton({ action, dc, look }: Props<"restorePart">) {
   );
 }
 
-/** The dialog keeps the losses that the user saw, even if the next check finds more. */
-function IntendedButton({ action, dc, look }: Props<"intended">) {
+/** The dialog keeps the losses or the snapshot that the user saw, even if the next check finds others. */
+function ConfirmButton({ action, dc, look }: Props<"intended" | "dismiss">) {
   const dialog = useDialog<typeof action>();
   return (
     <>
       <GuardedButton
         {...looks[look]}
-        permission="schedule.manage"
+        permission={action.kind === "dismiss" ? "restore.run" : "schedule.manage"}
         scopes={[dc]}
         onClick={() => dialog.open(action)}
       >
         {action.label}
       </GuardedButton>
       <DialogSlot dialog={dialog}>
-        {(common, seen) => <IntendedDialog {...common} action={seen} dc={dc} />}
+        {(common, seen) =>
+          seen.kind === "dismiss" ? (
+            <DismissDialog {...common} snapshotId={seen.snapshotId} dc={dc} />
+          ) : (
+            <IntendedDialog {...common} action={seen} dc={dc} />
+          )
+        }
       </DialogSlot>
     </>
   );

@@ -1,6 +1,7 @@
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import strip from "#app/_ui/layout/cli-strip.module.css";
+import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { OutageStep } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
@@ -8,6 +9,8 @@ import css from "./picked.module.css";
 import split from "./split.module.css";
 
 const sections: Record<OutageStep["name"], string> = {
+  certificate: "/manual/disaster-recovery#an-expired-certificate",
+  copy: "/manual/disaster-recovery#no-leader",
   stale: "/manual/disaster-recovery#no-leader",
   start: "/manual/disaster-recovery#no-leader",
   wait: "/manual/troubleshooting#unhealthy-servers",
@@ -27,7 +30,7 @@ export function NextSteps({ steps, dc }: { steps: readonly OutageStep[]; dc: Dat
           <li key={name}>
             <h3>{title}</h3>
             <p>
-              {text} <ManualLink href={sections[name]} about={title} />
+              <LocalTimes text={text} /> <ManualLink href={sections[name]} about={title} />
             </p>
             {code !== null && (
               <div className={strip.strip}>

@@ -78,7 +78,11 @@ function Server({ server }: { server: ServerState }) {
       {serverAddress !== name && <span className="mono t2">{serverAddress}</span>}
       <StateText
         state={serverStates[state]}
-        word={state === "responds" ? "Responding" : answerText.replace(/^./, (first) => first.toUpperCase())}
+        word={
+          state === "responds" && !server.isRestarted
+            ? "Responding"
+            : answerText.replace(/^./, (first) => first.toUpperCase())
+        }
       />
       {lastContactMs !== null && lastContactMs > 0 && (
         <span className={css.contact}>

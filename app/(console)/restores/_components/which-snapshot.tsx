@@ -8,6 +8,7 @@ import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { NewerStale } from "#core/monitoring/datacenters/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 
 type Props = {
@@ -21,7 +22,9 @@ type Props = {
 /** Says why the form doesn't have the latest snapshot, or that another one may be better. */
 export function WhichSnapshot({ dc, snapshot, target, hasNewServers, isTargetEmpty }: Props) {
   const times = useTimes();
-  const choice = useQuery(datacenterPageQuery(dc)).data?.toRestore;
+  const { toRestore: choice, newerStale: stale } = useQuery(datacenterPageQuery(dc)).data ?? {};
+  if (stale && (stale.isComplete || stale.id === snapshot.id))
+    return <StaleNote stale={stale} isChosen={stale.id === snapshot.id} hasNewServers={hasNewServers} />;
   if (!choice) return null;
   const { latest, complete } = choice;
   // With data in the target, the preflight shows what an older snapshot would lose.
@@ -51,6 +54,29 @@ export function WhichSnapshot({ dc, snapshot, target, hasNewServers, isTargetEmp
     >
       {choice.reason} The {name} snapshot is from {pointInTime(other.takenAt, times)} and has{" "}
       {other.countsText}.
+    </Note>
+  );
+}
+
+type StaleProps = { stale: NewerStale; isChosen: boolean; hasNewServers: boolean };
+
+function StaleNote({ stale, isChosen, hasNewServers }: StaleProps) {
+  const times = useTimes();
+  return (
+    <Note
+      tone={isChosen && stale.isComplete ? "idle" : "warn"}
+      title={`${isChosen ? "This" : "A"} stale snapshot has the most recent data.`}
+      action={
+        isChosen ? undefined : (
+          <Button size="xs" component={Link} href={newRestoreHref(stale.id, hasNewServers)}>
+            Use the stale snapshot
+          </Button>
+        )
+      }
+    >
+      It is from {pointInTime(stale.takenAt, times)}, and has writes that came after the last good snapshot
+      before the outage.
+      {!stale.isComplete && " However, it lacks a large part of the earlier data."}
     </Note>
   );
 }

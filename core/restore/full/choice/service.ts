@@ -10,8 +10,14 @@ import { explainCounts } from "./explanations.ts";
 import { burstMs } from "./lacks.ts";
 import type { ChoiceStore } from "./store.ts";
 
-/** Finds the snapshot for a full restore of a datacenter. null: it has no good one. */
-export type FindToRestore = (dc: Datacenter) => Promise<SnapshotChoice | null>;
+/**
+ * Finds the snapshot for a full restore of a datacenter. null: it has no good one.
+ * @param stale takes the place of the latest good snapshot, so that it gets the same check for missing data
+ */
+export type FindToRestore = (
+  dc: Datacenter,
+  stale?: { id: string; takenAt: string },
+) => Promise<SnapshotChoice | null>;
 
 type Deps = {
   store: ChoiceStore;
@@ -53,8 +59,8 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
       .sort((a, b) => b.atMs - a.atMs);
   }
 
-  return async function findToRestore(dc) {
-    const row = (await snapshots.lastSuggested([dc])).get(keyOf(dc));
+  return async function findToRestore(dc, stale) {
+    const row = stale ?? (await snapshots.lastSuggested([dc])).get(keyOf(dc));
     if (row === undefined) return null;
     const atMs = Date.parse(row.takenAt);
     const losses = await lossesIn(dc);
@@ -68,14 +74,15 @@ export function createFindToRestore({ store, snapshots, countsOf, lossesIn }: De
     const restores = await store.restores(dc, since);
     const decisions = { losses, restores, partialRestores: await store.partialRestores(dc, since) };
     const basis = JSON.stringify([row.id, await store.sizes(dc, since), decisions]);
-    const cached = cache.get(keyOf(dc));
+    const cacheKey = `${stale === undefined ? "good" : "stale"} ${keyOf(dc)}`;
+    const cached = cache.get(cacheKey);
     if (cached?.basis === basis) return cached.choice;
 
     const latest = { id: row.id, atMs, counts: await count(row.id), isRestorable: true };
     const earlier = await readEarlier(dc, latest, since);
     const explained = await explainCounts(decisions, [latest, ...earlier], countsOf);
     const choice = describeChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
-    cache.set(keyOf(dc), { basis, choice });
+    cache.set(cacheKey, { basis, choice });
     return choice;
   };
 }

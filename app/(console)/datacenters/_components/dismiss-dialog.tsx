@@ -1,0 +1,29 @@
+"use client";
+
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { dismissOffer } from "../actions.ts";
+
+type Props = { snapshotId: string; dc: Datacenter; opened: boolean; onClose: () => void };
+
+/** Ends the offer of a snapshot after an outage. */
+export function DismissDialog({ snapshotId, dc, ...common }: Props) {
+  const dismiss = useAction(dismissOffer, common.onClose);
+  return (
+    <ActionDialog
+      {...common}
+      title="Dismiss this snapshot"
+      act={dismiss}
+      verb="Dismiss"
+      failed="Could not dismiss the snapshot."
+      onAct={() => dismiss.mutate({ clusterId: dc.clusterId, datacenter: dc.datacenter, snapshotId })}
+    >
+      <p className="t2">
+        Confirm that {datacenterLabel(dc)} needs nothing from this snapshot. Snapkeep then stops offering it,
+        and retention can delete it. Nothing changes in Consul.
+      </p>
+    </ActionDialog>
+  );
+}

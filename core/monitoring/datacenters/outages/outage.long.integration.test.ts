@@ -1,0 +1,14 @@
+// The combinations that `outage.integration.test.ts` leaves out.
+import { expect, it } from "vitest";
+import { playOutage, type SurvivorState, type WayOut } from "#testing/fixtures/outage-story.ts";
+
+it.each<[SurvivorState, WayOut, object]>([
+  ["current", "start", { offer: null, late: "yes", after: "yes" }],
+  ["current", "peers", { offer: null, late: "yes", after: "yes" }],
+  ["behind", "start", { offer: null, late: null, after: "yes" }],
+  ["behind", "new_servers", { offer: null, late: null, after: null }],
+  ["restarted", "peers", { offer: "maybe_behind", late: "yes", after: "yes" }],
+  ["restarted", "new_servers", { offer: null, late: null, after: null }],
+])("a %s survivor and the step %s leave no saved write behind", async (state, wayOut, end) => {
+  expect(await playOutage(state, wayOut)).toEqual({ password: "rotated", ...end });
+});

@@ -1,0 +1,51 @@
+/** A snapshot with its place in the raft log of the servers that gave it. */
+export type RaftSnapshot = {
+  id: string;
+  takenAt: string;
+  raftIndex: number;
+  serverIds: readonly string[];
+  /** The HTTP address that gave it, if that was during the outage. */
+  takenFrom: string | null;
+};
+
+/**
+ * The last good snapshot before an outage, and the stale ones after it, highest index first. No other indexes can be
+ * compared: empty servers start at zero, `peers.json` uses indexes again, and a restore raises them.
+ */
+export type OutageSnapshots = { good: RaftSnapshot | null; stale: readonly RaftSnapshot[] };
+
+/** A server that was running during an outage. `httpAddress` can be that of a client agent which had no other server. */
+export type Survivor = { id: string; httpAddress: string | null; index: number | null };
+
+/** Whether some servers have all writes that Snapkeep has in a snapshot. */
+export type Standing = "current" | "behind" | "unknown";
+
+export function newerStaleOf({ good, stale: [highest] }: OutageSnapshots): RaftSnapshot | null {
+  return highest !== undefined && highest.raftIndex > (good?.raftIndex ?? 0) ? highest : null;
+}
+
+export const newestOf = (snapshots: OutageSnapshots): RaftSnapshot | null =>
+  newerStaleOf(snapshots) ?? snapshots.good;
+
+/** One current survivor is enough, because raft prefers the longer log in an election. */
+export function standingOf(survivors: readonly Survivor[], snapshots: OutageSnapshots): Standing {
+  const neededIndex = newestOf(snapshots)?.raftIndex ?? 0;
+  const staleIndexAt = (address: string | null): number | undefined =>
+    snapshots.stale.find(({ takenFrom }) => address !== null && takenFrom === address)?.raftIndex;
+  const indexes = survivors.flatMap(({ index, httpAddress }) => index ?? staleIndexAt(httpAddress) ?? []);
+  if (indexes.some((index) => index >= neededIndex)) return "current";
+  return indexes.length > 0 && indexes.length === survivors.length ? "behind" : "unknown";
+}
+
+/**
+ * Adds what was seen earlier in the outage, because a restarted server may not tell its index. The first index counts:
+ * a log only grows under a leader, which after `peers.json` writes other entries with the same indexes.
+ */
+export function withEarlier(survivor: Survivor, earlier: readonly Survivor[]): Survivor {
+  const before = earlier.find(({ id }) => id === survivor.id);
+  return {
+    id: survivor.id,
+    httpAddress: survivor.httpAddress ?? before?.httpAddress ?? null,
+    index: before?.index ?? survivor.index,
+  };
+}

@@ -1,0 +1,90 @@
+import { isDeepStrictEqual } from "node:util";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { troubleOf } from "#core/platform/clusters/names.ts";
+import { endingOf, isMajority, type Survival } from "./ending.ts";
+import { isExpired, type OfferDeps } from "./offers.ts";
+import { newestOf, type Survivor, withEarlier } from "./standing.ts";
+import type { Outage } from "./store.ts";
+
+export type TrackerDeps = OfferDeps & {
+  health: Pick<HealthMonitor, "lastReadings">;
+  clusters: Pick<ClusterService, "client" | "exists">;
+};
+type Reading = ReturnType<HealthMonitor["lastReadings"]>[number];
+
+/** Stores an outage when the health check finds it, and later what it leaves to restore. */
+export function createOutageTracker({ store, health, clusters, clock }: TrackerDeps) {
+  /** While all is well, tracking needs no query. */
+  let mayHaveRows = true;
+  let lastTurn: Promise<unknown> = Promise.resolve();
+
+  function inTurn(work: () => Promise<void>): Promise<void> {
+    const turn = lastTurn.then(work);
+    lastTurn = turn.catch(() => undefined);
+    return turn;
+  }
+
+  async function oldAmong(ids: readonly string[], outage: Outage): Promise<string[]> {
+    const knownIds = [...outage.serverIds, ...outage.survivors.map(({ id }) => id)];
+    const oldIds: string[] = [];
+    for (const id of ids) if (knownIds.includes(id) || (await store.wasServer(outage, id))) oldIds.push(id);
+    return oldIds;
+  }
+
+  /** @returns null while it is unknown which servers have the leader. The next good snapshot always shows that. */
+  async function readSurvival(outage: Outage, reading: Reading, goodIndex: number): Promise<Survival | null> {
+    const next = await store.goodAfter(outage);
+    if (next !== null)
+      return { oldIds: await oldAmong(next.serverIds, outage), hasLowerIndex: next.raftIndex < goodIndex };
+    if (reading.servers === undefined) return null;
+    const oldIds = await oldAmong(reading.serverIds, outage);
+    // Either autopilot's index is a few seconds old, or the same servers are back with older disks.
+    const isInDoubt = isMajority(oldIds.length, outage.serverIds) && (reading.raftIndex ?? 0) < goodIndex;
+    return isInDoubt ? null : { oldIds, hasLowerIndex: false };
+  }
+
+  async function settle(stored: Outage, reading: Reading): Promise<void> {
+    const snapshots = await store.snapshotsOf(stored);
+    const serverIds = stored.serverIds.length > 0 ? stored.serverIds : (newestOf(snapshots)?.serverIds ?? []);
+    const outage = { ...stored, serverIds };
+    const survival = await readSurvival(outage, reading, snapshots.good?.raftIndex ?? 0);
+    if (survival === null) return;
+    const ending = endingOf(outage, survival, snapshots);
+    await (ending === null ? store.remove(outage) : store.end(outage, ending, new Date(clock.seenMs())));
+  }
+
+  async function update(): Promise<void> {
+    const readings = new Map(health.lastReadings().map((reading) => [keyOf(reading), reading]));
+    const troubled = [...readings.values()].filter((reading) => troubleOf(reading) !== null);
+    if (troubled.length === 0 && !mayHaveRows) return;
+    const outages = await store.list();
+    mayHaveRows = outages.length + troubled.length > 0;
+    const openKeys = new Set(outages.filter(({ offer }) => offer === null).map(keyOf));
+    for (const reading of troubled)
+      if (!openKeys.has(keyOf(reading)))
+        await store.begin({ ...reading, since: new Date(reading.sinceMs) }, reading.serverIds);
+    for (const outage of outages) {
+      const reading = readings.get(keyOf(outage));
+      const isRemoved = reading === undefined && !(await clusters.exists(outage.clusterId));
+      if (isRemoved || isExpired(outage, clock)) await store.remove(outage);
+      else if (outage.offer === null && reading?.state === "ok") await settle(outage, reading);
+    }
+  }
+
+  async function addSurvivors(dc: Datacenter, running: readonly Survivor[]): Promise<void> {
+    const outage = (await store.list(dc)).find(({ offer }) => offer === null);
+    if (outage === undefined) return;
+    const byId = new Map(outage.survivors.map((survivor) => [survivor.id, survivor]));
+    for (const survivor of running)
+      if (survivor.id !== "") byId.set(survivor.id, withEarlier(survivor, outage.survivors));
+    if (!isDeepStrictEqual([...byId.values()], outage.survivors))
+      await store.setSurvivors(outage, [...byId.values()]);
+  }
+
+  return {
+    update: (): Promise<void> => inTurn(update),
+    addSurvivors: (dc: Datacenter, running: readonly Survivor[]): Promise<void> =>
+      inTurn(() => addSurvivors(dc, running)),
+  };
+}

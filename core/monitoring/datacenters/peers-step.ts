@@ -1,0 +1,90 @@
+import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { allOf, formatCount } from "#core/kernel/words.ts";
+import type { OutageStep } from "./contract.ts";
+import { newestOf, standingOf, withEarlier } from "./outages/standing.ts";
+import { sentences } from "./phrase.ts";
+import { hasOnlyRestarted, namesOf, type Quorum, survivorsOf, votersOf } from "./quorum.ts";
+import type { OutageSituation } from "./situation.ts";
+import { time } from "./verdict-rule.ts";
+
+const partitionText = "From here, a network partition looks the same, so check the hosts themselves.";
+
+/** The step that gives the remaining servers a quorum of their own. */
+export function peersStep(situation: OutageSituation): OutageStep {
+  const { title, text, code } = instructionsOf(situation.quorum);
+  const { warning, action } = behindWarning(situation);
+  return {
+    name: "peers",
+    title,
+    text: sentences(warning, partitionText, text, dropWarning(situation)),
+    code,
+    action,
+  };
+}
+
+function whyNoFile(quorum: Quorum | null): string | null {
+  if (quorum === null) return "Snapkeep hasn't asked the servers yet.";
+  const { all, responding, inGossip, unknown, isQuorumLost } = votersOf(quorum);
+  const remaining = [...responding, ...inGossip];
+  if (all.length === 0)
+    return hasOnlyRestarted(quorum)
+      ? "A restarted server doesn't return its raft configuration."
+      : "No server returned its raft configuration. Reading it needs operator:read.";
+  if (unknown.length > 0) return `The state of ${allOf(namesOf(unknown))} is unknown.`;
+  if (!isQuorumLost) return "Enough servers for a quorum may still be running.";
+  if (remaining.length === 0) return "No voting server is responding.";
+  // Before raft protocol 3, the ID is the address, and the file has another format.
+  const isOldProtocol = remaining.some(({ id, serverAddress }) => id === serverAddress);
+  return isOldProtocol ? "The servers use a raft protocol before version 3." : null;
+}
+
+function instructionsOf(quorum: Quorum | null): Pick<OutageStep, "title" | "text" | "code"> {
+  const why = whyNoFile(quorum);
+  if (quorum === null || why !== null)
+    return {
+      title: "If they are gone for good, use peers.json",
+      text: `${why} Snapkeep can't fill in the file, because a wrong one splits the datacenter. Follow the disaster recovery guide. Each server's ID is in the node-id file in its data folder.`,
+      code: null,
+    };
+  const { all, silent } = votersOf(quorum);
+  const remaining = all.filter((peer) => !silent.includes(peer));
+  const [left, gone] = [allOf(namesOf(remaining)), allOf(namesOf(silent))];
+  const how =
+    remaining.length === 1
+      ? "in its data folder, readable for Consul's user, and start it again"
+      : "in the data folder of each, readable for Consul's user, and start them again";
+  const file = remaining.map(({ id, serverAddress }) => ({ id, address: serverAddress, non_voter: false }));
+  return {
+    title: `If ${gone} ${silent.length === 1 ? "is" : "are"} gone for good, use peers.json`,
+    text: `Writes that never reached ${left} are lost. Make sure that ${gone} can't start again. Stop ${left}, save this as raft/peers.json ${how}. Then add servers with empty data folders.`,
+    code: JSON.stringify(file, null, 2),
+  };
+}
+
+function behindWarning(situation: OutageSituation): { warning: string; action: OutageStep["action"] } {
+  const { outage, quorum } = situation;
+  const newest = outage && newestOf(outage);
+  if (!outage || !newest) return { warning: "", action: null };
+  const survivors = quorum === null ? [] : survivorsOf(quorum);
+  const standing = standingOf(
+    survivors.map((survivor) => withEarlier(survivor, outage.survivors)),
+    outage,
+  );
+  if (standing === "current") return { warning: "", action: null };
+  const snapshot = `the ${time(newest.takenAt, situation)} snapshot (raft index ${formatCount(newest.raftIndex)})`;
+  return {
+    warning:
+      standing === "behind"
+        ? `Every server that Snapkeep can reach is behind ${snapshot}, so old values and deleted tokens would come back. Restore that snapshot after this step, before applications write again.`
+        : `The remaining servers may be behind ${snapshot}. After this step, compare that snapshot with the datacenter.`,
+    action: { kind: "link", label: "Open snapshot", href: `/snapshots/${newest.id}` },
+  };
+}
+
+/** While it applies peers.json, a recent Consul can't assign virtual IPs, and skips the log entries that need one. */
+function dropWarning({ health, quorum }: OutageSituation): string {
+  const version = parseConsulVersion(health.consulVersion);
+  if (version !== null && isOlder(version, [1, 22, 0])) return "";
+  const saved = hasOnlyRestarted(quorum) ? "an archive from the copied data folder" : "the stale snapshot";
+  return `Since Consul 1.22, this step can drop config entries and sidecars of the service mesh. So get ${saved} first, compare it with the datacenter afterwards, and restore what differs.`;
+}

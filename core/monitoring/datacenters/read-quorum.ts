@@ -1,0 +1,78 @@
+import { z } from "zod";
+import {
+  type ConsulClient,
+  parseAs,
+  raftAddressOf,
+  type ServerStatus,
+  statusTimeoutMs,
+} from "#core/engine/consul/index.ts";
+import { askServers } from "#core/platform/clusters/index.ts";
+import { peersOf, type Quorum, type RaftServer } from "./quorum.ts";
+
+const raftConfiguration = z.object({
+  Servers: z.array(z.object({ ID: z.string(), Node: z.string(), Address: z.string(), Voter: z.boolean() })),
+});
+const member = z.object({
+  Name: z.string(),
+  Addr: z.string(),
+  Status: z.number(),
+  Tags: z.object({ role: z.literal("consul"), dc: z.string(), id: z.string(), port: z.string() }),
+});
+type ServerMember = { id: string; name: string; address: string; isAlive: boolean };
+/** Serf's statuses. */
+const [alive, failed] = [1, 4];
+
+/** Asks every address of the cluster, and then the server with the longest log about the others. */
+export async function readQuorum(client: ConsulClient, datacenter: string, nowMs: number): Promise<Quorum> {
+  const { servers: answers, askedAt } = await askServers(client, datacenter, nowMs);
+  const [best] = answers
+    .filter(({ status }) => status?.peers.length)
+    .sort(
+      (a, b) =>
+        Number(a.isRestarted ?? false) - Number(b.isRestarted ?? false) || (b.index ?? 0) - (a.index ?? 0),
+    );
+  if (best?.httpAddress == null || best.status === undefined) return { peers: [], answers, askedAt };
+  const [configured, members] = await Promise.all([
+    best.isRestarted ? null : readRaftServers(client, best.httpAddress, datacenter).catch(() => null),
+    readServerMembers(client, best.httpAddress, datacenter).catch(() => []),
+  ]);
+  const named = [...members, ...answers.flatMap(({ status }) => status?.server ?? [])];
+  return { peers: peersOf(configured ?? fromStatus(best.status, named), answers, members), answers, askedAt };
+}
+
+async function readRaftServers(
+  client: ConsulClient,
+  address: string,
+  datacenter: string,
+): Promise<RaftServer[]> {
+  const path = `/v1/operator/raft/configuration?dc=${encodeURIComponent(datacenter)}&stale`;
+  return parseAs(raftConfiguration, await client.getJson(path, { address, timeoutMs: statusTimeoutMs }), path)
+    .Servers;
+}
+
+async function readServerMembers(
+  client: ConsulClient,
+  address: string,
+  datacenter: string,
+): Promise<ServerMember[]> {
+  const path = "/v1/agent/members";
+  const keepOfItem = (item: unknown) => member.safeParse(item).data;
+  const json = await client.getJson(path, { address, timeoutMs: statusTimeoutMs, keepOfItem });
+  return parseAs(z.array(member), json, path)
+    .filter(({ Status, Tags }) => Tags.dc === datacenter && [alive, failed].includes(Status))
+    .map((server) => ({
+      id: server.Tags.id,
+      name: server.Name,
+      address: raftAddressOf(server),
+      isAlive: server.Status === alive,
+    }));
+}
+
+/** A restarted server only lists raft addresses. If nothing says which of them has responded, they are of no use. */
+function fromStatus({ peers }: ServerStatus, named: readonly Omit<ServerMember, "isAlive">[]): RaftServer[] {
+  if (named.length === 0) return [];
+  return peers.map((address) => {
+    const server = named.findLast((candidate) => candidate.address === address);
+    return { ID: server?.id ?? "", Node: server?.name ?? address, Address: address, Voter: true };
+  });
+}
