@@ -97,3 +97,10 @@ it("says why no rule keeps one", () => {
   expect(why("2026-07-21T03:32Z", { leastDays: 2 })).toBe("Retention keeps snapshots for 2 days");
   expect(why("2026-07-21T03:40Z", { hourly: 48 }, "stale")).toBe("Another snapshot is kept for that hour");
 });
+
+it("the latest snapshot without a loss expires, unless a later one has lost records", () => {
+  const rules = { ...noRules, last: 2 };
+  const [whole, later] = [taken(now - hourMs, { lacksNone: true }), taken(now)];
+  expect(forecast([whole], rules, coming).first).toEqual([{ id: whole.id, at: runs[1] }]);
+  expect(forecast([whole, later], rules, coming).ids).toEqual([later.id]);
+});

@@ -36,7 +36,13 @@ export function forecast(
 
   const older = candidates.map((one) => ({ ...one }));
   const coming = runs.map(toCandidate);
+  // While nothing is lost, the next run takes over as the latest snapshot without a loss.
+  const whole = older.find(({ lacksNone }) => lacksNone);
+  const isReplaced =
+    whole !== undefined &&
+    older.every(({ state, takenAt }) => state !== "verified" || takenAt <= whole.takenAt);
   const goneAt = (time: number): string[] => {
+    if (isReplaced) whole.lacksNone = runs.every((run) => run > time);
     older.forEach((one, at) => {
       one.nowByItsClock = (candidates[at]?.nowByItsClock ?? now) + time - now;
     });
