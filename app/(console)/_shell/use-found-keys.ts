@@ -1,6 +1,7 @@
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
 import { apiPagesQuery } from "#app/_client/api-query.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import { bestKeysFirst } from "#core/inspect/changes/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
@@ -40,10 +41,11 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   const rows = useMemo(() => all.slice(0, limit), [all]);
   const hasMore = all.length > limit || data?.pages.some((page) => page.hasMore);
   const unread = data?.pages.reduce((sum, page) => sum + page.unread, 0) ?? 0;
+  const example = among.length > 1 ? among.at(-1) : undefined;
   const howToNarrow =
-    isNarrowed || among.length < 2
+    isNarrowed || example === undefined
       ? "Type more of the name."
-      : `Type more of the name, or a datacenter first: ${among.at(-1)?.datacenter} ${q}`;
+      : `Type more of the name, or a datacenter first: ${datacenterLabel(example)} ${q}`;
   const notes = [
     isError && "Could not search the keys of all snapshots.",
     goesOn && "Searching keys in more snapshots…",

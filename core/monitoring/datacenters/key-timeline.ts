@@ -77,8 +77,8 @@ function heldText(
   if (snapshots === 0) return unread === 0 ? "There is no good snapshot to search." : "";
   if (last === null)
     return unread === 0 && unsearchedUntil === null
-      ? "It isn't in any snapshot."
-      : "It isn't in the snapshots that were searched.";
+      ? "No snapshot has a key that starts with this name."
+      : "None of the searched snapshots has a key that starts with this name.";
   if (missing !== null)
     return `In this folder, the ${utcShort(missing.last.takenAt, nowMs)} snapshot has ${countOf(missing.keys, "key")} that the latest snapshot doesn't.`;
   const keys = kind === "key" ? "" : `, with ${countOf(last.keys, "key")}`;

@@ -62,7 +62,7 @@ function host() {
 }
 function openAnchors() {
   const settings = { file: null, url: null, everyMs: 60_000, post: () => Promise.resolve() };
-  return createAnchors({ ...host(), log: createLogger("silent"), settings });
+  return createAnchors({ ...host(), settings });
 }
 
 it.each<[string, boolean, Parameters<typeof line>, () => unknown]>([

@@ -9,6 +9,9 @@ export const actorKinds = ["person", "token", "system", "unknown"] as const;
 export const restoreActions =
   "restore.run,restore.send,recovery.apply,recovery.apply.names,recovery.undo,recovery.undo.names";
 
+/** The filter for everything that hands out the secrets of a datacenter. */
+export const secretActions = "snapshot.download,secret.reveal,restore.send";
+
 /** The maximum when counting matches: "10,000+". */
 export const countMax = 10_000;
 /** The number of entries in an archive file. */

@@ -167,6 +167,8 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
       audit: "act",
       auditAction: "audit.verify",
       target: log,
+      judge: ({ readError }) =>
+        readError === null ? { outcome: "ok" } : { outcome: "failed", detail: readError },
       run: () => audit.verify(),
     }),
     "audit.export": operation({

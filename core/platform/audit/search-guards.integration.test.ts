@@ -60,7 +60,7 @@ it.each<[AuditListInput, number[]]>([
   [{ q: "PRODUCTION\u00a0zurich" }, [8, 6, 4, 2, 1]],
   [{ q: "ada downloaded Zu\u0308rich" }, [2, 1]],
   [{ q: "Who downloaded production's secrets?" }, [2, 1]],
-  [{ q: "who has a copy of production's secrets" }, [2, 1]],
+  [{ q: "who has a copy of production's secrets" }, [4, 2, 1]],
   [{ q: "who revealed production’s secrets" }, [4]],
   [{ q: "grace downloaded production" }, []],
   [{ clusterId: "c-1" }, [8, 6, 4, 2, 1]],

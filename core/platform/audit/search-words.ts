@@ -37,6 +37,7 @@ export const otherWords = new Map([
   ["retention.set", "of"],
   ["schedule.remove", "of"],
   ["schedule.set", "of"],
+  ["secret.reveal", "has a copy of"],
   ["session.password_accepted", signIn],
   ["session.second_factor", signIn],
   ["session.sign_in", signIn],

@@ -9,7 +9,7 @@ import { states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
-import { restoreActions } from "#core/platform/audit/names.ts";
+import { restoreActions, secretActions } from "#core/platform/audit/names.ts";
 import { filterOutcomes, noFilters } from "../_lib/filters.ts";
 import { auditFacetsQuery } from "../queries.ts";
 import css from "./filters.module.css";
@@ -96,6 +96,7 @@ function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" |
     actors: (data?.actors ?? sorted(rows.map((row) => row.actorName))).map(toOption),
     actions: [
       { value: restoreActions, label: "All restores", hint: "full and partial" },
+      { value: secretActions, label: "All access to secrets", hint: "downloaded, revealed, sent" },
       ...(data?.actionFilters ?? []),
     ],
   };

@@ -12,7 +12,7 @@ export function SearchField({ value, onChange }: Props) {
       <input
         type="search"
         aria-label="Search by target, user, action, cluster, file name, request ID or IP"
-        placeholder="User, action, file name"
+        placeholder="User, action, file"
         autoComplete="off"
         spellCheck={false}
         data-filter-input
