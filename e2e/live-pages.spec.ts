@@ -20,8 +20,10 @@ test("open pages get changes through one stream for all tabs, and rarely poll", 
   const told = page.waitForResponse("**/stream/changes?*");
   await page.goto("/snapshots");
   await told;
-  // Requests from before the stream was open are repeated once.
-  await page.clock.runFor(10_000);
+  // Requests from before the stream was open are repeated once. The clock then only moves on request: on a busy
+  // host, real seconds would add up to the time after which the stream counts as silent.
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 8_000);
+  await page.clock.runFor(2_000);
   asked.length = 0;
   // In steps, so that the frame's question whether Snapkeep responds doesn't time out.
   for (let second = 0; second < 35; second += 1) {
@@ -30,6 +32,7 @@ test("open pages get changes through one stream for all tabs, and rarely poll", 
   }
   // Polling would cause thirty. One or two can have a reason, such as a changed cluster.
   expect(asked.length, asked.join(" ")).toBeLessThan(4);
+  await page.clock.resume();
 
   await other.goto("/snapshots");
   await take(other, { datacenter: "dc1", note: "told to all tabs" });
