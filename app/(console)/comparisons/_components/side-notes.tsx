@@ -12,18 +12,19 @@ export function SideNotes({ state }: { state: ComparisonState }) {
   const { side: a } = state.a;
   const { side: b } = state.b;
   if (a === null || b === null) return null;
+  const areApart = differ(a.datacenter, b.datacenter) || differ(a.clusterId, b.clusterId);
   const rewritten = rewrittenWords(state.comparison?.summary?.kinds ?? []);
   return (
     <>
       <Unsound name="A" side={a} />
       <Unsound name="B" side={b} />
-      {(differ(a.datacenter, b.datacenter) || differ(a.clusterId, b.clusterId)) && (
+      {areApart && (
         <Note tone="warn" title="Different datacenters.">
           Expect many differences between {a.datacenter === null ? "A" : datacenterOf(a)} and{" "}
           {b.datacenter === null ? "B" : datacenterOf(b)}.
         </Note>
       )}
-      {rewritten !== "" && <Note>{rewritten}</Note>}
+      {!areApart && rewritten !== "" && <Note>{rewritten}</Note>}
     </>
   );
 }
