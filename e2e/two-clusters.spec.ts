@@ -95,6 +95,7 @@ test("a download of production is restored into staging and rolled back, and pro
     "rolled back staging/dc1",
   ])
     await expect(rowWith(deed).first()).toBeVisible();
+  await expect(rowWith("ran the preflight")).toHaveCount(2);
   expect(await readKey(staging.target(), "owner")).toBe("staging");
   expect(await readKey(production.target(), "owner")).toBe("production");
   expect(await callConsul(production.target(), "GET", "/v1/agent/members")).toHaveLength(1);

@@ -71,6 +71,7 @@ export function useReview({
     defaultTarget(linkedTarget, detail.data, datacenters.data?.datacenters ?? []);
   // Needs the role on both sides, because a restore can copy secrets from one datacenter to another.
   const can = useCanAll("restore.run", scopesOf(detail.data, target));
+  const isStarting = useRef(false);
   // Unlike useAction, this doesn't reload the page's data: a preflight changes none of it.
   const start = useMutation({
     // The input can contain a token.
@@ -80,11 +81,15 @@ export function useReview({
       void follow(started);
       onPreflight(input.snapshotId, started.id, input);
     },
+    onSettled: () => {
+      isStarting.current = false;
+    },
   });
   function run(to = target ?? undefined, token = "") {
     if (id === null || to === undefined) return;
     const dc = { clusterId: to.clusterId, datacenter: to.datacenter };
     setChosen(dc);
+    isStarting.current = true;
     start.mutate({ snapshotId: id, ...dc, ...(token === "" ? {} : { token }) });
   }
   const health = datacenters.data?.datacenters.find(
@@ -92,7 +97,8 @@ export function useReview({
   );
   useFirstRun(
     !hasNewServers && preflightId === null && detail.data !== undefined && target !== null && can.allowed,
-    run,
+    // Choosing the first target has already started a preflight.
+    () => isStarting.current || run(),
   );
   return {
     snapshot: detail.data,
