@@ -24,6 +24,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
     }),
   },
   oldDatabase: { view: async () => null },
+  outages: { offersIn: async () => [] },
   ownWrites: { writtenIn: () => Readable.from([]) },
   restores: {
     find: async () => null,

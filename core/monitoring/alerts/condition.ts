@@ -41,6 +41,8 @@ export type ConditionContext = SystemStatus & {
     drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
     losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;
     oldDatabase: Pick<OldDatabase, "view">;
+    /** The snapshots with writes that a datacenter may have lost in an outage. */
+    outages: { offersIn: (dc: Datacenter) => Promise<readonly { takenAt: string }[]> };
     /** The keys and records that partial restores have written in a period, and that weren't undone. */
     ownWrites: { writtenIn: (dc: Datacenter, since: Date, until: Date) => AsyncIterable<WrittenItem> };
     restores: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs"> & {

@@ -2,7 +2,7 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
-import { link, nameOf } from "./condition-words.ts";
+import { link, nameOf, utc } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
@@ -46,6 +46,11 @@ export const afterOutage = (past: string): OutcomeRule =>
     const isLargeLossNew = large !== null && large.id !== removal?.id;
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return stays("It has a leader again, but records are missing.");
+    const [offer] = await ask.outages.offersIn(facts);
+    if (offer !== undefined)
+      return stays(
+        `It has a leader again, but may be missing writes that the snapshot from ${utc(offer.takenAt)} has.`,
+      );
     if (isRead) return "works";
     const doubt = doubtAfterOutage(health, since);
     if (doubt !== null) return stays(doubt);

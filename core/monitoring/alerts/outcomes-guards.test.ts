@@ -112,6 +112,10 @@ const outageEnds: Row["ends"] = {
     { facts: good(2), health: { newServersSince: ago(9) } },
     "works",
   ],
+  "a snapshot has writes that may be missing": [
+    asked("outages", { offersIn: gives([{ takenAt: ago(2) }]) }),
+    "stays",
+  ],
   "new servers are empty": [live(ago(0), wipe), "stays"],
   "counts have just shown that they are empty": [live(ago(0), [], { id: "l-1" }), "stays"],
   "an older large loss is open": [
