@@ -75,7 +75,7 @@ function behindWarning(situation: OutageSituation): { warning: string; action: O
   return {
     warning:
       standing === "behind"
-        ? `Every server that Snapkeep can reach is behind ${snapshot}, so old values and deleted tokens would come back. Restore that snapshot after this step, before applications write again.`
+        ? `Every remaining server is behind ${snapshot}, so old values and deleted tokens would come back. Restore that snapshot after this step, before applications write again.`
         : `The remaining servers may be behind ${snapshot}. After this step, compare that snapshot with the datacenter.`,
     action: { kind: "link", label: "Open snapshot", href: `/snapshots/${newest.id}` },
   };

@@ -3,8 +3,15 @@ import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import type { ServerState } from "./contract.ts";
 import type { Survivor } from "./outages/standing.ts";
 
-/** `id` is empty if it is unknown. Gossip takes up to a minute to notice a failure, so `isOnlyInGossip` proves nothing. */
-export type Peer = ServerState & { id: string; isVoter: boolean; isOnlyInGossip?: true };
+export type Peer = ServerState & {
+  /** Empty if it is unknown. */
+  id: string;
+  isVoter: boolean;
+  /** This proves nothing, because gossip takes up to a minute to notice a failure. */
+  isOnlyInGossip?: true;
+  /** Its host doesn't respond, and gossip doesn't know it. That is how a restarted server sees the lost ones. */
+  seemsDown?: boolean;
+};
 export type RaftServer = { ID: string; Node: string; Address: string; Voter: boolean };
 
 /** The servers of a datacenter without a leader. */
@@ -36,7 +43,7 @@ export function peersOf(
     const base = { ...unasked, ...asked, ...known };
     if (isAlive === false)
       return { ...base, state: "silent", answerText: asked?.answerText ?? "failed in gossip" };
-    if (isAlive === undefined) return { ...base, state: "unknown" };
+    if (isAlive === undefined) return { ...base, state: "unknown", seemsDown: onHost.length > 0 };
     return onHost.length === 0
       ? { ...base, state: "unknown", answerText: "alive in gossip", isOnlyInGossip: true }
       : { ...base, state: "unknown", answerText: "no HTTP response, but alive in gossip" };
@@ -92,9 +99,9 @@ export function hasOnlyRestarted(quorum: Quorum | null): boolean {
   return running.length > 0 && running.every(({ isRestarted }) => isRestarted);
 }
 
-/** The servers that seem to run. An index only counts while its server has no leader. */
+/** The servers that run, or may. An index only counts while its server has no leader. */
 export function survivorsOf(quorum: Quorum): Survivor[] {
-  const { all, responding, inGossip, silent } = votersOf(quorum);
+  const { all, responding, inGossip, silent, unknown } = votersOf(quorum);
   // A client agent forwards to any server, so its snapshots only say something about the last one that is left.
   const agent = quorum.answers.find(({ answers, isRestarted }) => answers && !isRestarted);
   const forwarder = all.length - silent.length === 1 ? (agent?.httpAddress ?? null) : null;
@@ -105,5 +112,8 @@ export function survivorsOf(quorum: Quorum): Survivor[] {
       index: knownLeader ? null : index,
     })),
     ...inGossip.map(({ id }) => ({ id, httpAddress: forwarder, index: null })),
+    ...unknown
+      .filter(({ seemsDown }) => !seemsDown)
+      .map(({ id }) => ({ id, httpAddress: null, index: null })),
   ];
 }

@@ -148,10 +148,10 @@ it.each<[string, ServerAnswer[], string]>([
 const atIndex = (number: number, index: number | null): ServerAnswer => ({ ...asked(number, true), index });
 
 it.each<[string, ServerAnswer[], number, RegExp]>([
-  ["all are behind", [atIndex(1, 99), atIndex(2, 90)], 2, /^Every server .+ Restore that snapshot/],
+  ["all are behind", [atIndex(1, 99), atIndex(2, 90)], 2, /^Every remaining server .+ Restore that snapshot/],
   ["one is current", [atIndex(1, 99), atIndex(2, 100)], 2, /^From here, a network partition/],
   ["the index of one is unknown", [atIndex(1, 99), atIndex(2, null)], 2, /may be behind .+ compare that/],
-  ["a client agent got a stale snapshot from the only one", [clientAgent], 1, /^Every server/],
+  ["a client agent got a stale snapshot from the only one", [clientAgent], 1, /^Every remaining server/],
   ["it got one from either of two", [clientAgent], 2, /may be behind/],
 ])(
   "says whether peers.json loses the writes of a snapshot if, of the survivors, %s",
@@ -172,3 +172,12 @@ it.each<[string, ServerAnswer[], number, RegExp]>([
     expect(JSON.parse(step?.code ?? "")).toHaveLength(alive);
   },
 );
+
+it.each([
+  ["refuse connections", oneOfThree.slice(1), "Restore that snapshot"],
+  ["can't be asked", [], "compare that snapshot"],
+])("advises on a server that is behind if the others aren't in gossip, and %s", (_, others, advice) => {
+  const good = { id: "s-1", takenAt: "2026-07-23T02:32:00Z", raftIndex: 100, serverIds: [], takenFrom: null };
+  const quorum = quorumOf(raft(3), [atIndex(1, 99), ...others], gossip(true));
+  expect(stepsIn({ quorum, outage: { good, stale: [], survivors: [] } })[2]?.text).toContain(advice);
+});

@@ -7,7 +7,8 @@ it.each<[SurvivorState, WayOut, object]>([
   ["current", "peers", { offer: null, late: "yes", after: "yes" }],
   ["behind", "start", { offer: null, late: null, after: "yes" }],
   ["behind", "new_servers", { offer: null, late: null, after: null }],
-  ["restarted", "peers", { offer: "maybe_behind", late: "yes", after: "yes" }],
+  // peers.json makes the server load its tokens, so Snapkeep may still get its index just before the election.
+  ["restarted", "peers", { offer: expect.toBeOneOf(["maybe_behind", null]), late: "yes", after: "yes" }],
   ["restarted", "new_servers", { offer: null, late: null, after: null }],
 ])("a %s survivor and the step %s leave no saved write behind", async (state, wayOut, end) => {
   expect(await playOutage(state, wayOut)).toEqual({ password: "rotated", ...end });

@@ -25,10 +25,11 @@ export function createOutageTracker({ store, health, clusters, clock }: TrackerD
     return turn;
   }
 
+  /** Having been seen during the outage proves nothing: new servers respond before their first election, too. */
   async function oldAmong(ids: readonly string[], outage: Outage): Promise<string[]> {
-    const knownIds = [...outage.serverIds, ...outage.survivors.map(({ id }) => id)];
     const oldIds: string[] = [];
-    for (const id of ids) if (knownIds.includes(id) || (await store.wasServer(outage, id))) oldIds.push(id);
+    for (const id of ids)
+      if (outage.serverIds.includes(id) || (await store.wasServer(outage, id))) oldIds.push(id);
     return oldIds;
   }
 
