@@ -56,7 +56,7 @@ export function createDatacenterSearch(
   }
 
   /** @param holder the newest snapshot that has the match */
-  async function toRow(match: KeyPath, holder: Good): Promise<FoundKey> {
+  async function toRow(match: KeyPath, holder: Good, openIndex = open): Promise<FoundKey> {
     const row = { ...dc, ...match, missing: null };
     const older = match.isFolder ? await olderThan(deps.store, dc, holder) : [];
     const shrunk = older.filter(({ keyPaths }) => keyPaths.some((keyPath) => overlaps(match, keyPath)));
@@ -66,8 +66,8 @@ export function createDatacenterSearch(
     const sources = [...(holder === latest ? [] : [holder]), ...recent.map(({ source }) => source)];
     const isWhole = recent.length === shrunk.length && older.length < batchSnapshots;
     if (sources.length === 0) return { ...row, isMissingWhole: isWhole };
-    const earlier = sources.map((source) => ({ source, keyPaths: [match], open: () => open(source) }));
-    const index = await open(latest);
+    const earlier = sources.map((source) => ({ source, keyPaths: [match], open: () => openIndex(source) }));
+    const index = await openIndex(latest);
     const losses = index && (await findLastHolders(index, earlier, comparedKeysMax).catch(() => null));
     const isMissingWhole = isWhole && losses?.isWhole === true;
     if (losses?.keyPaths[0] === undefined) return { ...row, isMissingWhole };
@@ -84,7 +84,14 @@ export function createDatacenterSearch(
     isFull,
     async inLatest(): Promise<FoundKey[] | null> {
       const matches = await matchesInLatest();
-      return matches && Promise.all(matches.map((match) => toRow(match, latest)));
+      // The matches are mostly compared with the same snapshots.
+      const indexes = new Map<string, Promise<ContentsIndex | null>>();
+      function openOnce(snapshot: Good): Promise<ContentsIndex | null> {
+        const index = indexes.get(snapshot.id) ?? open(snapshot);
+        indexes.set(snapshot.id, index);
+        return index;
+      }
+      return matches && Promise.all(matches.map((match) => toRow(match, latest, openOnce)));
     },
     /** The matches that this snapshot was the last to have. */
     async inOlder({ source, next, keyPaths }: Older): Promise<FoundKey[] | null> {

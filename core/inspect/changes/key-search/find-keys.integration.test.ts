@@ -1,10 +1,12 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { kvRecord, makeIndex, testFacts } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { openStored } from "#core/inspect/contents/archive-contents.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { ago, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { type FoundKeys, findKeysInput } from "../contract.ts";
+import { createStillMissing } from "../still-missing.ts";
 import { createChangeStore } from "../store.ts";
 import { createKeyFinder } from "./find-keys.ts";
 
@@ -18,6 +20,7 @@ const times = <Item>(length: number, toItem: (at: number) => Item): Item[] =>
  */
 async function withSnapshots(states: string[][], { everyMs = minuteMs, stepMs = 0 } = {}) {
   const fixture = await newFixture();
+  await fixture.db.prisma.snapshotChange.deleteMany();
   const { stateSha256 } = testFacts;
   const rows = states.map((_, at) => [
     `s-${at}`,
@@ -31,14 +34,15 @@ async function withSnapshots(states: string[][], { everyMs = minuteMs, stepMs = 
     fixture.pass(stepMs);
     return fixture.clock.monotonicMs();
   }
-  const findKeys = createKeyFinder({
+  const deps: Parameters<typeof createKeyFinder>[0] = {
     store: createChangeStore(fixture.db),
     archives: fixture.local,
     contents: { openExisting: (archive) => openStored(archive).catch(() => null) },
     clock: { ...fixture.clock, monotonicMs },
-  });
+  };
+  const findKeys = createKeyFinder(deps);
   const find = (q: string, cursor?: string) => findKeys(findKeysInput.parse({ q, cursor }), [dc1]);
-  return { find, indexFile };
+  return { find, indexFile, deps, prisma: fixture.db.prisma };
 }
 
 it("a large folder hides no other match, and more matches than the limit are reported", async () => {
@@ -59,7 +63,7 @@ it("a large folder hides no other match, and more matches than the limit are rep
 
 it.each([
   [0, 1],
-  [20, 5],
+  [20, 6],
 ])("at %i ms per snapshot, %i requests find each key of 230 days once", async (stepMs, requests) => {
   const keysAt = (at: number) => [
     "hook/kept",
@@ -94,4 +98,27 @@ it("an unreadable index is counted, and older snapshots are still searched", asy
   rmSync(indexFile(1));
   mkdirSync(indexFile(1));
   expect(await find("url")).toMatchObject({ rows: [{ text: "url", isMissingWhole: false }], unread: 1 });
+});
+
+it("after 205 deletions, the search finds the first, and the list of missing keys says that it has stopped", async () => {
+  const keyAt = (at: number) => `job-${at}.lock`;
+  const { find, deps, prisma } = await withSnapshots(times(206, (at) => [keyAt(at)]));
+  const removal = { isFolder: false, added: 0, changed: 0, removed: 1 };
+  const data = times(205, (at) => ({
+    ...dc1,
+    id: `s-${at + 1}`,
+    takenAt: ago((205 - at) * minuteMs),
+    beforeId: `s-${at}`,
+    beforeAt: ago((206 - at) * minuteMs),
+    kindsJson: "[]",
+    mostlyInJson: "[]",
+    removedFromJson: JSON.stringify([{ ...toKeyName(Buffer.from(keyAt(at))), ...removal }]),
+  }));
+  await prisma.snapshotChange.createMany({ data });
+  expect((await find("-0.lock")).rows).toMatchObject([{ missing: { last: { snapshotId: "s-0" } } }]);
+  const missingSince = (minutes: number) =>
+    createStillMissing(deps)({ ...dc1, reach: null, since: ago(minutes * minuteMs) });
+  expect(await missingSince(100)).toMatchObject({ keys: 100, isWhole: true });
+  expect(await missingSince(101)).toMatchObject({ keys: 101, places: { length: 100 }, isWhole: false });
+  expect(await missingSince(300)).toMatchObject({ keys: 200, isWhole: false });
 });

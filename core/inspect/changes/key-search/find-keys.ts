@@ -11,6 +11,8 @@ import { batchSnapshots, type Older, olderThan } from "./older-snapshots.ts";
 
 /** A request starts no further snapshot after this time, because the user is typing. Its cursor says where to go on. */
 const budgetMs = 1_000;
+/** Results don't wait that long for older snapshots. */
+const budgetWithRowsMs = 250;
 /** Each request has to search the latest snapshot again, so it should get further than that even on a slow host. */
 const stepsMin = 4;
 
@@ -68,23 +70,27 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
 
   return async (input: Input, reach: Reach): Promise<FoundKeys> => {
     const { q, limit, clusterId, datacenter } = input;
-    const endMs = clock.monotonicMs() + budgetMs;
+    const startedMs = clock.monotonicMs();
     const datacenters = (await store.datacenters(reach, undefined, clusterId))
       .filter((dc) => (datacenter ?? dc.datacenter) === dc.datacenter)
       .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
-    const results: (FoundKey[] | null)[] = [];
+    const rows: FoundKey[] = [];
+    let [steps, unread] = [0, 0];
     let nextCursor: string | null = null;
     let isCutOff = false;
     for await (const { cursor, search, older } of stepsOf(datacenters, input)) {
-      if (results.length >= stepsMin && clock.monotonicMs() > endMs) {
+      const allowedMs = older !== null && rows.length > 0 ? budgetWithRowsMs : budgetMs;
+      if (steps >= stepsMin && clock.monotonicMs() - startedMs > allowedMs) {
         nextCursor = cursor;
         break;
       }
-      results.push(await (older === null ? search.inLatest() : search.inOlder(older)));
+      const matches = await (older === null ? search.inLatest() : search.inOlder(older));
+      if (matches === null) unread += 1;
+      else rows.push(...matches);
+      steps += 1;
       isCutOff ||= search.isFull();
     }
-    const rows = results.flatMap((result) => result ?? []).sort(bestKeysFirst(q));
-    const unread = results.filter((result) => result === null).length;
+    rows.sort(bestKeysFirst(q));
     return { rows: rows.slice(0, limit), hasMore: isCutOff || rows.length > limit, unread, nextCursor };
   };
 }
