@@ -301,6 +301,8 @@ test("a snapshot's page shows its history, and links to the same entries in the 
   for (const action of acts) {
     await expect(rows(page).getByRole("link", { name: action }).first()).toBeVisible();
   }
+  await page.goto(`/audit?q=${(await download).suggestedFilename()}`);
+  await expect(rows(page).filter({ hasText: `downloaded snapshot ${second}` })).toHaveCount(1);
 });
 
 test("the log and an entry are accessible, and fit a phone", async ({ page }) => {
