@@ -27,7 +27,7 @@ const dozen = Array.from({ length: 12 }, (_, at) => at);
 const raised = (severity: string) => [{ type: "alarm.raised", severity }];
 
 describe("a channel", () => {
-  it("gets a wipe once, after the second look, and then that its records are back", async () => {
+  it("gets a wipe after the second look, its reminder, and then that its records are back", async () => {
     const [usual, losses] = [await channel("usual"), await channel("losses", { only: ["loss"] })];
     await remove("");
     await check();
@@ -38,7 +38,7 @@ describe("a channel", () => {
     // Neither time nor as many other keys resolve it.
     await fill("other/", 200);
     await take(2 * dayMs);
-    expect(await usual()).toEqual([]);
+    expect(await usual()).toMatchObject([{ type: "alarm.repeated", severity: "critical" }]);
     await restore((await check()).losses[0]);
     await check();
     expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
