@@ -70,7 +70,7 @@ export function findsOf(
     ...pages
       .filter(({ name }) => name.toLowerCase().includes(lower))
       .slice(0, perKind)
-      .map(({ name, href }) => ({ id: `page ${href}`, label: name, hint: "page", href })),
+      .map(({ name, href }) => ({ id: `page ${name}`, label: name, hint: "page", href })),
     ...near.slice(0, perKind).map((one) => ({
       id: `datacenter ${keyOf(one)}`,
       label: datacenterLabel(one),
