@@ -54,3 +54,7 @@ it("the chart and the Nomad job allow the 2 GiB for drills that the manual names
   expect(sample("helm/values.yaml")).toMatch(/^ +memory: 2Gi$/m);
   expect(sample("nomad/snapkeep.nomad.hcl")).toMatch(/^ +memory = 2048$/m);
 });
+
+it("the chart looks for the database in the configured data folder", () => {
+  expect(sample("helm/templates/deployment.yaml")).toContain('test -e "$SNAPKEEP_DATA/snapkeep.db"');
+});

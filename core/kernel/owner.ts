@@ -1,4 +1,4 @@
-import { chownSync, statSync } from "node:fs";
+import { chmodSync, chownSync, statSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { userInfo } from "node:os";
 import path from "node:path";
@@ -23,6 +23,11 @@ export function ownAsFolder(file: string): void {
       cause,
     });
   }
+}
+
+/** Lets only its owner read a file. That of another user stays as it is: a pod with a new UID reads it through the group. */
+export function makePrivateIfOwn(file: string): void {
+  if (statSync(file).uid === process.geteuid?.()) chmodSync(file, 0o600);
 }
 
 /** The user of this process. Containers often run under a UID that has no name. */

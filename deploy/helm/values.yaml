@@ -11,7 +11,7 @@ instances: 1
 settings:
   CONSUL_HTTP_ADDR: http://consul-server.consul:8500
 
-# The name of a secret with variables such as CONSUL_HTTP_TOKEN and SNAPKEEP_SECRET
+# The name of a secret with variables such as SNAPKEEP_SECRET. A pod only reads them at its start.
 secretName: ""
 
 # The name of a secret whose keys become files in /run/secrets/snapkeep, such as for CONSUL_HTTP_TOKEN_FILE
@@ -39,7 +39,7 @@ ingress:
   # Adds the annotations of ingress-nginx for that. Other controllers ignore them.
   nginxAnnotations: true
 
-# Restores the latest backup from a destination if the volume is new. Arguments of `snapkeep backup --restore`, such as
+# Restores the latest backup from a destination if there is no database. Arguments of `snapkeep backup --restore`, such as
 # ["s3://acme-consul/snapkeep/", "--recovery-key", "/run/secrets/snapkeep/recovery-key"]. Add "--rehearsal" for a test.
 # The restore gets settings, secretName and secretFilesName, too: put the keys of the bucket and AWS_ENDPOINT_URL there.
 # Only for SQLite, so several instances ignore it. If Snapkeep was running in another Kubernetes cluster, turn that off first.
@@ -70,6 +70,15 @@ serviceAccount:
   annotations: {}
   # Snapkeep doesn't call Kubernetes, but Vault's injected agent signs in with this token.
   automount: false
+
+# Any UID works. Set runAsUser, runAsGroup and fsGroup together. On OpenShift, which assigns the IDs, set them to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  seccompProfile:
+    type: RuntimeDefault
 
 podAnnotations: {}
 podLabels: {}

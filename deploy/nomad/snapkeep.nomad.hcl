@@ -57,7 +57,7 @@ job "snapkeep" {
       }
     }
 
-    # Restores the latest backup from a destination if the volume is new. Only for SQLite. If Nomad loses contact with a
+    # Restores the latest backup from a destination if there is no database. Only for SQLite. If Nomad loses contact with a
     # client, it starts a replacement: make sure that the old instance is off.
     #task "restore" {
     #  driver = "docker"
@@ -67,7 +67,7 @@ job "snapkeep" {
     #  config {
     #    image   = "registry.example.com/snapkeep:1.3.0"
     #    command = "sh"
-    #    args    = ["-c", "test -e /data/snapkeep.db || snapkeep backup --restore s3://acme-consul/snapkeep/"]
+    #    args    = ["-c", "test -e \"$SNAPKEEP_DATA/snapkeep.db\" || snapkeep backup --restore s3://acme-consul/snapkeep/"]
     #  }
     #  volume_mount {
     #    volume      = "data"

@@ -1,7 +1,8 @@
-import { chmodSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
 import type { OperationContext } from "#core/kernel/operation.ts";
+import { makePrivateIfOwn } from "#core/kernel/owner.ts";
 import { type Prisma, PrismaClient } from "./generated/client.ts";
 import { keepingStatements } from "./kept-statements.ts";
 import { applyMigrations, assertMigrated } from "./migrations.ts";
@@ -46,7 +47,7 @@ export async function openDatabase(options: {
   if (options.mayMigrate === false) assertMigrated(options.file, options.migrationsFolder);
   const migration = applyMigrations(options.file, options.migrationsFolder, options.assertKey);
   // The file contains encrypted tokens and password hashes, so only its owner may read it.
-  chmodSync(options.file, 0o600);
+  makePrivateIfOwn(options.file);
   const gate = createGate(options.onWritten);
   const adapter = oneAtATime(
     keepingStatements(new PrismaBetterSqlite3({ url: `file:${options.file}`, timeout: busyTimeoutMs })),

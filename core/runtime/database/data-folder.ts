@@ -23,10 +23,15 @@ export function prepareDataFolder(folder: string): void {
  * changed, because they may be intended. Files written by Snapkeep are protected in any case.
  */
 export function openToOthers(folder: string): string | null {
-  const mode = statSync(folder).mode & 0o777;
+  const stats = statSync(folder);
+  const mode = stats.mode & 0o777;
   // Windows has no such rights.
   if (process.platform === "win32" || (mode & 0o007) === 0) return null;
-  return `Other users of this host can open the data folder ${folder} (mode ${mode.toString(8)}). Run: chmod o-rwx '${folder}'`;
+  // Even if root runs it for them, the command could lock out a user who doesn't own the folder.
+  const advice = [0, stats.uid].includes(process.geteuid?.() ?? 0)
+    ? `Run: chmod o-rwx '${folder}'`
+    : `Only its owner (UID ${stats.uid}) can change that.`;
+  return `Other users of this host can open the data folder ${folder} (mode ${mode.toString(8)}). ${advice}`;
 }
 
 const programPrefix = ".program-";

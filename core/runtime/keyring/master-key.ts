@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import {
   type Database,
   isKeyFileOf,
@@ -14,7 +14,7 @@ import {
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { ownAsFolder } from "#core/kernel/owner.ts";
+import { makePrivateIfOwn, ownAsFolder } from "#core/kernel/owner.ts";
 import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
 import { type Keyring, readKeyring } from "./keyring.ts";
 
@@ -92,7 +92,7 @@ function readKey({ env, dataFolder }: Installation, known: string | null, mayCre
     writeFileSync(file, `${newKey()}\n`, { mode: 0o600, flag: "wx" });
     ownAsFolder(file);
   }
-  chmodSync(file, 0o600);
+  makePrivateIfOwn(file);
   return checked(readFileSync(file, "utf8").trim(), file);
 }
 

@@ -3,6 +3,7 @@ import path from "node:path";
 import type { Database } from "#core/engine/db/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { reachable } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { followSecret } from "#core/kernel/env.ts";
 import { findByIdOrName } from "#core/kernel/find-by-id-or-name.ts";
@@ -38,7 +39,7 @@ export type RecordsDeps = {
 /** The services that only need the database, for the server and the command line. */
 export function createRecords({ env, db, box, clock, log, dataFolder, version, whenActive }: RecordsDeps) {
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, otherProxies(env));
-  const baseUrl = env.SNAPKEEP_BASE_URL ?? ownAddress(env);
+  const baseUrl = env.SNAPKEEP_BASE_URL ?? reachable(ownAddress(env));
   const chainKeys = chainKeysOf(box);
   const anchorUrl = followSecret(env, "SNAPKEEP_AUDIT_ANCHOR_URL");
   const audit = createAuditService({

@@ -9,6 +9,15 @@
 {{- if eq $address "http://consul-server.consul:8500" }}{{ $address }}{{ end }}
 {{- end }}
 
+{{- /* With --reuse-values, a release of an older chart lacks this value, or has only the fields that were just set. */}}
+{{- define "snapkeep.podSecurityContext" }}
+{{- $context := dict "runAsNonRoot" true "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- range $name, $value := .Values.podSecurityContext | default (dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000) }}
+{{- $_ := set $context $name $value }}
+{{- end }}
+{{- toJson $context }}
+{{- end }}
+
 {{- /* What the containers of Snapkeep and of its restore have in common. */}}
 {{- define "snapkeep.container" -}}
 # A later source overrides an earlier one, so the secret's token goes to the secret's address.

@@ -81,13 +81,7 @@ spec:
       {{- end }}
       # Their variables would look like settings: SNAPKEEP_PORT=tcp://…
       enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        seccompProfile:
-          type: RuntimeDefault
+      securityContext: {{ include "snapkeep.podSecurityContext" . }}
       {{- if $several }}
       topologySpreadConstraints:
         - maxSkew: 1
@@ -100,7 +94,7 @@ spec:
       initContainers:
         - name: restore
           image: {{ $.Values.image | quote }}
-          command: [sh, -c, 'test -e /data/snapkeep.db || exec snapkeep backup --restore "$@"', restore]
+          command: [sh, -c, 'test -e "$SNAPKEEP_DATA/snapkeep.db" || exec snapkeep backup --restore "$@"', restore]
           args: {{ toJson . }}
           env:
             {{- range $name, $value := $settings }}
