@@ -1,5 +1,6 @@
 // For `node --import`: ends the process with SIGKILL before its step number KILL_AT_STEP. A step is a change of a key
-// file, or a statement that matches KILL_STATEMENTS. The step is written to standard error first.
+// file, the rename of a file that matches KILL_RENAMES, or a statement that matches KILL_STATEMENTS.
+// The step is written to standard error first.
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { Socket } from "node:net";
@@ -26,6 +27,8 @@ function watch(owner, name, wordsOf) {
 
 for (const name of ["writeFileSync", "renameSync"])
   watch(fs, name, (file) => String(file).includes("secret.key") && `${name} ${file}`);
+const renames = process.env.KILL_RENAMES;
+if (renames) watch(fs.promises, "rename", (file) => new RegExp(renames).test(file) && `rename ${file}`);
 syncBuiltinESMExports();
 
 const sample = new Sqlite(":memory:");

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import { open, rename, rm } from "node:fs/promises";
+import { createReadStream } from "node:fs";
+import { appendFile, open, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { lockInstance, openFault } from "#core/engine/db/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
@@ -8,82 +9,121 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
 import { rehearsalName } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
-import { archivesName, databaseName } from "./held.ts";
-import { journalName, leftoversIn, lockName, unfinishedSuffix } from "./leftovers.ts";
+import { assertRestorable } from "./assert-restorable.ts";
+import { anchorsName, archivesName, databaseName } from "./held.ts";
+import { companionsOf, journalName, lockName, removeUnfinished, unfinishedSuffix } from "./leftovers.ts";
+import { moveAside, type ReplacedFiles } from "./move-aside.ts";
+import { changesName } from "./series.ts";
 
 const rehearsalText = "This data folder belongs to a rehearsal. To end the rehearsal, delete the folder.\n";
 
 type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
 export type NewFiles = {
   /** @returns the SHA-256 of the written data. */
-  write(name: string, content: AsyncIterable<Buffer>): Promise<string>;
+  write(name: string, content: Content): Promise<string>;
   drop(name: string): Promise<void>;
   /** Where a file is until all files are verified and get their final names. */
   temporaryPath(name: string): string;
 };
 
 /**
- * Creates a data folder. The files get their final names after `fill` has written and verified all of them, the
- * database last, so that no server can start with a part of the data.
+ * These describe the former database, so they are replaced even if the backup has none. SQLite would apply the old log
+ * to the restored database, and later anchors would look like removed audit entries.
+ */
+const outdatedNames = [...companionsOf(databaseName), anchorsName, rehearsalName];
+
+/**
+ * Creates a data folder, or fills one that has no database. The files get their final names after `fill` has written and
+ * verified all of them, the database last, so that no server can start with a part of the data. A file with a final name is
+ * never deleted or overwritten, so a restore can end at any point and be repeated.
  * @param fill resolves with the names of the files to keep
- * @throws AppError with an explanation. No files are left then.
+ * @throws AppError with an explanation
  */
 export async function createDataFolder<Report extends { names: readonly string[] }>(
   { env, withArchives }: { env: Env; withArchives: boolean },
   fill: (newFiles: NewFiles) => Promise<Report>,
-): Promise<Report & { dataFolder: string }> {
+): Promise<Report & { dataFolder: string; replaced: ReplacedFiles[] }> {
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  const archives = archivesFolderOf(env);
-  const pathOf = (name: string) =>
-    name.startsWith(`${archivesName}/`)
-      ? path.join(archives, path.posix.basename(name))
-      : path.join(dataFolder, ...name.split("/"));
-  const temporaryPath = (name: string) => `${pathOf(name)}${unfinishedSuffix}`;
-  const journal = path.join(dataFolder, journalName);
-  const listLeftovers = async () => [
-    ...(await leftoversIn(dataFolder, dataFolder, "set SNAPKEEP_DATA to another folder")),
-    ...(withArchives ? await leftoversIn(archives, dataFolder, "restore with --without-archives") : []),
-  ];
-  // This throws if a folder has other files, before anything is created in it.
-  await listLeftovers();
+  const archives = withArchives ? archivesFolderOf(env) : null;
+  await assertRestorable(env, archives);
   await makeFolder(dataFolder);
   const unlock = lockInstance(path.join(dataFolder, lockName));
-  const createdFiles: string[] = [];
-  function write(file: string, content: Content): Promise<string> {
-    createdFiles.push(file);
-    return writeFile(file, content);
-  }
   try {
-    // Without the lock, these could be the files of a running restore. The journal is deleted last, because only it
-    // marks files that already have their final names as leftovers.
-    for (const file of await listLeftovers()) if (file !== journal) await rm(file, { force: true });
-    await rm(journal, { force: true });
-    const drop = (name: string) => rm(temporaryPath(name), { force: true });
-    const report = await fill({
-      temporaryPath,
-      write: (name, content) => write(temporaryPath(name), content),
-      drop,
-    });
-    const otherNames = report.names.filter((name) => name !== databaseName);
-    if (env.isRehearsal) {
-      await write(temporaryPath(rehearsalName), [Buffer.from(rehearsalText)]);
-      otherNames.push(rehearsalName);
-    }
-    await write(journal, [Buffer.from(otherNames.map(pathOf).join("\n"))]);
-    for (const name of [...otherNames, databaseName]) {
-      await rename(temporaryPath(name), pathOf(name));
-      createdFiles.push(pathOf(name));
-    }
-    await rm(journal);
-    for (const folder of new Set(createdFiles.map((file) => path.dirname(file)))) await syncFolder(folder);
-    return { ...report, dataFolder };
+    // Another restore may have finished before this one got the lock.
+    await assertRestorable(env, archives);
+    await removeUnfinished(dataFolder, archives);
+    const { newFiles, putInPlace } = createStaging(dataFolder, archivesFolderOf(env));
+    const report = await fill(newFiles);
+    if (env.isRehearsal) await newFiles.write(rehearsalName, [Buffer.from(rehearsalText)]);
+    const replaced = await putInPlace(env.isRehearsal ? [...report.names, rehearsalName] : report.names);
+    return { ...report, dataFolder, replaced };
   } catch (error) {
-    for (const file of createdFiles.toReversed()) await rm(file, { force: true });
+    // The first error is the one to report, and the next restore cleans up again.
+    await removeUnfinished(dataFolder, archives).catch(() => undefined);
     if (!isAppError(error) && error instanceof Error && "syscall" in error)
       throw openFault(path.join(dataFolder, databaseName), error);
     throw error;
   } finally {
     unlock();
+  }
+}
+
+type Staging = { newFiles: NewFiles; putInPlace(names: readonly string[]): Promise<ReplacedFiles[]> };
+
+function createStaging(dataFolder: string, archives: string): Staging {
+  const pathOf = (name: string): string =>
+    name.startsWith(`${archivesName}/`)
+      ? path.join(archives, path.posix.basename(name))
+      : path.join(dataFolder, ...name.split("/"));
+  const temporaryPath = (name: string): string => `${pathOf(name)}${unfinishedSuffix}`;
+  const identicalNames = new Set<string>();
+
+  async function drop(name: string): Promise<void> {
+    identicalNames.delete(name);
+    await rm(temporaryPath(name), { force: true });
+  }
+
+  async function write(name: string, content: Content): Promise<string> {
+    identicalNames.delete(name);
+    const checksum = await writeFile(temporaryPath(name), content);
+    if (name !== changesName && checksum === (await checksumOf(pathOf(name)))) {
+      // Dropped at once, because the disk may not have space for all archives twice.
+      await drop(name);
+      identicalNames.add(name);
+    }
+    return checksum;
+  }
+
+  async function putInPlace(names: readonly string[]): Promise<ReplacedFiles[]> {
+    const differs = (name: string): boolean => !identicalNames.has(name);
+    const newNames = names.filter((name) => name !== databaseName && differs(name));
+    const replaced = await moveAside(
+      dataFolder,
+      [...outdatedNames.filter(differs), ...newNames].map((name) => ({ name, file: pathOf(name) })),
+    );
+    const journal = path.join(dataFolder, journalName);
+    await appendFile(journal, `\n${newNames.map(pathOf).join("\n")}`, { mode: 0o600, flush: true });
+    ownAsFolder(journal);
+    for (const name of newNames) await rename(temporaryPath(name), pathOf(name));
+    for (const folder of new Set(newNames.map((name) => path.dirname(pathOf(name)))))
+      await syncFolder(folder);
+    await rename(temporaryPath(databaseName), pathOf(databaseName));
+    await rm(journal);
+    await syncFolder(dataFolder);
+    return replaced;
+  }
+
+  return { newFiles: { write, drop, temporaryPath }, putInPlace };
+}
+
+/** null if the file is missing or unreadable. An unreadable one counts as different, so it is moved aside. */
+async function checksumOf(file: string): Promise<string | null> {
+  const hash = createHash("sha256");
+  try {
+    for await (const chunk of createReadStream(file)) hash.update(chunk);
+    return hash.digest("hex");
+  } catch {
+    return null;
   }
 }
 

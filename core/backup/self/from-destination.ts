@@ -9,12 +9,14 @@ import { countOf } from "#core/kernel/words.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { createDataFolder } from "./create-data-folder.ts";
 import { databaseName, keyName } from "./held.ts";
+import type { ReplacedFiles } from "./move-aside.ts";
 import { restoredKey, restoredNote } from "./restored.ts";
 import { listWithHidden } from "./with-hidden.ts";
 
 export type DestinationRestore = ChosenBackup & {
   dataFolder: string;
   hasKey: boolean;
+  replaced: ReplacedFiles[];
   /** Snapshots that were copied there later. */
   laterCopies: number;
 };
@@ -23,7 +25,7 @@ type Options = SeriesChoice & { env: Env; config: DriverConfig };
 
 /**
  * Creates a data folder from a backup in a destination. Archives stay there and are downloaded when needed.
- * @throws AppError with an explanation. No files are left then.
+ * @throws AppError with an explanation
  */
 export async function restoreFromDestination(options: Options): Promise<DestinationRestore> {
   const { env, config } = options;
@@ -35,7 +37,7 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
   });
   const contents = await listWithHidden(opened);
   const chosen = await chooseSeries({ ...contents, where }, options);
-  const { dataFolder, names, backup } = await createDataFolder(
+  const { dataFolder, names, backup, replaced } = await createDataFolder(
     { env, withArchives: false },
     async (newFiles) => {
       const restored = await chosen.restore(newFiles);
@@ -49,6 +51,7 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
     ...backup,
     lines: hiddenCopies === 0 ? backup.lines : [...backup.lines, hiddenCopiesText(hiddenCopies)],
     dataFolder,
+    replaced,
     hasKey: names.includes(keyName),
     laterCopies: laterCopies(contents.listed, new Date(backup.at)) - hiddenCopies,
   };

@@ -1,46 +1,30 @@
-import { readdir, readFile } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import { openFault } from "#core/engine/db/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { nullIfMissing } from "#core/kernel/missing-file.ts";
+import { rehearsalName } from "#core/kernel/rehearsal.ts";
+import { archivesName, databaseName, heldFolders, keyName } from "./held.ts";
+import { changesName } from "./series.ts";
 
-/** The suffix of unverified files. */
+/** The suffix of unverified files. A restore deletes no file without it. */
 export const unfinishedSuffix = ".restoring";
 export const lockName = "instance.lock";
 /** In the data folder: the paths of the files that a restore is giving their final names, one per line. */
 export const journalName = `renamed${unfinishedSuffix}`;
 
-/** SQLite keeps files beside a database that is open. */
-const isUnfinished = (file: string): boolean => /\.restoring(?:-wal|-shm|-journal)?$/.test(file);
-
-/** A new ext4 volume has `lost+found`, which only root can read. */
-async function* filesIn(folder: string): AsyncGenerator<string> {
-  const entries = await readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return [];
-    throw openFault(folder, error);
-  });
-  for (const entry of entries) {
-    if (entry.name === "lost+found" || entry.name.startsWith(lockName)) continue;
-    if (entry.isDirectory()) yield* filesIn(path.join(folder, entry.name));
-    else yield path.join(folder, entry.name);
-  }
-}
+/** SQLite keeps these files beside a database that is open. */
+export const companionsOf = (database: string): string[] =>
+  ["-wal", "-shm", "-journal"].map((suffix) => `${database}${suffix}`);
 
 /**
- * The files that a killed restore has left in a folder.
- * @param otherwise what the user can do instead of moving the folder away
- * @throws AppError `conflict` if the folder has any other file.
+ * Removes the unverified files of a failed or killed restore. It only looks where a restore writes.
+ * @param archives the archive folder; null if this restore leaves it alone
  */
-export async function leftoversIn(folder: string, dataFolder: string, otherwise: string): Promise<string[]> {
-  const journal = await readFile(path.join(dataFolder, journalName), "utf8").catch(() => "");
-  const renamed = new Set(journal.split("\n"));
-  const left: string[] = [];
-  for await (const file of filesIn(folder)) {
-    if (!isUnfinished(file) && !renamed.has(file))
-      throw new AppError({
-        code: "conflict",
-        userMessage: `${folder} is not empty (it contains ${path.basename(file)}). Backups can only be restored to an empty or new folder. Move this folder away, or ${otherwise}.`,
-      });
-    left.push(file);
-  }
-  return left;
+export async function removeUnfinished(dataFolder: string, archives: string | null): Promise<void> {
+  const names = [databaseName, keyName, changesName, rehearsalName].map((name) => name + unfinishedSuffix);
+  for (const name of [...names, ...companionsOf(databaseName + unfinishedSuffix)])
+    await rm(path.join(dataFolder, name), { force: true });
+  const folders = [archivesName, ...heldFolders].map((name) => path.join(dataFolder, name));
+  for (const folder of new Set(archives === null ? folders : [...folders, archives]))
+    for (const name of (await readdir(folder).catch(nullIfMissing)) ?? [])
+      if (name.endsWith(unfinishedSuffix)) await rm(path.join(folder, name));
 }

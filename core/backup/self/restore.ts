@@ -5,39 +5,49 @@ import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createDataFolder } from "./create-data-folder.ts";
 import { archivesName, databaseName, isHeldName, keyName, sumsName } from "./held.ts";
+import type { ReplacedFiles } from "./move-aside.ts";
 import { restoredKey, restoredNote } from "./restored.ts";
 import { entriesOf } from "./tar-entries.ts";
 
-export type RestoreReport = { dataFolder: string; archives: number; hasKey: boolean };
+export type RestoreReport = {
+  dataFolder: string;
+  archives: number;
+  hasKey: boolean;
+  replaced: ReplacedFiles[];
+};
 type Options = { env: Env; file: string; withArchives: boolean; onBytes: (bytes: number) => void };
 
 /**
  * Creates a data folder from a backup file.
- * @throws AppError with an explanation. No files are left then.
+ * @throws AppError with an explanation
  */
 export async function restoreBackup({ env, file, withArchives, onBytes }: Options): Promise<RestoreReport> {
   try {
-    const { names, dataFolder } = await createDataFolder({ env, withArchives }, async (newFiles) => {
-      const sums = new Map<string, string>();
-      let list = "";
-      for await (const entry of entriesIn(file, onBytes)) {
-        const { name } = entry.header;
-        if (!isHeldName(name) || entry.header.type !== "file") throw notOurs(file, `it contains ${name}`);
-        if (name === sumsName) {
-          for await (const chunk of entry) list += chunk.toString("latin1");
-        } else if (withArchives || !name.startsWith(`${archivesName}/`)) {
-          sums.set(name, await newFiles.write(name, entry));
-        } else entry.resume();
-      }
-      const names = checkedNames(file, list, sums, withArchives);
-      for (const name of sums.keys()) if (!names.includes(name)) await newFiles.drop(name);
-      // A rehearsal doesn't get production's archive folder, so it uses the copies.
-      const note = restoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
-      noteInCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
-      return { names };
-    });
+    const { names, dataFolder, replaced } = await createDataFolder(
+      { env, withArchives },
+      async (newFiles) => {
+        const sums = new Map<string, string>();
+        let list = "";
+        for await (const entry of entriesIn(file, onBytes)) {
+          const { name } = entry.header;
+          if (!isHeldName(name) || entry.header.type !== "file") throw notOurs(file, `it contains ${name}`);
+          if (name === sumsName) {
+            for await (const chunk of entry) list += chunk.toString("latin1");
+          } else if (withArchives || !name.startsWith(`${archivesName}/`)) {
+            sums.set(name, await newFiles.write(name, entry));
+          } else entry.resume();
+        }
+        const names = checkedNames(file, list, sums, withArchives);
+        for (const name of sums.keys()) if (!names.includes(name)) await newFiles.drop(name);
+        // A rehearsal doesn't get production's archive folder, so it uses the copies.
+        const note = restoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
+        noteInCopy(newFiles.temporaryPath(databaseName), restoredKey, note);
+        return { names };
+      },
+    );
     return {
       dataFolder,
+      replaced,
       archives: names.filter((name) => name.endsWith(".snap")).length,
       hasKey: names.includes(keyName),
     };

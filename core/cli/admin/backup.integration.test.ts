@@ -236,9 +236,9 @@ describe("a restore refuses, and leaves nothing", () => {
     return { errors, left: left.filter((one) => one.isFile() && one.name !== "instance.lock") };
   };
 
-  it("a folder that is not empty", async () => {
+  it("a folder that has a database", async () => {
     const { errors } = await refusal(file, snapkeep.dataFolder);
-    expect(errors).toMatch(/is not empty \(.+\)/);
+    expect(errors).toContain("stop Snapkeep, rename snapkeep.db");
   });
 
   it("a data folder that can't be created, without blaming the backup", async () => {
@@ -286,3 +286,51 @@ it("a key in SNAPKEEP_SECRET isn't included, and the restore requires it", async
   await expect(start(restored)).rejects.toThrow(/was encrypted with another key/);
   expect((await contentsOf(restored, env)).chain).toBe("intact");
 });
+
+it("a restore into a used folder loses no file, even if it is killed after each rename", async () => {
+  const data = path.join(folder, "volume");
+  const target = path.join(folder, "volume.tar");
+  const server = await start(data);
+  const { id } = await server.takeIndexed();
+  await writeBackup(direct(data, target));
+  const later = await server.takeIndexed();
+  const log = readFileSync(path.join(data, "snapkeep.db-wal"));
+  await server.stop();
+  expect(await runInProcess(data, ["key", "rotate"])).toMatchObject({ code: 0 });
+  renameSync(path.join(data, "snapkeep.db"), path.join(data, "damaged.db"));
+  writeFileSync(path.join(data, "snapkeep.db-wal"), log);
+  const checksums = () =>
+    readdirSync(data, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) =>
+        createHash("sha256")
+          .update(readFileSync(path.join(entry.parentPath, entry.name)))
+          .digest("hex"),
+      );
+  const checksumsBefore = checksums();
+  const killer = {
+    NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.mjs")}`,
+    KILL_RENAMES: "volume",
+    KILL_AT_STEP: "2",
+  };
+  let kills = 0;
+  for (; kills < 10; kills += 1) {
+    const { code, errors } = await (await startRecordsCommand(data, ["backup", "--restore", target], killer))
+      .ended;
+    expect(checksums()).toEqual(expect.arrayContaining(checksumsBefore));
+    if (code === 0) break;
+    expect(errors).toContain("killed before rename");
+  }
+  expect(kills).toBeGreaterThanOrEqual(3);
+  expect(await contentsOf(data)).toEqual({
+    rows: [[id, "verified"]],
+    chain: "intact",
+    files: [`${id}.snap`, `${later.id}.snap`].sort(),
+  });
+
+  rmSync(path.join(data, "snapkeep.db"));
+  writeFileSync(path.join(data, "snapkeep.db-wal"), log);
+  expect((await backup(data, ["--restore", target])).out).toMatch(
+    /Moved .* to \S+replaced-\S+: snapkeep.db-wal/,
+  );
+}, 300_000);

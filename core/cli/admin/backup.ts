@@ -1,11 +1,12 @@
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import path from "node:path";
+import { keyFileOf } from "#core/engine/db/index.ts";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import { configOfAddress } from "#core/engine/storage/index.ts";
-import { readCommandEnv } from "#core/kernel/archives-folder.ts";
+import { archivesFolderOf, readCommandEnv, withNotedArchives } from "#core/kernel/archives-folder.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
-import { bytesText, countOf } from "#core/kernel/words.ts";
+import { bytesText, countOf, someOf } from "#core/kernel/words.ts";
 import {
   type BackupOptions,
   type DestinationRestore,
@@ -36,7 +37,9 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const isRehearsal = values.rehearsal === true;
   if (isRehearsal && values.restore !== true) throw new UsageError("--rehearsal only works with --restore.");
   // Only --rehearsal makes a restore a rehearsal, whatever an earlier attempt has left in the data folder.
-  const env = readEnvOf(values.restore === true ? () => readEnv(undefined, isRehearsal) : readCommandEnv);
+  const readRestoreEnv = () =>
+    isRehearsal ? readEnv(undefined, true) : withNotedArchives(readEnv(undefined, false));
+  const env = readEnvOf(values.restore === true ? readRestoreEnv : readCommandEnv);
   const onBytes = (bytes: number) => io.progress.add(file, bytes, null);
   const withArchives = values["without-archives"] !== true;
   const options = { env, file, withArchives, onBytes };
@@ -52,8 +55,14 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       config === null
         ? await restoreBackup(options)
         : await restoreFromDestination({ env, config, identities, onBytes, ...choice });
-    const lines =
-      "laterCopies" in restored ? destinationLines(restored, hasSecret) : restoredLines(restored, options);
+    const lines = "laterCopies" in restored ? destinationLines(restored) : restoredLines(restored, options);
+    for (const { folder, names: movedNames } of restored.replaced)
+      lines.push(
+        visible(
+          `Moved ${countOf(movedNames.length, "replaced file")} to ${folder}: ${someOf(movedNames, 10)}.`,
+        ),
+      );
+    if (!restored.hasKey && !hasSecret) lines.push(missingKeyText(restored.dataFolder));
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
     await writeResult(io, format, restored, lines);
@@ -72,7 +81,7 @@ function destinationNamed(name: string): DriverConfig | null {
   return { kind: "folder", path: path.resolve(name) };
 }
 
-function destinationLines(restored: DestinationRestore, hasSecret: boolean): string[] {
+function destinationLines(restored: DestinationRestore): string[] {
   return [
     ...restored.lines.map((line) => visible(line)),
     `${visible(restored.dataFolder)}: restored the database as of ${formatTime(restored.at)}. Changes made later are lost.`,
@@ -82,9 +91,6 @@ function destinationLines(restored: DestinationRestore, hasSecret: boolean): str
           `${countOf(restored.laterCopies, "snapshot")} in this destination ${restored.laterCopies === 1 ? "is" : "are"} newer than the database. Snapkeep adds newer snapshots to the history after its start.`,
         ]),
     "Archives stay in the destinations. Snapkeep downloads them when they are needed.",
-    ...(restored.hasKey || hasSecret
-      ? []
-      : ["The backup doesn't contain the instance key. Set SNAPKEEP_SECRET to its previous value."]),
   ];
 }
 
@@ -132,11 +138,15 @@ function writtenLines(file: string, written: Written, withArchives: boolean): st
 function restoredLines(restored: Restored, { env, withArchives }: BackupOptions): string[] {
   return [
     `${visible(restored.dataFolder)}: restored database and ${countOf(restored.archives, "archive")}.`,
-    ...(restored.hasKey || env.SNAPKEEP_SECRET !== undefined
-      ? []
-      : ["The backup doesn't contain the instance key. Set SNAPKEEP_SECRET to its previous value."]),
     ...((withArchives && restored.archives > 0) || env.isRehearsal
       ? []
-      : ["Before the first start, copy the archives to the folder set in SNAPKEEP_ARCHIVES."]),
+      : [`Before the first start, make sure that the archives are in ${visible(archivesFolderOf(env))}.`]),
   ];
+}
+
+function missingKeyText(dataFolder: string): string {
+  const advice = existsSync(keyFileOf(dataFolder))
+    ? "Snapkeep tries the secret.key in the data folder. If the backup was made with another key, set SNAPKEEP_SECRET to that key."
+    : "Set SNAPKEEP_SECRET to its previous value.";
+  return `The backup doesn't contain the instance key. ${advice}`;
 }

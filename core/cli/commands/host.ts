@@ -75,7 +75,7 @@ DESTINATION is a destination of Snapkeep: a folder, s3://bucket/prefix/ or azure
 complete backup is restored. Archives are downloaded when they are needed. Credentials, region and endpoint come from AWS_*
 and AZURE_STORAGE_* variables.`,
   flags: {
-    restore: toggle("create the folder SNAPKEEP_DATA from a backup"),
+    restore: toggle("restore into SNAPKEEP_DATA, which must have no snapkeep.db"),
     rehearsal: toggle(
       "for a test beside production: it runs no schedules, sends nothing, and only reads destinations and Consul",
     ),

@@ -40,7 +40,7 @@ export const inOneLine = (fault: string): string => fault.replace(/\s+/g, " ").t
 
 /** The message for a damaged database. */
 export function damagedWords(file: string, fault: string): string {
-  return `The database ${file} is damaged (${inOneLine(fault)}). Stop Snapkeep, keep a copy of the file and restore a backup with snapkeep backup --restore.`;
+  return `The database ${file} is damaged (${inOneLine(fault)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`;
 }
 
 /** Converts SQLite's error for damaged data, however it is wrapped, to a message with the next steps. */

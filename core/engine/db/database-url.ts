@@ -3,6 +3,9 @@ import path from "node:path";
 import type { Env } from "#core/kernel/env.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 
+/** The file that marks a data folder as that of a PostgreSQL database. */
+export const postgresqlMarkName = "postgresql.used";
+
 const fileOf = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "database.url");
 
 /**

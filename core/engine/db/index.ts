@@ -2,7 +2,7 @@ export { createBreaks } from "./breaks.ts";
 export { checkDatabase, damagedWords, explainDamage } from "./check.ts";
 export { copyDatabase, examineCopy, factsOfCopy, noteInCopy } from "./copy.ts";
 export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";
-export { databaseUrl, saveDatabaseUrl } from "./database-url.ts";
+export { databaseUrl, postgresqlMarkName, saveDatabaseUrl } from "./database-url.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";
 export { inPages } from "./in-pages.ts";

@@ -115,7 +115,7 @@ function prepare(db: Sqlite.Database, file: string): void {
     if (!isDamaged(cause)) throw openFault(file, cause);
     throw new AppError({
       code: "conflict",
-      userMessage: `${file} is damaged or isn't a Snapkeep database (${wordsOf(cause)}). Move it away, or restore a copy.`,
+      userMessage: `${file} is damaged or isn't a Snapkeep database (${wordsOf(cause)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`,
       cause,
     });
   }

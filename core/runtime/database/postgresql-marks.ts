@@ -1,31 +1,30 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import type { Source } from "#core/engine/db/index.ts";
+import { postgresqlMarkName, type Source } from "#core/engine/db/index.ts";
 import { type Env, followSecret } from "#core/kernel/env.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 
 // What a data folder knows about its PostgreSQL database, for the cases in which the database can't be believed.
 
-const usedName = "postgresql.used";
 const verifiedName = "postgresql.verified";
 const earlierLine = "It was used by an earlier version, which ignored ?schema= in the URL.\n";
 const has = (env: Env, name: string): boolean => existsSync(path.resolve(env.SNAPKEEP_DATA, name));
 
 /** Earlier versions left no mark, but the address after a move, or else anchors of an audit log without a SQLite file. */
 const wasUsedUnmarked = (env: Env): boolean =>
-  !has(env, usedName) &&
+  !has(env, postgresqlMarkName) &&
   (has(env, "database.url") || (has(env, "audit/anchors.jsonl") && !has(env, "snapkeep.db")));
 
-export const hasUsedPostgresql = (env: Env): boolean => has(env, usedName) || wasUsedUnmarked(env);
+export const hasUsedPostgresql = (env: Env): boolean => has(env, postgresqlMarkName) || wasUsedUnmarked(env);
 
 function wasUsedByEarlierVersion(env: Env): boolean {
-  if (!has(env, usedName)) return wasUsedUnmarked(env);
-  return readFileSync(path.resolve(env.SNAPKEEP_DATA, usedName), "utf8").includes(earlierLine);
+  if (!has(env, postgresqlMarkName)) return wasUsedUnmarked(env);
+  return readFileSync(path.resolve(env.SNAPKEEP_DATA, postgresqlMarkName), "utf8").includes(earlierLine);
 }
 
 export function markPostgresqlUsed(env: Env): void {
-  if (has(env, usedName)) return;
-  const file = path.resolve(env.SNAPKEEP_DATA, usedName);
+  if (has(env, postgresqlMarkName)) return;
+  const file = path.resolve(env.SNAPKEEP_DATA, postgresqlMarkName);
   try {
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
     const text = "This data folder belongs to a PostgreSQL database. See docs/postgresql.md.\n";
