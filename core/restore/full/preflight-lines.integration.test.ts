@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
@@ -79,14 +79,36 @@ describe("the drill", () => {
   });
 
   it("after which something was not as in the archive: warns", async () => {
-    // The community edition accepts the key but ignores its namespace.
-    const value = { ...kvsEntry("app/team", Buffer.from("v"), 9), Namespace: "team" };
-    const archive = writeArchive({ records: [{ type: 2, value }] });
+    // Consul ignores the case of an ID, so it keeps only one of these policies.
+    const id = "aaaaaaaa-2222-3333-4444-555555555555";
+    const records = [id, id.toUpperCase()].map((ID, at) => ({
+      type: 19,
+      value: { ID, Name: `team-${at}`, Rules: "", CreateIndex: 5, ModifyIndex: 5 },
+    }));
+    const archive = writeArchive({ records });
     expect(await drilled(await uploadArchive(snapkeep, archive, dc))).toMatchObject({
       state: "differs",
       line: { result: "warning", title: "The restore drill of this snapshot found differences" },
     });
   });
+});
+
+it("Enterprise servers can get an Enterprise snapshot, although autopilot names no edition", async () => {
+  const snapkeep = await startRuntime({
+    consulAddress: fixture.proxy.address,
+    token: fixture.consul.managementToken,
+  });
+  onTestFinished(() => snapkeep.remove());
+  const members = JSON.stringify(await callConsul(dc1(), "GET", "/v1/agent/members"));
+  const text = members.replace(/"build":"[\d.]+/g, "$&+ent");
+  await fixture.proxy.use({ kind: "answer-at-once", status: 200, text }, { path: /agent\/members/ });
+  const archive = writeArchive({ records: [{ type: 65, value: { Name: "team-a" } }] });
+  const preflight = await lookWith(snapkeep, await uploadArchive(snapkeep, archive, dc));
+  expect(line(preflight, "edition")).toMatchObject({
+    result: "pass",
+    title: "Enterprise snapshot and Enterprise target",
+  });
+  expect(preflight.target.consulVersion).not.toContain("+ent");
 });
 
 describe("a token that may restore and not read operator facts", () => {

@@ -1,6 +1,6 @@
 export { createLoadCheck } from "./load-check.ts";
 export { findUnknownRecords } from "./unknown-records.ts";
-export { judgeLoad } from "./verdict.ts";
+export { judgeLoad, judgeOwnLoad, needsEnterprise } from "./verdict.ts";
 export {
   downgradeMode,
   hasDowngradeMode,

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { LoadFault } from "./contract.ts";
 import type { LoadRuleName } from "./rules.ts";
 import { judgeLoad } from "./verdict.ts";
-import { describeLoadFaults } from "./words.ts";
+import { describeLoadFaults, describeOwnLoad } from "./words.ts";
 
 const fault = (rule: LoadRuleName): LoadFault => ({ rule, count: 1, records: ["one"] });
 function verdictOf(rule: LoadRuleName, version: string | null): "stops" | "may" | "loads" {
@@ -39,4 +39,11 @@ describe("the words", () => {
   it("have nothing to do where no Consul writes such a record", () => {
     expect(describeLoadFaults([fault("no-uuid")]).fix).toBeNull();
   });
+});
+
+it("a sameness group is no problem for its own servers, and a doubt for an unknown edition", () => {
+  const faults = [fault("sameness-group")];
+  expect(describeOwnLoad(faults, "1.21.4")).toBeNull();
+  expect(judgeLoad(faults, "1.21.4", "1.21.4+ent")).toEqual({ stops: [], mayStop: [] });
+  expect(judgeLoad(faults, "1.21.4", null)).toEqual({ stops: [], mayStop: faults });
 });

@@ -6,18 +6,36 @@ import { isWithin, type VersionSpan } from "./version-span.ts";
 export type LoadVerdict = {
   /** Problems that stop this version. */
   readonly stops: readonly LoadFault[];
-  /** Problems that might stop it: the version is unknown, or the rule is a guess. */
+  /** Problems that might stop it: the version or edition is unknown, or the rule is a guess. */
   readonly mayStop: readonly LoadFault[];
 };
 
 export const ruleOf = ({ rule }: LoadFault): LoadRule => loadRules[rule];
 
-/** @param consulVersion as Consul reports it, `1.21.4+ent`; null if unknown. */
-export function judgeLoad(faults: readonly LoadFault[], consulVersion: string | null): LoadVerdict {
+/** Whether the edition of a server decides if it can load these records. */
+export const needsEnterprise = (fault: LoadFault): boolean => ruleOf(fault).onlyCommunity === true;
+
+/** For the servers that wrote the records. Only Enterprise writes those that need Enterprise. */
+export const judgeOwnLoad = (faults: readonly LoadFault[], consulVersion: string | null): LoadVerdict =>
+  judgeLoad(
+    faults.filter((fault) => !needsEnterprise(fault)),
+    consulVersion,
+  );
+
+/**
+ * @param consulVersion null if unknown
+ * @param build a version that also names the edition, such as `1.21.4+ent`; null if the edition is unknown
+ */
+export function judgeLoad(
+  faults: readonly LoadFault[],
+  consulVersion: string | null,
+  build: string | null = consulVersion,
+): LoadVerdict {
   const version = parseConsulVersion(consulVersion);
 
-  const met = faults.filter((fault) => canStop(ruleOf(fault), version, isEnterprise(consulVersion)));
+  const met = faults.filter((fault) => canStop(ruleOf(fault), version, isEnterprise(build)));
   const isSure = (fault: LoadFault) => {
+    if (build === null && needsEnterprise(fault)) return false;
     const { fails, isGuess } = ruleOf(fault);
     return isGuess !== true && (version !== null || fails.some(isEvery));
   };

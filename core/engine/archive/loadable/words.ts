@@ -1,5 +1,5 @@
 import type { LoadFault } from "./contract.ts";
-import { judgeLoad, ruleOf } from "./verdict.ts";
+import { judgeOwnLoad, ruleOf } from "./verdict.ts";
 
 export type LoadWords = {
   /** The problem with the names of the records, in complete sentences. */
@@ -31,7 +31,7 @@ export function describeOwnLoad(
   faults: readonly LoadFault[],
   consulVersion: string | null,
 ): OwnLoadProblem | null {
-  const { stops, mayStop } = judgeLoad(faults, consulVersion);
+  const { stops, mayStop } = judgeOwnLoad(faults, consulVersion);
   const isCertain = stops.length > 0;
   const found = isCertain ? stops : mayStop;
   if (found.length === 0) return null;

@@ -1,5 +1,6 @@
 import { outlineOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import { isVaultActive, type Primary } from "#core/engine/consul/index.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
@@ -11,10 +12,11 @@ import { loadFaultsIn, loadLine } from "./load-line.ts";
 import { newServersLines } from "./new-servers-lines.ts";
 import { originLine } from "./origin-line.ts";
 import { caProviderLines, peeringLines } from "./outside-lines.ts";
+import { readServerBuild } from "./server-build.ts";
 import { findTokenBySecret, hasToken, type SnapshotFacts } from "./snapshot-facts.ts";
 import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
 import { type VaultSearch, vaultLines } from "./vault.ts";
-import { versionLines } from "./version-lines.ts";
+import { hasEnterpriseRecords, versionLines } from "./version-lines.ts";
 
 /** A snapshot and the datacenter that it should replace. A null version is unknown. */
 type Fit = Where & {
@@ -30,7 +32,14 @@ export async function contentLines(
   { route, vaults, hasLeader }: { route: Route; vaults: readonly VaultSearch[]; hasLeader: boolean },
 ): Promise<CheckResult[]> {
   const { client, datacenter, token, index, facts } = fit;
-  const lines = [...(await versionLines(fit)), loadLine(loadFaultsIn(index), fit.targetVersion)];
+  const faults = loadFaultsIn(index);
+  // The list of members can be long, so it is only read if the edition matters.
+  const serverBuild =
+    hasEnterpriseRecords(facts) || faults.some(needsEnterprise) ? await readServerBuild(fit) : null;
+  const lines = [
+    ...(await versionLines({ ...fit, serverBuild })),
+    loadLine(faults, fit.targetVersion, serverBuild),
+  ];
   for (const vault of vaults) {
     const isLocked =
       hasLeader && vault.path !== null ? await isVaultActive(client, datacenter, vault.path, token) : null;

@@ -1,6 +1,6 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Inspection, LoadFault } from "#core/engine/archive/contract.ts";
-import { describeLoadFaults, judgeLoad } from "#core/engine/archive/loadable/index.ts";
+import { describeLoadFaults, judgeLoad, judgeOwnLoad } from "#core/engine/archive/loadable/index.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
 
 /** The problems that were found when the archive's index was created. */
@@ -12,8 +12,12 @@ const crashText =
   "The leader crashes when it reads them, and every server crashes again each time it starts with this data.";
 
 /** Whether the target can load each record of the archive. Unknown types and kinds have their own check. */
-export function loadLine(faults: readonly LoadFault[], targetVersion: string | null): CheckResult {
-  const { stops, mayStop } = judgeLoad(faults, targetVersion);
+export function loadLine(
+  faults: readonly LoadFault[],
+  targetVersion: string | null,
+  serverBuild: string | null,
+): CheckResult {
+  const { stops, mayStop } = judgeLoad(faults, targetVersion, serverBuild);
   if (stops.length > 0) {
     const { detail, fix } = describeLoadFaults(stops);
     const consul = targetVersion === null ? "Consul" : `Consul ${targetVersion}`;
@@ -39,7 +43,7 @@ export function loadLine(faults: readonly LoadFault[], targetVersion: string | n
  * restore may be the way to fix the target.
  */
 export function rollbackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): CheckResult {
-  const { stops, mayStop } = judgeLoad(liveFaults, targetVersion);
+  const { stops, mayStop } = judgeOwnLoad(liveFaults, targetVersion);
   const faults = [...stops, ...mayStop];
   if (faults.length === 0) return pass("way_back", "Nothing in the current data would prevent a rollback");
   const { detail, fix } = describeLoadFaults(faults);

@@ -1,4 +1,5 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
@@ -13,6 +14,7 @@ import { type CheckResult, inOrder } from "./line.ts";
 import { loadFaultsIn, loadLine } from "./load-line.ts";
 import { originIn } from "./origin-line.ts";
 import { primaryLine } from "./primary-line.ts";
+import { readServerBuild } from "./server-build.ts";
 import { createSnapshotChecks } from "./snapshot-checks.ts";
 import { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
 import { healthLines, othersLine } from "./target-lines.ts";
@@ -145,7 +147,15 @@ export function createPreflightChecks(deps: PreflightDeps) {
       const { current, lines } = await targetLines(target, token, { ownRestores: 1 });
       // A rollback has no preflight, and the servers may have another version now.
       const index = await contents.indexOf(await snapshots.stored(target.snapshotId));
-      lines.push(loadLine(loadFaultsIn(index), current.consulVersion));
+      const faults = loadFaultsIn(index);
+      const serverBuild = faults.some(needsEnterprise)
+        ? await readServerBuild({
+            client: await clusters.client(target.clusterId),
+            datacenter: target.datacenter,
+            token,
+          })
+        : null;
+      lines.push(loadLine(faults, current.consulVersion, serverBuild));
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
       return [...lines, await checkDiskSpace(target, null, false)];
     },

@@ -24,7 +24,8 @@ async function look({ from, into, types = [0], kinds = [], edition = "community"
     facts,
     index,
     snapshotVersion: from,
-    targetVersion: into,
+    targetVersion: into.replace("+ent", ""),
+    serverBuild: into,
   });
   return { edition: editionLine, version: versionLine };
 }

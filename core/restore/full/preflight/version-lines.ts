@@ -24,6 +24,8 @@ export type VersionQuestion = {
   /** The version that wrote it, according to the history. null: unknown. */
   snapshotVersion: string | null;
   targetVersion: string | null;
+  /** The version of the target with its edition. null: unknown. */
+  serverBuild: string | null;
 };
 
 /** Whether the target can load the archive's records. A server that can't would crash, and then all others. */
@@ -31,16 +33,18 @@ export async function versionLines(question: VersionQuestion): Promise<CheckResu
   return [editionLine(question), await versionLine(question)];
 }
 
-export function editionLine({ facts, targetVersion }: Omit<VersionQuestion, "index">): CheckResult {
+export const hasEnterpriseRecords = ({ inspection, configKinds }: VersionQuestion["facts"]): boolean =>
+  inspection.edition === "enterprise" || configKinds.some(isEnterpriseKind);
+
+export function editionLine({ facts, serverBuild }: Omit<VersionQuestion, "index">): CheckResult {
   const types = facts.types.filter(({ type }) => isEnterpriseType(type));
   const kinds = facts.configKinds.filter(isEnterpriseKind);
-  if (facts.inspection.edition !== "enterprise" && kinds.length === 0)
-    return pass("edition", "Snapshot from Consul Community Edition", "");
-  if (targetVersion !== null && isEnterprise(targetVersion))
-    return pass("edition", "Enterprise snapshot and Enterprise target", targetVersion);
+  if (!hasEnterpriseRecords(facts)) return pass("edition", "Snapshot from Consul Community Edition", "");
+  if (serverBuild !== null && isEnterprise(serverBuild))
+    return pass("edition", "Enterprise snapshot and Enterprise target", serverBuild);
   const typeNames = [...types.map(({ name }) => name), ...kinds];
   const detail = `The snapshot contains Consul Enterprise records (${typeNames.length === 0 ? "namespaces or partitions" : someOf(typeNames)}).`;
-  const version = parseConsulVersion(targetVersion);
+  const version = parseConsulVersion(serverBuild);
   if (version === null)
     return warning("edition", "The snapshot is from Consul Enterprise", {
       reason: "unknown",
@@ -51,12 +55,12 @@ export function editionLine({ facts, targetVersion }: Omit<VersionQuestion, "ind
   if (hasDowngradeMode(version) && kinds.length === 0)
     return warning("edition", "Enterprise snapshot, Community Edition target", {
       reason: "downgrade mode",
-      detail: `${detail} ${targetVersion} skips them only if every server was started with ${downgradeMode}. Otherwise, the leader crashes. Data from other namespaces and partitions is merged into the default one, and only one of several records with the same name is kept.`,
+      detail: `${detail} ${serverBuild} skips them only if every server was started with ${downgradeMode}. Otherwise, the leader crashes. Data from other namespaces and partitions is merged into the default one, and only one of several records with the same name is kept.`,
       todo: "Set this variable on every server and run a drill, or use a partial restore.",
       accept: `Every server of the target was started with ${downgradeMode}`,
     });
   return block("edition", "Enterprise snapshot, Community Edition target", {
-    detail: `${detail} The target runs ${targetVersion}. Its leader crashes when it reads them.`,
+    detail: `${detail} The target runs ${serverBuild}. Its leader crashes when it reads them.`,
     todo: "Restore into Consul Enterprise, or use a partial restore.",
   });
 }
@@ -76,7 +80,7 @@ async function versionLine(question: VersionQuestion): Promise<CheckResult> {
     types,
     configKinds,
     snapshotVersion,
-    targetVersion: targetVersion ?? "",
+    targetVersion: `${target.join(".")}${isEnterprise(question.serverBuild) ? "+ent" : ""}`,
   });
   if (refused.length > 0)
     return block("version", `Consul ${targetVersion} can't load this snapshot`, {
