@@ -257,6 +257,9 @@ const schema = z.object({
   SNAPKEEP_TOKEN: text,
   /** The Consul program for drills. If unset, `consul` on the PATH. */
   CONSUL_BIN: text,
+  /** The license of that program, if it is Consul Enterprise. */
+  CONSUL_LICENSE: text,
+  CONSUL_LICENSE_PATH: text,
   PATH: text,
   /**
    * Set by the demo: it has its own cookie name. With its own Consul, the value has a line for each command of "Try it":

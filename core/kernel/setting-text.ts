@@ -4,7 +4,7 @@ import { unquoted } from "./typed-text.ts";
 
 const ours = /^(?:SNAPKEEP|CONSUL)_|_PROXY$/i;
 const paths =
-  /_FILE$|^SNAPKEEP_(?:DATA|ARCHIVES|SETTINGS)$|^CONSUL_(?:BIN|CACERT|CAPATH|CLIENT_CERT|CLIENT_KEY)$/;
+  /_FILE$|^SNAPKEEP_(?:DATA|ARCHIVES|SETTINGS)$|^CONSUL_(?:BIN|CACERT|CAPATH|CLIENT_CERT|CLIENT_KEY|LICENSE_PATH)$/;
 export const isPathSetting = (name: string): boolean => paths.test(name);
 /** Passwords and names can contain anything. */
 const freeText = /^SNAPKEEP_(?:(?:NEW_)?SECRET|DEMO|OIDC_(?:CLIENT_SECRET|NAME|ROLES))$/;

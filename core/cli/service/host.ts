@@ -88,7 +88,7 @@ function newSettings(existing: Variables, flags: Variables): Variables {
 function shellSettings(): Variables {
   const skipped = [...unknownVariables(), ...(isDataFolderGiven() ? [] : ["SNAPKEEP_DATA"])];
   const entries = Object.entries(process.env)
-    .filter(([name]) => /^(?:SNAPKEEP_|CONSUL_(?:HTTP_|CA|CLIENT_|TLS_|BIN$))/.test(name))
+    .filter(([name]) => /^(?:SNAPKEEP_|CONSUL_(?:HTTP_|CA|CLIENT_|TLS_|LICENSE|BIN$))/.test(name))
     .filter(
       ([name, value = ""]) =>
         !transientVariables.test(name) && !skipped.includes(name) && value.trim() !== "",

@@ -105,6 +105,11 @@ describe("a command on the host of a service", () => {
     expect(settingsFor("all", service, {})).toMatchObject({ SNAPKEEP_SECRET: "service" });
   });
 
+  it("runs a drill with the service's Consul and its license", () => {
+    const consul = { CONSUL_BIN: "/opt/consul", CONSUL_LICENSE: "text", CONSUL_LICENSE_PATH: "/opt/a.hclic" };
+    expect(settingsFor("folders", { ...service, ...consul }, {})).toEqual({ ...data, ...consul });
+  });
+
   it("stays with the installation that it has used before, and keeps a rehearsal away from the service", () => {
     const shell = { SNAPKEEP_DATA: makeTempFolder("snapkeep-own-") };
     expect(isForOtherData(["doctor"], shell)).toBe(false);

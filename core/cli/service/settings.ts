@@ -62,7 +62,7 @@ export function settingsFor(needs: "all" | "folders", service: Variables, shell:
   const namePattern =
     needs === "all"
       ? /^(?:SNAPKEEP|CONSUL|AWS|AZURE)_|_PROXY$/i
-      : /^SNAPKEEP_(?:DATA|ARCHIVES)$|^CONSUL_BIN$/;
+      : /^SNAPKEEP_(?:DATA|ARCHIVES)$|^CONSUL_(?:BIN|LICENSE|LICENSE_PATH)$/;
   // An address and a token belong together, so the two sets of Consul's variables are never mixed.
   const isReplaced = (name: string) => needs === "all" && name.startsWith("CONSUL_");
   const isSetInShell = (name: string) =>

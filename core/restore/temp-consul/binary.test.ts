@@ -4,8 +4,8 @@ import { catalogVersion } from "./binary.ts";
 it.each([
   ["1.8.7", "1.8.7"],
   ["2.1.0-dev", "2.1.0"],
-  ["1.21.4+ent", "1.21.4+ent"],
-  ["1.21.4-rc1+ent", "1.21.4+ent"],
+  ["1.21.4+ent", "1.21.4"],
+  ["1.21.4-rc1+ent", "1.21.4"],
 ])("a program %s is a server of %s", (program, server) => {
   expect(catalogVersion(program)).toBe(server);
 });

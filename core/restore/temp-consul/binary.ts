@@ -3,9 +3,16 @@ import { access, constants, stat } from "node:fs/promises";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 
-export type ConsulBinary = { readonly file: string; readonly version: string };
-/** The environment variables that locate consul. */
-export type WhereConsulIs = { readonly CONSUL_BIN?: string | undefined; readonly PATH?: string | undefined };
+type License = {
+  readonly CONSUL_LICENSE?: string | undefined;
+  readonly CONSUL_LICENSE_PATH?: string | undefined;
+};
+export type ConsulBinary = { readonly file: string; readonly version: string; readonly license?: License };
+/** The environment variables that locate consul and its license. */
+export type WhereConsulIs = License & {
+  readonly CONSUL_BIN?: string | undefined;
+  readonly PATH?: string | undefined;
+};
 
 const versionTimeoutMs = 20_000;
 const help = "Install Consul so that consul is on the PATH, or set CONSUL_BIN to the binary.";
@@ -29,8 +36,13 @@ export async function locateConsul(env: WhereConsulIs): Promise<string> {
 export async function findConsulBinary(env: WhereConsulIs): Promise<ConsulBinary> {
   const file = await locateConsul(env);
   const version = await versionOf(file);
-  if (version !== null) return { file, version };
+  if (version !== null) return { file, version, license: licenseOf(env) };
   throw toMissingError(`${file} isn't a Consul binary for this host. ${help}`);
+}
+
+/** The path has to be absolute, because Consul runs in the drill's folder. */
+function licenseOf({ CONSUL_LICENSE, CONSUL_LICENSE_PATH: file }: License): License {
+  return { CONSUL_LICENSE, CONSUL_LICENSE_PATH: file === undefined ? undefined : path.resolve(file) };
 }
 
 async function firstOnPath(folders: string): Promise<string | null> {
@@ -63,9 +75,9 @@ function versionOf(file: string): Promise<string | null> {
   });
 }
 
-/** A program's version can be `2.1.0-dev` or contain the builder's name. In the catalog, its servers have `2.1.0`. */
+/** A program's version can be `2.1.0-dev` or `2.1.0+ent`, or contain the builder's name. In the catalog, its servers have `2.1.0`. */
 export function catalogVersion(version: string): string {
-  return version.replace(/-[^+]*/, "");
+  return version.replace(/[-+].*/, "");
 }
 
 function toMissingError(userMessage: string): AppError {

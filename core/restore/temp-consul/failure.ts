@@ -27,6 +27,8 @@ export function deathWords(consul: TempConsulProcess, version: string): string {
   const panic = panics.at(-1)?.[1];
   if (panic !== undefined) return `Consul ${version} panicked: ${oneLine(panic)}`;
   const killedBy = consul.killedBy();
+  if (killedBy === "SIGKILL")
+    return `Consul ${version} was killed (SIGKILL). It may have run out of memory: check the memory limit of the container or service.`;
   if (killedBy !== null) return `Consul ${version} was killed (${killedBy}).`;
   const errors = [...log.matchAll(/^(?:==> |.*\[ERR(?:OR)?\]\s*)(.*)$/gm)];
   const lastError = errors.at(-1)?.[1] ?? log.trim().split("\n").at(-1) ?? "";

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createWriteStream, rmSync } from "node:fs";
 import { rm } from "node:fs/promises";
+import type { ConsulBinary } from "./binary.ts";
 import { configFileOf, killConsulsIn } from "./leftovers.ts";
 
 const logCharsMax = 64 * 1024;
@@ -10,11 +11,18 @@ export type TempConsulProcess = ReturnType<typeof startProcess>;
 /**
  * Starts the consul program with the configuration in `folder`. It ends with our own process, except after a SIGKILL.
  */
-export function startProcess(program: string, folder: string) {
-  // The environment is nearly empty, because Consul must not see our CONSUL_* variables.
-  const child: ChildProcess = spawn(program, ["agent", `-config-file=${configFileOf(folder)}`], {
+export function startProcess(binary: ConsulBinary, folder: string) {
+  // The environment is nearly empty, because Consul must not see our other CONSUL_* variables.
+  const child: ChildProcess = spawn(binary.file, ["agent", `-config-file=${configFileOf(folder)}`], {
     cwd: folder,
-    env: { NODE_ENV: "production", TMPDIR: `${folder}/tmp`, HOME: folder },
+    env: {
+      NODE_ENV: "production",
+      TMPDIR: `${folder}/tmp`,
+      HOME: folder,
+      ...binary.license,
+      // Consul Enterprise would report the restored services to its vendor as usage.
+      OPTOUT_LICENSE_REPORTING: "true",
+    },
     stdio: ["ignore", "pipe", "pipe"],
   });
   let log = "";

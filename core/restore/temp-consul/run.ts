@@ -13,6 +13,7 @@ import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { ConsulBinary } from "./binary.ts";
 import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
 import { assertDiskSpace } from "./disk-space.ts";
+import { withEdition } from "./edition.ts";
 import { DrillFailed, deathWords, isEndedByMachine, isFullDisk, oneLine } from "./failure.ts";
 import { assertMemory } from "./memory.ts";
 import { readSample } from "./sample.ts";
@@ -46,9 +47,10 @@ export async function runTempConsul(options: RunOptions): Promise<TempConsulResu
   const startedMs = performance.now();
   const limit = AbortSignal.timeout(options.timeLimitMs);
   const signal = AbortSignal.any([options.signal, limit]);
-  const runState: RunState = { archiveVersions: [], tempConsul: null, isSent: false };
+  const runState: RunState = { archiveVersions: [], edition: null, tempConsul: null, isSent: false };
   const toResult = (fields: Omit<TempConsulResult, "archiveVersions" | "durationMs">): TempConsulResult => ({
     ...fields,
+    ...withEdition(fields, runState.edition, options.binary.version),
     archiveVersions: runState.archiveVersions,
     durationMs: Math.round(performance.now() - startedMs),
   });
@@ -69,6 +71,7 @@ export async function runTempConsul(options: RunOptions): Promise<TempConsulResu
 
 type RunState = {
   archiveVersions: readonly string[];
+  edition: RestoreFacts["edition"] | null;
   tempConsul: TempConsul | null;
   /** Whether sending the archive to Consul has started. */
   isSent: boolean;
@@ -101,6 +104,7 @@ async function restoreAndCompare(options: RunOptions, runState: RunState): Promi
   const liveIndex = await tempConsul.appliedIndex();
   const archive = await open();
   runState.isSent = true;
+  runState.edition = facts.edition;
   await putSnapshot(tempConsul, archive, binary.version);
   await tempConsul.ready();
   const restoreMs = lap();

@@ -67,7 +67,7 @@ async function launchConsul({
     await removeFolder(folder);
     throw error;
   }
-  const consul = startProcess(binary.file, folder);
+  const consul = startProcess(binary, folder);
   const api = createApi(ports.http, token, signal);
   return {
     api,

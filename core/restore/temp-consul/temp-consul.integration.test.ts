@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
@@ -163,7 +163,9 @@ describe("a valid archive", () => {
       },
     });
     const records = [key("app/plain", {}), key("app/team", { Namespace: "team" })];
-    const { outcome, text, report } = await run(writeArchive({ records }));
+    const { outcome, text, report, isProof } = await run(writeArchive({ records }));
+    expect(text).toContain("from Consul Enterprise, but the drill ran Community Edition");
+    expect(isProof).toBe(false);
     expect({ outcome, text, matches: report?.matches }).toMatchObject({ outcome: "differs", matches: false });
     expect(text).toMatch(/^Consul \S+ restored the archive, but \d of 2 records differ/);
     expect(report?.examples.join()).toContain("app/team");
@@ -172,6 +174,22 @@ describe("a valid archive", () => {
 });
 
 describe("the temporary Consul", () => {
+  it("gets the license and no other setting, with usage reports turned off", { tags: "linux" }, async () => {
+    const env = { CONSUL_BIN: binary.file, CONSUL_LICENSE: "text", CONSUL_LICENSE_PATH: "a.hclic" };
+    const variables: string[] = [];
+    const onPhase = (phase: TempConsulPhase) => {
+      if (phase !== "comparing") return;
+      for (const pid of processesOn(parent))
+        variables.push(...readFileSync(`/proc/${pid}/environ`, "utf8").split("\0"));
+    };
+    await run(withoutAcl, { binary: await findConsulBinary(env), onPhase });
+    expect(variables.filter((variable) => /^(CONSUL|OPTOUT)_/.test(variable)).sort()).toEqual([
+      "CONSUL_LICENSE=text",
+      `CONSUL_LICENSE_PATH=${path.resolve("a.hclic")}`,
+      "OPTOUT_LICENSE_REPORTING=true",
+    ]);
+  });
+
   it("listens on loopback alone", { tags: "linux" }, async () => {
     const seen: string[] = [];
     const onPhase = (phase: TempConsulPhase) => {
@@ -305,7 +323,7 @@ describe("an end before the end", () => {
     expect({ outcome, text, isProof }).toEqual({
       outcome: "failed",
       isProof: false,
-      text: `Consul ${binary.version} was killed (SIGKILL).`,
+      text: expect.stringMatching(/was killed \(SIGKILL\)\. .* memory limit/),
     });
     expect(tracesIn(parent)).toEqual(noTraces);
   });

@@ -1,0 +1,28 @@
+import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
+import { isEnterprise } from "#core/kernel/consul-version.ts";
+import type { TempConsulResult } from "./contract.ts";
+
+type Verdict = Pick<TempConsulResult, "outcome" | "text" | "isProof">;
+
+/**
+ * Adds to a verdict that the program has another edition than the snapshot. Community Edition can't load Enterprise's
+ * records, so its failure proves nothing about such a snapshot.
+ * @param edition of the snapshot; null if Consul never got it
+ */
+export function withEdition(
+  verdict: Verdict,
+  edition: RestoreFacts["edition"] | null,
+  version: string,
+): Verdict {
+  const { outcome, text, isProof } = verdict;
+  if (edition === null || (edition === "enterprise") === isEnterprise(version)) return verdict;
+  const mismatch =
+    edition === "enterprise"
+      ? "The snapshot is from Consul Enterprise, but the drill ran Community Edition."
+      : "The snapshot has no Enterprise records, but the drill ran Consul Enterprise.";
+  return {
+    outcome,
+    text: `${text.replace(/[.]?$/, ".")} ${mismatch} Set CONSUL_BIN to the program of your servers.`,
+    isProof: isProof && (outcome === "passed" || edition === "community"),
+  };
+}
