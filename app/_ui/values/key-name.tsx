@@ -1,5 +1,5 @@
 import { Tag } from "../status/state-badge.tsx";
-import { showUnseen } from "./value-view-text.ts";
+import { showUnseen } from "./show-unseen.ts";
 import { VisibleText } from "./visible-text.tsx";
 
 const titleCharsMax = 1_000;

@@ -1,6 +1,7 @@
 "use client";
 import { type ReactNode, useState } from "react";
 import { countOf } from "#core/kernel/words.ts";
+import { showUnseenInLine } from "./show-unseen.ts";
 import css from "./text-diff.module.css";
 import {
   cutLine,
@@ -10,7 +11,6 @@ import {
   type TextDiffLine,
   toSplitRows,
 } from "./text-diff-rows.ts";
-import { showUnseenInLine } from "./value-view-text.ts";
 
 export type TextDiffView = "unified" | "split";
 

@@ -2,8 +2,9 @@
 import { type ReactNode, useMemo, useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
 import { useWindow } from "#app/_client/use-window.ts";
+import { showUnseenInLine } from "./show-unseen.ts";
 import css from "./value-view.module.css";
-import { hexLine, showUnseenInLine, toLines } from "./value-view-text.ts";
+import { hexLine, toLines } from "./value-view-text.ts";
 import { VisibleText } from "./visible-text.tsx";
 
 const lineHeightPx = 18;

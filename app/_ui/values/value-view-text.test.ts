@@ -1,13 +1,6 @@
 import { describe, expect, it } from "vitest";
-import {
-  fromBase64,
-  hexLine,
-  prettyJson,
-  showUnseen,
-  showUnseenInLine,
-  toLines,
-  toText,
-} from "./value-view-text.ts";
+import { showUnseen, showUnseenInLine } from "./show-unseen.ts";
+import { fromBase64, hexLine, prettyJson, toLines, toText } from "./value-view-text.ts";
 
 describe("JSON", () => {
   it("is indented", () => {

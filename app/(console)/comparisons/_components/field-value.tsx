@@ -1,5 +1,6 @@
 import { formatBytes, formatDigest } from "#app/_ui/text/format.ts";
-import { fromBase64, showUnseenInLine } from "#app/_ui/values/value-view-text.ts";
+import { showUnseenInLine } from "#app/_ui/values/show-unseen.ts";
+import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { virtualAddress } from "#core/engine/archive/contract.ts";
 import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
 import type { RedactedValue } from "#core/inspect/contents/contract.ts";

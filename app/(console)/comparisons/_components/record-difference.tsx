@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Fragment, useMemo, useState } from "react";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { showUnseen } from "#app/_ui/values/value-view-text.ts";
+import { showUnseen } from "#app/_ui/values/show-unseen.ts";
 import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { toLeaves } from "../_lib/fields.ts";

@@ -82,7 +82,3 @@ export function contactWords(
   const words = row.lastContactMs < 60_000 ? formatDuration(row.lastContactMs) : formatAge(row.lastContactMs);
   return `${words} stale`;
 }
-
-/** The name with which a file was uploaded, imported or found. null: Snapkeep took the snapshot. */
-export const originalFileName = ({ requestLine }: { requestLine: string | null }): string | null =>
-  requestLine?.startsWith("file ") ? requestLine.slice("file ".length) : null;

@@ -11,7 +11,7 @@ import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
-import { originalFileName } from "../../_lib/snapshot-words.ts";
+import { originalFileName } from "../../_lib/original-file-name.ts";
 import classes from "./detail.module.css";
 
 /** The seven most important facts. */

@@ -7,7 +7,7 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { originalFileName } from "../../_lib/snapshot-words.ts";
+import { originalFileName } from "../../_lib/original-file-name.ts";
 import classes from "./detail.module.css";
 
 /** The origin of the snapshot: the request, the server that answered, and the IDs used in the logs. */
