@@ -85,7 +85,7 @@ function checkWords(all: Situation): Words {
   const detail = check.problem ?? "";
   if (large !== null) return { tone: "bad", title: `The latest snapshot is missing ${large.words}`, detail };
   if (all.offer !== undefined)
-    return { tone: "warning", title: "Writes from before the outage may be missing", detail };
+    return { tone: "warning", title: "Writes from before the outage may be missing", detail: "" };
   if (check.state === "off")
     return {
       tone: "neutral",

@@ -12,14 +12,10 @@ const partitionText = "From here, a network partition looks the same, so check t
 /** The step that gives the remaining servers a quorum of their own. */
 export function peersStep(situation: OutageSituation): OutageStep {
   const { title, text, code } = instructionsOf(situation.quorum);
-  const { warning, action } = behindWarning(situation);
-  return {
-    name: "peers",
-    title,
-    text: sentences(warning, partitionText, text, dropWarning(situation)),
-    code,
-    action,
-  };
+  const { warning, action, isBehind } = behindWarning(situation);
+  // Restoring from the stale snapshot of a server that is behind would bring its old values back.
+  const paragraphs = [sentences(partitionText, warning), isBehind ? "" : dropWarning(situation), text];
+  return { name: "peers", title, text: paragraphs.filter((part) => part !== "").join("\n"), code, action };
 }
 
 function whyNoFile(quorum: Quorum | null): string | null {
@@ -61,7 +57,11 @@ function instructionsOf(quorum: Quorum | null): Pick<OutageStep, "title" | "text
   };
 }
 
-function behindWarning(situation: OutageSituation): { warning: string; action: OutageStep["action"] } {
+function behindWarning(situation: OutageSituation): {
+  warning: string;
+  action: OutageStep["action"];
+  isBehind?: boolean;
+} {
   const { outage, quorum } = situation;
   const newest = outage && newestOf(outage);
   if (!outage || !newest) return { warning: "", action: null };
@@ -77,6 +77,7 @@ function behindWarning(situation: OutageSituation): { warning: string; action: O
       standing === "behind"
         ? `Every remaining server is behind ${snapshot}, so old values and deleted tokens would come back. Restore that snapshot after this step, before applications write again.`
         : `The remaining servers may be behind ${snapshot}. After this step, compare that snapshot with the datacenter.`,
+    isBehind: standing === "behind",
     action: { kind: "link", label: "Open snapshot", href: `/snapshots/${newest.id}` },
   };
 }
@@ -86,5 +87,5 @@ function dropWarning({ health, quorum }: OutageSituation): string {
   const version = parseConsulVersion(health.consulVersion);
   if (version !== null && isOlder(version, [1, 22, 0])) return "";
   const saved = hasOnlyRestarted(quorum) ? "an archive from the copied data folder" : "the stale snapshot";
-  return `Since Consul 1.22, this step can drop config entries and sidecars of the service mesh. So get ${saved} first, compare it with the datacenter afterwards, and restore what differs.`;
+  return `Since Consul 1.22, this step can drop config entries and sidecars of the service mesh. So get ${saved} first, compare it with the datacenter afterwards, and restore what was dropped.`;
 }

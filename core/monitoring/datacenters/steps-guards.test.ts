@@ -145,24 +145,24 @@ it.each<[string, ServerAnswer[], string]>([
   expect(chosen.map(({ name }) => name).join(" ")).toBe(`${names} new_servers`);
 });
 
+const good = {
+  id: "s-1",
+  takenAt: "2026-07-23T02:32:00Z",
+  raftIndex: 100,
+  serverIds: [],
+  takenFrom: null,
+};
 const atIndex = (number: number, index: number | null): ServerAnswer => ({ ...asked(number, true), index });
 
 it.each<[string, ServerAnswer[], number, RegExp]>([
-  ["all are behind", [atIndex(1, 99), atIndex(2, 90)], 2, /^Every remaining server .+ Restore that snapshot/],
-  ["one is current", [atIndex(1, 99), atIndex(2, 100)], 2, /^From here, a network partition/],
+  ["all are behind", [atIndex(1, 99), atIndex(2, 90)], 2, /Every remaining server .+ Restore that snapshot/],
+  ["one is current", [atIndex(1, 99), atIndex(2, 100)], 2, /^From here, a network partition [^.]+\.\n/],
   ["the index of one is unknown", [atIndex(1, 99), atIndex(2, null)], 2, /may be behind .+ compare that/],
-  ["a client agent got a stale snapshot from the only one", [clientAgent], 1, /^Every remaining server/],
+  ["a client agent got a stale snapshot from the only one", [clientAgent], 1, /Every remaining server/],
   ["it got one from either of two", [clientAgent], 2, /may be behind/],
 ])(
   "says whether peers.json loses the writes of a snapshot if, of the survivors, %s",
   (_, answers, alive, text) => {
-    const good = {
-      id: "s-1",
-      takenAt: "2026-07-23T02:32:00Z",
-      raftIndex: 100,
-      serverIds: [],
-      takenFrom: null,
-    };
     const stale = [{ ...good, id: "s-2", raftIndex: 95, takenFrom: clientAgent.httpAddress }];
     const quorum = quorumOf(raft(5), answers, gossip(true, alive === 2, false, false, false));
     const step = stepsIn({ quorum, outage: { good, stale, survivors: [] } }).find(
@@ -177,7 +177,14 @@ it.each([
   ["refuse connections", oneOfThree.slice(1), "Restore that snapshot"],
   ["can't be asked", [], "compare that snapshot"],
 ])("advises on a server that is behind if the others aren't in gossip, and %s", (_, others, advice) => {
-  const good = { id: "s-1", takenAt: "2026-07-23T02:32:00Z", raftIndex: 100, serverIds: [], takenFrom: null };
   const quorum = quorumOf(raft(3), [atIndex(1, 99), ...others], gossip(true));
   expect(stepsIn({ quorum, outage: { good, stale: [], survivors: [] } })[2]?.text).toContain(advice);
+});
+
+it("never advises restoring from the stale snapshot of a server that is behind", () => {
+  const quorum = quorumOf(raft(3), [atIndex(1, 99)], gossip(true, false, false));
+  const outage = { good, stale: [], survivors: [] };
+  const step = stepsIn({ health: { ...health, consulVersion: "2.1.0" }, quorum, outage })[2];
+  expect(step?.text).toContain("Restore that snapshot");
+  expect(step?.text).not.toContain("stale snapshot");
 });

@@ -64,7 +64,8 @@ const noLeader: Rule = (all) => {
     label: "No leader",
     headline: say(`${name} has no leader${why}`),
     sentence: sentences(since, unsavedText(all)),
-    actions: hasOnlyRestarted(quorum) ? [checkCluster] : [takeStale],
+    // A very slow server can look like a restarted one, and an attempt does no harm.
+    actions: hasOnlyRestarted(quorum) ? [checkCluster, takeStale] : [takeStale],
   };
 };
 

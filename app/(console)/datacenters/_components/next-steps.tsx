@@ -29,9 +29,12 @@ export function NextSteps({ steps, dc }: { steps: readonly OutageStep[]; dc: Dat
         {steps.map(({ name, title, text, code, action }) => (
           <li key={name}>
             <h3>{title}</h3>
-            <p>
-              <LocalTimes text={text} /> <ManualLink href={sections[name]} about={title} />
-            </p>
+            {text.split("\n").map((paragraph) => (
+              <p key={paragraph}>
+                <LocalTimes text={paragraph} />{" "}
+                {text.endsWith(paragraph) && <ManualLink href={sections[name]} about={title} />}
+              </p>
+            ))}
             {code !== null && (
               <div className={strip.strip}>
                 <pre>{code}</pre>
