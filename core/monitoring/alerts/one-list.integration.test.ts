@@ -91,11 +91,8 @@ describe("a datacenter that loses its leader", () => {
     aheadMs += minuteMs;
     await waitFor("the end", async () => (received.length > 1 ? true : null));
     await snapkeep.runtime.watch();
-    expect(received.slice(1).sort()).toEqual([
-      `alarm.raised ${clusterId}/dc1/failing`,
-      `alarm.resolved ${clusterId}/dc1/no-leader`,
-    ]);
-    expect(await shown(snapkeep)).toContain("warning failing");
+    expect(received.slice(1)).toEqual([`alarm.resolved ${clusterId}/dc1/no-leader`]);
+    expect(await shown(snapkeep)).not.toContain("warning failing");
   });
 });
 
