@@ -77,7 +77,7 @@ test("a download of production is restored into staging and rolled back, and pro
   await dialog.getByLabel("Reason").fill("wrong file");
   await dialog.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
   await dialog.getByRole("button", { name: /^Roll back staging\/dc1 to / }).click();
-  await expect(headline()).toHaveText(/^staging\/dc1 was rolled back to /);
+  await expect(headline()).toHaveText(/^staging\/dc1 was rolled back to [^,]+$/);
   await page.goto(restoreUrl);
   await expect(headline()).toHaveText("This restore of staging/dc1 was rolled back");
   await expect(page.getByText("Next steps")).toBeHidden();

@@ -1,5 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { createRestoreStore } from "#core/restore/full/index.ts";
 
 export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
 /** A period. Its end isn't included, and null means that it has none. */
@@ -19,7 +20,9 @@ const within = ({ from, until }: Period) => ({ gte: from, ...(until === null ? {
 const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 
 /** Reads what other features have stored about datacenters. Lists are newest first. */
-export function createDatacenterStore({ prisma }: Database) {
+export function createDatacenterStore(db: Database) {
+  const { prisma } = db;
+  const restoreStore = createRestoreStore(db);
   return {
     snapshots: (dc: Datacenter, period: Period, take: number) =>
       prisma.snapshot.findMany({
@@ -83,8 +86,8 @@ export function createDatacenterStore({ prisma }: Database) {
         select: { id: true, state: true, startedAt: true, snapshotId: true, byName: true, trigger: true },
       }),
     /** By the time when they began to write, which is after their approval and their safety snapshot. */
-    restores: (dc: Datacenter, period: Period, take: number) =>
-      prisma.restore.findMany({
+    async restores(dc: Datacenter, period: Period, take: number) {
+      const restores = await prisma.restore.findMany({
         where: {
           ...only(dc),
           OR: [{ firstByteSentAt: within(period) }, { firstByteSentAt: null, startedAt: within(period) }],
@@ -101,7 +104,10 @@ export function createDatacenterStore({ prisma }: Database) {
           byName: true,
           reason: true,
         },
-      }),
+      });
+      const rolledBack = await restoreStore.rolledBack(restores.map(({ id }) => id));
+      return restores.map((restore) => ({ ...restore, isRolledBack: rolledBack.has(restore.id) }));
+    },
     /** Without plans that were never applied. */
     partialRestores: (dc: Datacenter, period: Period, take: number) =>
       prisma.recovery.findMany({

@@ -169,7 +169,9 @@ export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
     kind: "restore",
     at: one.firstByteSentAt ?? one.startedAt,
     href: `/restores/${one.id}`,
-    title: say(`${one.returnOf === null ? "Restore" : "Rollback"}${to} ${restoreWords[one.state]}`),
+    title: say(
+      `${one.returnOf === null ? "Restore" : "Rollback"}${to} ${one.isRolledBack ? "was rolled back" : restoreWords[one.state]}`,
+    ),
     detail: `Requested by ${one.byName}${one.reason === "" ? "" : `: ${one.reason}`}`,
   });
 }

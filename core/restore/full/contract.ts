@@ -82,6 +82,8 @@ export const returnInput = restoreRef.extend({
   withoutSafetyReason,
   token: oneTimeToken,
   tokenAfter: oneTimeToken,
+  /** After a success, also use the previous token again, if that is needed and the caller has the permission. */
+  repair: z.boolean().default(false),
 });
 export type ReturnInput = z.input<typeof returnInput>;
 

@@ -160,7 +160,7 @@ export function createRestoreOperations(
       target: (_, input) => returnTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) =>
-        beginAfterCommit(context, await restores.prepareReturn(input, startedBy(context), context.tx)),
+        beginAfterCommit(context, await restores.prepareReturn(input, requesterOf(context), context.tx)),
     }),
     "restores.checkAgain": operation({
       api: ["POST /restores/{id}/check", "Compare the datacenter with the snapshot again", { status: 202 }],

@@ -235,7 +235,7 @@ describe("restored records", () => {
     const snapshotId = await uploadArchive(fixture.snapkeep(), archive, dc);
     expect(line(await look({ snapshotId }), "same_cluster")).toMatchObject({
       result: "warning",
-      detail: expect.stringMatching(/^The snapshot is from a cluster with a different ID\./),
+      title: "The snapshot has another cluster ID than the target",
     });
   });
 

@@ -92,7 +92,7 @@ export function createPreparations(deps: Deps) {
      * A rollback: restores the safety snapshot of a restore into the same datacenter. The approval of the restore also
      * covers its rollback during the monitoring.
      */
-    async prepareReturn(input: z.output<typeof returnInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
+    async prepareReturn(input: z.output<typeof returnInput>, by: Requester, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();
       const restore = await row(input.id);
       const { safetySnapshotId, clusterId, datacenter } = restore;
@@ -130,7 +130,8 @@ export function createPreparations(deps: Deps) {
         by,
         tx,
       );
-      return { id: created.id, start: jobs.startOf(created, secretsFrom(input)) };
+      const secrets = { ...secretsFrom(input), repairFor: input.repair ? by.subject : undefined };
+      return { id: created.id, start: jobs.startOf(created, secrets) };
     },
 
     /**

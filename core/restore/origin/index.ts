@@ -2,4 +2,4 @@ export { originOf } from "./origin.ts";
 export { areOfOtherCluster, findOrigin, type OriginDeps, serversOfSnapshot } from "./service.ts";
 export { storedLabelOf, writeSourceEntry } from "./source-entry.ts";
 export { originWithin, warningsWithin } from "./within-reach.ts";
-export { originWarning, otherOriginTitle, type Route } from "./words.ts";
+export { originWarning, type Route } from "./words.ts";

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
 import { evidence } from "#core/monitoring/evidence/contract.ts";
 import { alwaysRequired } from "#core/restore/full/names.ts";
@@ -161,6 +161,20 @@ describe("onto new servers", { tags: ["linux"] }, () => {
     const connection = { name: "production", addresses: addressesOf(servers.rebuilt) };
     await snapkeep.execute("clusters.update", { id: production.clusterId, ...connection });
     await untilServersAreKnown(production, servers.rebuilt);
+  });
+
+  it("a snapshot of empty servers isn't suggested instead of the only file", async () => {
+    const empty = await startServer({ dev: true });
+    onTestFinished(empty.stop);
+    const { id } = await snapkeep.execute("clusters.create", {
+      name: "empty",
+      addresses: addressesOf(empty),
+    });
+    await snapkeep.take({ clusterId: id });
+    const { lines } = await words(snapshots.unlabelled).preflight({ clusterId: id });
+    expect(
+      lines.filter(({ name }) => name === "age" || name === "origin").map(({ isExpected }) => isExpected),
+    ).toEqual([true, true]);
   });
 
   it.each<Row>([

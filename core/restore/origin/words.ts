@@ -12,8 +12,6 @@ export type Route = {
 };
 type OriginWarning = { name: "same_cluster" | "origin"; title: string; detail: string; sourceName: string };
 
-export const otherOriginTitle = "The snapshot is from another datacenter or cluster";
-
 /** null if the snapshot is from the target. */
 export function originWarning({ origin, label, target, labelOf }: Route): OriginWarning | null {
   if (origin.kind === "same") return null;
@@ -30,7 +28,7 @@ export function originWarning({ origin, label, target, labelOf }: Route): Origin
     };
   return {
     ...common,
-    title: otherOriginTitle,
+    title: "The snapshot is from another datacenter or cluster",
     detail: `The snapshot is from ${from}, the target is ${labelOf(target)}.`,
   };
 }

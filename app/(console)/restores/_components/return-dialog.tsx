@@ -64,6 +64,11 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
         without={row.withoutSafety}
       />
       <ActFields draft={draft} onChange={setDraft} name={name} blocked={false} />
+      {check.preflight?.lines.some((line) => line.name === "token" && line.result === "warning") && (
+        <p className="fs12 t3">
+          After the rollback, Snapkeep switches back to its previous ACL token, where needed and permitted.
+        </p>
+      )}
       <Impact {...check} name={name} />
     </ActionDialog>
   );

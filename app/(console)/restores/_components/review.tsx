@@ -89,7 +89,7 @@ function Body({ review, facts, name }: BodyProps) {
             dc={{ clusterId, datacenter }}
             snapshot={facts}
             target={review.target}
-            isTargetEmpty={isTargetEmpty(preflight)}
+            preflight={preflight}
             hasNewServers={review.hasNewServers}
           />
         )}

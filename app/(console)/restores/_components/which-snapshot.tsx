@@ -9,26 +9,33 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { NewerStale } from "#core/monitoring/datacenters/contract.ts";
+import type { Preflight } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
+import { isTargetEmpty } from "../_lib/preflight-words.ts";
 
 type Props = {
   dc: Datacenter;
   snapshot: { id: string; takenAt: string };
   target: Datacenter | null;
   hasNewServers: boolean;
-  isTargetEmpty: boolean;
+  preflight: Preflight | undefined;
 };
 
 /** Says why the form doesn't have the latest snapshot, or that another one may be better. */
-export function WhichSnapshot({ dc, snapshot, target, hasNewServers, isTargetEmpty }: Props) {
+export function WhichSnapshot({ dc, snapshot, target, hasNewServers, preflight }: Props) {
   const times = useTimes();
   const { toRestore: choice, newerStale: stale } = useQuery(datacenterPageQuery(dc)).data ?? {};
+  const hrefOf = (snapshotId: string) =>
+    newRestoreHref({ clusterId: null, datacenter: dc.datacenter, ...target, snapshotId }, hasNewServers);
   if (stale && (stale.isComplete || stale.id === snapshot.id))
-    return <StaleNote stale={stale} isChosen={stale.id === snapshot.id} hasNewServers={hasNewServers} />;
+    return <StaleNote stale={stale} isChosen={stale.id === snapshot.id} href={hrefOf(stale.id)} />;
   if (!choice) return null;
   const { latest, complete } = choice;
   // With data in the target, the preflight shows what an older snapshot would lose.
-  if (complete === null && !(isTargetEmpty && snapshot.takenAt < latest.takenAt)) return null;
+  const isAgeOpen =
+    isTargetEmpty(preflight) &&
+    !preflight?.lines.some(({ name, isExpected }) => name === "age" && isExpected);
+  if (complete === null && !(isAgeOpen && snapshot.takenAt < latest.takenAt)) return null;
   const isComplete = snapshot.id === complete?.id;
   const [name, other] = isComplete || complete === null ? ["latest", latest] : ["complete", complete];
   return (
@@ -40,14 +47,7 @@ export function WhichSnapshot({ dc, snapshot, target, hasNewServers, isTargetEmp
           : `This ${isComplete ? "is" : "isn't"} the last complete snapshot.`
       }
       action={
-        <Button
-          size="xs"
-          component={Link}
-          href={newRestoreHref(
-            { clusterId: null, datacenter: dc.datacenter, ...target, snapshotId: other.id },
-            hasNewServers,
-          )}
-        >
+        <Button size="xs" component={Link} href={hrefOf(other.id)}>
           Use the {name} snapshot
         </Button>
       }
@@ -58,9 +58,9 @@ export function WhichSnapshot({ dc, snapshot, target, hasNewServers, isTargetEmp
   );
 }
 
-type StaleProps = { stale: NewerStale; isChosen: boolean; hasNewServers: boolean };
+type StaleProps = { stale: NewerStale; isChosen: boolean; href: string };
 
-function StaleNote({ stale, isChosen, hasNewServers }: StaleProps) {
+function StaleNote({ stale, isChosen, href }: StaleProps) {
   const times = useTimes();
   return (
     <Note
@@ -68,7 +68,7 @@ function StaleNote({ stale, isChosen, hasNewServers }: StaleProps) {
       title={`${isChosen ? "This" : "A"} stale snapshot has the most recent data.`}
       action={
         isChosen ? undefined : (
-          <Button size="xs" component={Link} href={newRestoreHref(stale.id, hasNewServers)}>
+          <Button size="xs" component={Link} href={href}>
             Use the stale snapshot
           </Button>
         )

@@ -84,6 +84,7 @@ describe("before the red button", () => {
     const draft = { ...typed, safety: false, withoutSafetyReason: "it has no leader", token: " t " };
     expect(toReturnInput("r-1", draft)).toEqual({
       id: "r-1",
+      repair: true,
       confirmDatacenter: "dc1",
       reason: "CHG-4821",
       withoutSafetyReason: "it has no leader",

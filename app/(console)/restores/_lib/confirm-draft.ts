@@ -74,7 +74,7 @@ export function toStartInput(preflight: Preflight, draft: ActDraft): StartRestor
 }
 
 export function toReturnInput(id: string, draft: ActDraft): ReturnInput {
-  return { id, ...typedFields(draft) };
+  return { id, repair: true, ...typedFields(draft) };
 }
 
 function typedFields(draft: ActDraft) {

@@ -3,7 +3,7 @@ import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
-import { originWarning, otherOriginTitle, type Route } from "#core/restore/origin/index.ts";
+import { originWarning, type Route } from "#core/restore/origin/index.ts";
 import { type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
@@ -51,11 +51,11 @@ function foreignLine(route: Route, hasOtherCa: boolean): CheckResult | null {
       accept: `I want to replace ${targetName} with data from ${words.sourceName}`,
     });
   if (!hasOtherCa) return null;
-  return warning("same_cluster", otherOriginTitle, {
+  return warning("same_cluster", "The snapshot has another cluster ID than the target", {
     reason: otherTrustDomain,
-    detail: `The snapshot is from a cluster with a different ID. ${consequence}`,
-    todo,
-    accept: `The current servers of ${targetName} get the data of its earlier servers`,
+    detail: `The ID changes if a datacenter is rebuilt, or gets the data of another cluster. ${consequence}`,
+    todo: "If neither has happened, check the snapshot and the cluster's address.",
+    accept: `${targetName} gets the snapshot's cluster ID and certificates`,
   });
 }
 

@@ -1,4 +1,6 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { outlineOf } from "#core/engine/archive/changes/index.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
@@ -9,7 +11,7 @@ import { createArchiveChecks } from "./archive-checks.ts";
 import { ageLine, damagedLine } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { diskSpaceLine } from "./disk-space-line.ts";
-import { markExpected } from "./empty-target.ts";
+import { isEmpty, markExpected } from "./empty-target.ts";
 import { type CheckResult, inOrder } from "./line.ts";
 import { loadFaultsIn, loadLine } from "./load-line.ts";
 import { originIn } from "./origin-line.ts";
@@ -79,13 +81,26 @@ export function createPreflightChecks(deps: PreflightDeps) {
     });
   }
 
+  /** An archive that only exists as copies isn't downloaded for this. */
+  async function isEmptySnapshot(id: string): Promise<boolean> {
+    if (isRemoteOnly(await snapshots.get(id))) return false;
+    return isEmpty(await outlineOf(await contents.indexOf(await snapshots.stored(id))));
+  }
+
   /** The time of the snapshot that Snapkeep would restore instead, if that is newer. */
-  async function newerThan({ clusterId, datacenter, takenAt }: SnapshotDetail, target: PreflightTarget) {
+  async function newerThan(
+    { clusterId, datacenter, takenAt }: SnapshotDetail,
+    target: PreflightTarget,
+    isTargetEmpty: boolean,
+  ) {
     const choice = await deps.findToRestore(
       clusterId === null || datacenter === null ? target : { clusterId, datacenter },
     );
-    const suggestedAt = choice === null ? "" : suggestedOf(choice).takenAt;
-    return suggestedAt > takenAt ? suggestedAt : undefined;
+    const suggested = choice && suggestedOf(choice);
+    if (suggested === null || suggested.takenAt <= takenAt) return undefined;
+    // A new Snapkeep takes its first snapshot of the empty servers, which is no better choice.
+    const isUseless = isTargetEmpty && (await isEmptySnapshot(suggested.id).catch(nullIfExpected));
+    return isUseless ? undefined : suggested.takenAt;
   }
 
   async function runAll(target: PreflightTarget, context: PreflightContext): Promise<PreflightFindings> {
@@ -120,7 +135,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const index = liveIndex ?? current.raftIndex;
     const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
     const origin = originIn(lines)?.kind ?? "unknown";
-    const newerAt = await newerThan(snapshot, target);
+    const isTargetEmpty = impact?.isTargetEmpty === true;
+    const newerAt = await newerThan(snapshot, target, isTargetEmpty);
     const age = ageLine({
       newerAt,
       ageMs,
@@ -131,7 +147,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       isForeign: origin !== "same",
     });
     const allLines = markExpected([...findings.lines, ...lines, age], {
-      isTargetEmpty: impact?.isTargetEmpty === true,
+      isTargetEmpty,
       hasNewerSnapshot: newerAt !== undefined,
       origin,
       hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(nullIfExpected))?.tokenAccessorId != null,
