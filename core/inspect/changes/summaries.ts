@@ -14,7 +14,8 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { noteFailure } from "#core/kernel/round-state.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { isMislabelled } from "#core/restore/origin/index.ts";
 import { toKindsJson, totalsOf } from "./rows.ts";
 import { learnedMs } from "./rule/ages.ts";
 import { usualPeriod } from "./rule/counts.ts";
@@ -36,6 +37,7 @@ export type SummariesDeps = {
   contents: Pick<ContentsService, "openWhole">;
   snapshots: Pick<SnapshotService, "get" | "setRecordChanges">;
   clusters: Pick<ClusterService, "get" | "list">;
+  health: HealthMonitor;
   /** Searches the new snapshots of a datacenter for losses. */
   searchLosses: (dc: Datacenter) => Promise<unknown>;
   /** Called for every new snapshot by Snapkeep after it was compared. */
@@ -74,9 +76,26 @@ export function createSummaries(deps: SummariesDeps) {
     return contents.openWhole(id, stopping.signal);
   }
 
+  /** Another datacenter's file is no part of this history: its differences would look like deletions. */
+  const isForeign = async (id: string): Promise<boolean> =>
+    isMislabelled(deps.health, await snapshots.get(id));
+
+  async function previousOf(snapshot: Waiting): Promise<Pick<Waiting, "id" | "takenAt"> | null> {
+    const earlier = await store.before(snapshot);
+    return earlier !== null && (await isForeign(earlier.id))
+      ? previousOf({ ...snapshot, ...earlier })
+      : earlier;
+  }
+
   /** @returns false: an index isn't there. */
   async function summarize(snapshot: Waiting): Promise<boolean> {
-    const earlier = await store.before(snapshot);
+    if (await isForeign(snapshot.id)) {
+      await db.transaction((tx) =>
+        snapshots.setRecordChanges(snapshot.id, { ...totalsOf([]), isFirst: true }, tx),
+      );
+      return true;
+    }
+    const earlier = await previousOf(snapshot);
     const after = await open(snapshot.id);
     const before = earlier === null ? null : await open(earlier.id);
     if (after === null) return false;

@@ -6,7 +6,7 @@ import { allOf, bytesText, countOf } from "#core/kernel/words.ts";
 import { textForAll } from "#core/platform/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
-import { nodeTrouble } from "#core/restore/new-servers/names.ts";
+import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
 import { lackedMemory } from "#core/restore/temp-consul/index.ts";
 import { auditFeedProblems } from "./audit-feed-problems.ts";
 import { backupProblems } from "./backup-problems.ts";
@@ -210,7 +210,7 @@ export const conditions = {
       (await ask.restores.withOpenRepairs()).map((row): AlertFinding => {
         const { id, clusterId, clusterName, datacenter } = row;
         const open = openRepairsOf(row);
-        const nodes = open && nodeTrouble(open);
+        const nodes = open && leadingNodeTrouble(open);
         const name = nameOf({ clusterName, datacenter });
         const words =
           nodes !== null

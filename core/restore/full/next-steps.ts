@@ -30,10 +30,10 @@ export function nextStepsOf(
   const warnings = lines.filter(({ result }) => result === "warning");
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");
+  const replacing = toNextSteps({ snapkeepToken: isTokenGone && !has("primary") });
   const steps = toNextSteps({
     ...outsideSteps(warnings),
     leader: has("primary"),
-    snapkeepToken: isTokenGone && !has("primary"),
     replicatedToken: has("token") && has("primary"),
     agentTokens: has("token", "administrators", "same_cluster", "origin") && !isWithoutAcls(lines),
     vault: has("vault"),
@@ -45,5 +45,5 @@ export function nextStepsOf(
   const joining = returnOf === null ? joinSteps(lines, { isOriginUnknown: origin?.kind === "unknown" }) : [];
   // Tokens follow the leader's restart, with which a secondary datacenter replicates their deletion again. Workloads come
   // last, because they need agents and Vault to start.
-  return [...joining, ...steps, ...deletedTokenSteps(warnings), ...workloadSteps(workloads)];
+  return [...replacing, ...joining, ...steps, ...deletedTokenSteps(warnings), ...workloadSteps(workloads)];
 }

@@ -42,3 +42,11 @@ export function nodeTrouble({
     isCritical: unsyncedNodes > absentNodes,
   };
 }
+
+/** The same for a headline. null also if snapshots fail for a rejected token, and nothing about the nodes is as urgent. */
+export function leadingNodeTrouble(
+  open: NodeCounts & { isTokenRejected: boolean },
+): ReturnType<typeof nodeTrouble> {
+  const trouble = nodeTrouble(open);
+  return open.isTokenRejected && !trouble?.isCritical ? null : trouble;
+}

@@ -1,5 +1,11 @@
 export { originOf } from "./origin.ts";
-export { areOfOtherCluster, findOrigin, type OriginDeps, serversOfSnapshot } from "./service.ts";
+export {
+  areOfOtherCluster,
+  findOrigin,
+  isMislabelled,
+  type OriginDeps,
+  serversOfSnapshot,
+} from "./service.ts";
 export { storedLabelOf, writeSourceEntry } from "./source-entry.ts";
 export { originWithin, warningsWithin } from "./within-reach.ts";
 export { originWarning, type Route } from "./words.ts";

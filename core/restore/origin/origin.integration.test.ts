@@ -121,6 +121,20 @@ describe("into another cluster", { tags: ["linux"] }, () => {
     ["unlabelled", "production", "origin", null],
   ])("the %s snapshot has the origin %s", (...row) => expectOrigin(staging, servers.staging, row));
 
+  it("the target's own snapshot from afterwards doesn't join the source's clients", async () => {
+    await words(snapshots.taken).restore(staging);
+    const { id } = await snapkeep.take(staging);
+    expect(JSON.stringify((await words(id).restore(staging)).nextSteps)).not.toContain(oldAddress);
+  });
+
+  it("the wrongly labelled file shows no changes in the target's history", async () => {
+    const changes = () => snapkeep.execute("changes.list", staging);
+    await expect.poll(async () => (await changes()).waiting).toBe(0);
+    const { rows } = await changes();
+    expect(rows.length).toBeGreaterThan(0);
+    expect(JSON.stringify(rows)).not.toContain(snapshots["wrongly labelled"]);
+  });
+
   it("a strict caller has to accept the new warning", async () => {
     const start = words(snapshots.unlabelled).begin({
       ...staging,
@@ -137,7 +151,7 @@ describe("into another cluster", { tags: ["linux"] }, () => {
     await endedPlan(id);
     const report = await snapkeep.execute("evidence.report", { ...production, format: "json" });
     expect(evidence.parse(JSON.parse(report.content)).disclosures).toMatchObject([
-      { byName: "ada", action: "restore", route: "production/dc1 to staging/dc1", completed: 5 },
+      { byName: "ada", action: "restore", route: "production/dc1 to staging/dc1", completed: 6 },
     ]);
   });
 

@@ -10,7 +10,7 @@ import { countOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { hasMetOtherServers } from "#core/restore/full/names.ts";
-import { nodeTrouble } from "#core/restore/new-servers/names.ts";
+import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
 
 export type VerdictFacts = Pick<
   RestoreDetail,
@@ -81,7 +81,7 @@ const restoredPoint = (row: VerdictFacts, times: Times): string =>
 
 /** What is still wrong although the data is right, or null. */
 function openText({ openRepairs: open }: VerdictFacts): string | null {
-  return open && (nodeTrouble(open)?.title ?? "snapshots fail");
+  return open && (leadingNodeTrouble(open)?.title ?? "snapshots fail");
 }
 
 const restoreWords = { noun: "restore", doing: "Restoring", done: "restored" };

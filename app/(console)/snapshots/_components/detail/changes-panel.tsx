@@ -48,7 +48,9 @@ export function ChangesPanel({ id }: { id: string }) {
       {query.data === undefined && query.error !== null && (
         <ErrorNote title="Could not load the changes." error={query.error} />
       )}
-      {change === null && <p className={classes.message}>Not yet compared with the previous snapshot.</p>}
+      {change === null && (
+        <p className={classes.message}>It hasn't been compared with the previous snapshot.</p>
+      )}
       {change && <Changes change={change} />}
     </Panel>
   );
