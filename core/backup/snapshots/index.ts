@@ -2,7 +2,7 @@ export type { StoredArchive } from "./checking/verify-stored.ts";
 export { verifyStored } from "./checking/verify-stored.ts";
 export type { FromCopies } from "./downloading/remote-archives.ts";
 export { isFoundCopy, isFoundCopySql, isUploadSql } from "./found-copy.ts";
-export { serverIdsIn } from "./history/rows.ts";
+export { raftIdsOf } from "./history/rows.ts";
 export { createSnapshotOperations } from "./operations.ts";
 export type { KeptSnapshot } from "./queries/retention-store.ts";
 export { notReplacedSql } from "./queries/row-filters.ts";

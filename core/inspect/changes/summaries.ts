@@ -76,20 +76,22 @@ export function createSummaries(deps: SummariesDeps) {
     return contents.openWhole(id, stopping.signal);
   }
 
-  /** Another datacenter's file is no part of this history: its differences would look like deletions. */
-  const isForeign = async (id: string): Promise<boolean> =>
-    isMislabelled(deps.health, await snapshots.get(id));
+  /** What another datacenter's file or a lagging follower's snapshot lacks would look like deletions. */
+  async function isOutOfSequence(id: string): Promise<boolean> {
+    const snapshot = await snapshots.get(id);
+    return snapshot.behindIndex != null || isMislabelled(deps.health, snapshot);
+  }
 
   async function previousOf(snapshot: Waiting): Promise<Pick<Waiting, "id" | "takenAt"> | null> {
     const earlier = await store.before(snapshot);
-    return earlier !== null && (await isForeign(earlier.id))
+    return earlier !== null && (await isOutOfSequence(earlier.id))
       ? previousOf({ ...snapshot, ...earlier })
       : earlier;
   }
 
   /** @returns false: an index isn't there. */
   async function summarize(snapshot: Waiting): Promise<boolean> {
-    if (await isForeign(snapshot.id)) {
+    if (await isOutOfSequence(snapshot.id)) {
       await db.transaction((tx) =>
         snapshots.setRecordChanges(snapshot.id, { ...totalsOf([]), isFirst: true }, tx),
       );

@@ -8,8 +8,10 @@ import { time, withSentences } from "./verdict-rule.ts";
 const reasons: Record<OfferKind, string> = {
   new_servers: "All its servers are new, and this stale snapshot has the most recent data of the old ones.",
   behind: "It was recovered from servers that were behind, so old values and deleted tokens may be back.",
-  maybe_behind: "It was recovered without most of its servers, and the remaining ones may have been behind.",
+  maybe_behind: "It was recovered without most of its servers, which can lose writes and config entries.",
 };
+const advice =
+  "Compare, and restore what differs, except for what was changed since the outage. If an added ACL token had been revoked, delete it again. Then dismiss the snapshot.";
 const milderKinds: readonly VerdictKind[] = ["gap", "unknown", "protected"];
 
 /**
@@ -35,14 +37,10 @@ export function withOffer(verdict: DatacenterVerdict, all: Situation): Datacente
     ["loss", "removal"].includes(verdict.kind) && !!beforeLoss && beforeLoss.takenAt <= takenAt;
   if (!isLossOfOutage && !milderKinds.includes(verdict.kind))
     return {
-      ...withSentences(verdict, `${headline}.`, reasons[kind]),
+      ...withSentences(verdict, `${headline}.`, reasons[kind], advice),
       actions: [...verdict.actions, ...actions],
     };
-  const sentence = sentences(
-    reasons[kind],
-    isLossOfOutage ? `${verdict.headline}.` : "",
-    "Compare, and restore what differs.",
-  );
+  const sentence = sentences(reasons[kind], isLossOfOutage ? `${verdict.headline}.` : "", advice);
   return {
     ...verdict,
     ...(!isLossOfOutage && { kind: "warning", tone: "warning", label: "Writes may be missing" }),

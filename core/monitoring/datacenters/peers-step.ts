@@ -1,7 +1,6 @@
-import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { allOf, formatCount } from "#core/kernel/words.ts";
 import type { OutageStep } from "./contract.ts";
-import { newestOf, standingOf, withEarlier } from "./outages/standing.ts";
+import { mayDropInRecovery, newestOf, standingOf, withEarlier } from "./outages/standing.ts";
 import { sentences } from "./phrase.ts";
 import { hasOnlyRestarted, namesOf, type Quorum, survivorsOf, votersOf } from "./quorum.ts";
 import type { OutageSituation } from "./situation.ts";
@@ -82,10 +81,8 @@ function behindWarning(situation: OutageSituation): {
   };
 }
 
-/** While it applies peers.json, a recent Consul can't assign virtual IPs, and skips the log entries that need one. */
 function dropWarning({ health, quorum }: OutageSituation): string {
-  const version = parseConsulVersion(health.consulVersion);
-  if (version !== null && isOlder(version, [1, 22, 0])) return "";
+  if (!mayDropInRecovery(health.consulVersion)) return "";
   const saved = hasOnlyRestarted(quorum) ? "an archive from the copied data folder" : "the stale snapshot";
   return `Since Consul 1.22, this step can drop config entries and sidecars of the service mesh. So get ${saved} first, compare it with the datacenter afterwards, and restore what was dropped.`;
 }

@@ -112,10 +112,10 @@ const judgedAbove: readonly ConditionName[] = ["removal", "no-snapshot", "overdu
 
 const warning: Rule = (all) => {
   const { name, health, alerts } = all;
-  // The alert of an outage outlasts it while a leader proves nothing.
+  // The alert of an outage outlasts it while a leader proves nothing. An offer says that in its own words.
   const isJudgedAbove = ({ condition, since }: Situation["alerts"][number]): boolean =>
     condition === "unreachable" || condition === "no-leader"
-      ? doubtAfterOutage(health, new Date(since)) === null
+      ? all.offer !== undefined || doubtAfterOutage(health, new Date(since)) === null
       : judgedAbove.includes(condition);
   const open = alerts.filter((alert) => alert.severity !== "notice" && !isJudgedAbove(alert));
   // A restore with an unknown outcome explains a rejected token, and the alert of the outage before it.

@@ -59,11 +59,16 @@ async function askOne(client: ConsulClient, address: string, datacenter: string)
     const ask = (path: string) => client.getFresh(path, { address, timeoutMs: statusTimeoutMs });
     const status = await readServerStatus(ask, datacenter);
     const { server, isRestarted, hasLeader, lastContactMs } = status;
+    // Without its own raft statistics, the address can also be a client that forwards to such a server.
+    const restartedWords =
+      server === null
+        ? "a restarted server answers here, and waits for a leader"
+        : "restarted, waiting for a leader";
     return {
       ...base,
       serverAddress: server?.address ?? null,
       answers: true,
-      answerText: isRestarted ? "restarted, waiting for a leader" : "yes",
+      answerText: isRestarted ? restartedWords : "yes",
       index: server?.index ?? null,
       knownLeader: hasLeader,
       lastContactMs,

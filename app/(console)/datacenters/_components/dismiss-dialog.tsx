@@ -21,8 +21,9 @@ export function DismissDialog({ snapshotId, dc, ...common }: Props) {
       onAct={() => dismiss.mutate({ clusterId: dc.clusterId, datacenter: dc.datacenter, snapshotId })}
     >
       <p className="t2">
-        Confirm that {datacenterLabel(dc)} needs nothing from this snapshot. Snapkeep then stops offering it,
-        and retention can delete it. Nothing changes in Consul.
+        Confirm that {datacenterLabel(dc)} needs nothing from snapshot{" "}
+        <span className="mono">{snapshotId}</span>, and that no revoked ACL token has come back. Snapkeep then
+        stops offering it, and retention can delete it. Nothing changes in Consul.
       </p>
     </ActionDialog>
   );

@@ -142,7 +142,7 @@ function toMeta(json: string): SnapshotDetail["meta"] {
 }
 
 /** The raft IDs of the servers that a snapshot's datacenter had. */
-export const serverIdsIn = (metaJson: string | null): string[] =>
+export const raftIdsOf = (metaJson: string | null): string[] =>
   toMeta(metaJson ?? "")?.servers.map(({ id }) => id) ?? [];
 
 /** Raft names a snapshot `<term>-<index>-<unix ms>`. @returns null if the ID has no plausible time. */

@@ -35,9 +35,20 @@ it.each<[string, Partial<Survival>, number[], string | null]>([
     good: snapshot("good", 100),
     stale: staleIndexes.map((index) => snapshot("stale", index)),
   };
-  const ending = endingOf(outage, { oldIds: [], hasLowerIndex: false, ...survival }, snapshots);
+  const ending = endingOf(outage, { oldIds: [], hasLowerIndex: false, ...survival }, snapshots, "1.21.4");
   expect(ending && `${ending.offer} ${ending.snapshotId}`).toBe(offer);
 });
+
+it.each(["1.22.0", null])(
+  "offers a comparison after a current survivor on Consul %s, which can drop config entries",
+  (version) => {
+    const snapshots = { good: snapshot("good", 100), stale: [] };
+    expect(endingOf(outage, { oldIds: ["c"], hasLowerIndex: false }, snapshots, version)).toEqual({
+      offer: "maybe_behind",
+      snapshotId: "good",
+    });
+  },
+);
 
 it.each([null, 120])("keeps a survivor's first index if it later reports %s", (index) => {
   expect(withEarlier({ id: "a", httpAddress: null, index }, outage.survivors).index).toBe(90);

@@ -1,5 +1,6 @@
 import type { OfferKind } from "../names.ts";
 import {
+  mayDropInRecovery,
   newerStaleOf,
   newestOf,
   type OutageSnapshots,
@@ -30,6 +31,7 @@ export function endingOf(
   { serverIds, survivors }: { serverIds: readonly string[]; survivors: readonly Survivor[] },
   { oldIds, hasLowerIndex }: Survival,
   snapshots: OutageSnapshots,
+  consulVersion: string | null,
 ): Ending | null {
   const offering = (offer: OfferKind, snapshot: RaftSnapshot | null): Ending | null =>
     snapshot && { offer, snapshotId: snapshot.id };
@@ -39,6 +41,6 @@ export function endingOf(
   if (isMajority(serverIds.filter((id) => oldIds.includes(id)).length, serverIds)) return null;
   const remaining = oldIds.map((id) => withEarlier({ id, httpAddress: null, index: null }, survivors));
   const standing = standingOf(remaining, snapshots);
-  if (standing === "current") return null;
+  if (standing === "current" && !mayDropInRecovery(consulVersion)) return null;
   return offering(standing === "behind" ? "behind" : "maybe_behind", newestOf(snapshots));
 }

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { withOutageHolds } from "./offers.ts";
 import { createOutageStore } from "./store.ts";
@@ -8,33 +9,34 @@ const outage = { ...dc1, since: daysAgo(5) };
 type Story = {
   endedDaysAgo?: number;
   isDismissed?: true;
-  partial?: { selection: object; state: "applied" | "undone" };
+  restoredId?: string;
+  uploadIndex?: number;
 };
 const ended = { endedDaysAgo: 2.9 };
-const differences = { differences: "" };
 
 it.each<[string, Story, string[]]>([
   ["hasn't ended", {}, ["good", "stale"]],
   ["has left an offer", ended, ["stale"]],
   ["ended over three days ago", { endedDaysAgo: 3.1 }, []],
   ["was dismissed", { ...ended, isDismissed: true }, []],
-  ["had its differences restored", { ...ended, partial: { selection: differences, state: "applied" } }, []],
-  ["had that undone", { ...ended, partial: { selection: differences, state: "undone" } }, ["stale"]],
-  [
-    "only had its missing keys restored",
-    { ...ended, partial: { selection: { prefix: "", onlyMissing: true }, state: "applied" } },
-    ["stale"],
-  ],
+  ["had its snapshot restored", { ...ended, restoredId: "stale" }, []],
+  ["had an equal snapshot restored", { ...ended, restoredId: "equal" }, []],
+  ["had that index of a later term restored", { ...ended, restoredId: "reused" }, ["stale"]],
+  ["had an older snapshot restored", { ...ended, restoredId: "lower" }, ["stale"]],
+  ["has an upload with a higher index", { uploadIndex: 120 }, ["good", "upload"]],
 ])(
   "keeps the right snapshots of an outage that %s",
-  async (_, { endedDaysAgo, isDismissed, partial }, heldIds) => {
+  async (_, { endedDaysAgo, isDismissed, restoredId, uploadIndex = 90 }, heldIds) => {
     const { db, clock, addSnapshots } = await openFixture();
     await db.prisma.outage.deleteMany();
-    await db.prisma.recovery.deleteMany();
+    await db.prisma.restore.deleteMany();
     const rows = {
       earlier: { state: "stale", takenAt: daysAgo(7), raftIndex: 900 },
       good: { takenAt: daysAgo(6), raftIndex: 100 },
       stale: { state: "stale", takenAt: daysAgo(4.5), raftIndex: 110 },
+      equal: { state: "stale", takenAt: daysAgo(4.6), raftIndex: 110 },
+      upload: { mode: "file", takenAt: daysAgo(4.2), raftIndex: uploadIndex },
+      reused: { takenAt: daysAgo(2), raftIndex: 110, raftTerm: 99 },
       lower: { state: "stale", takenAt: daysAgo(4), raftIndex: 105 },
       next: { takenAt: daysAgo(1), raftIndex: 500 },
     } as const;
@@ -44,19 +46,15 @@ it.each<[string, Story, string[]]>([
     if (endedDaysAgo)
       await store.end(outage, { offer: "new_servers", snapshotId: "stale" }, daysAgo(endedDaysAgo));
     if (isDismissed) await store.dismiss(dc1, "stale", db.prisma);
-    if (partial) {
-      const names = { id: "p", snapshotId: "stale", clusterName: "prod", byName: "ada", correlationId: "p" };
-      const times = { plannedAt: daysAgo(1), appliedAt: daysAgo(1) };
-      await db.prisma.recovery.create({
-        data: {
+    if (restoredId)
+      await db.prisma.restore.create({
+        data: restoreRow("r-1", {
           ...dc1,
-          ...names,
-          ...times,
-          state: partial.state,
-          selectionJson: JSON.stringify([partial.selection]),
-        },
+          snapshotId: restoredId,
+          state: "succeeded",
+          firstByteSentAt: daysAgo(1),
+        }),
       });
-    }
     const holdOf = await withOutageHolds(async () => () => null, { store, clock })(dc1);
     expect(Object.keys(rows).filter((id) => holdOf(dc1, { id, takenAt: 0 }) === "outage")).toEqual(heldIds);
   },

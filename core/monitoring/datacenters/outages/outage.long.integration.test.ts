@@ -4,7 +4,8 @@ import { playOutage, type SurvivorState, type WayOut } from "#testing/fixtures/o
 
 it.each<[SurvivorState, WayOut, object]>([
   ["current", "start", { offer: null, late: "yes", after: "yes" }],
-  ["current", "peers", { offer: null, late: "yes", after: "yes" }],
+  // The offer depends on the version of Consul, as `ending-guards.test.ts` shows.
+  ["current", "peers", { offer: expect.toBeOneOf(["maybe_behind", null]), late: "yes", after: "yes" }],
   ["behind", "start", { offer: null, late: null, after: "yes" }],
   ["behind", "new_servers", { offer: null, late: null, after: null }],
   // peers.json makes the server load its tokens, so Snapkeep may still get its index just before the election.

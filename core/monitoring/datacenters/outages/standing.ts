@@ -1,3 +1,5 @@
+import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
+
 /** A snapshot with its place in the raft log of the servers that gave it. */
 export type RaftSnapshot = {
   id: string;
@@ -48,4 +50,10 @@ export function withEarlier(survivor: Survivor, earlier: readonly Survivor[]): S
     httpAddress: survivor.httpAddress ?? before?.httpAddress ?? null,
     index: before?.index ?? survivor.index,
   };
+}
+
+/** While it applies peers.json, a recent Consul can't assign virtual IPs, and skips the log entries that need one. */
+export function mayDropInRecovery(consulVersion: string | null): boolean {
+  const version = parseConsulVersion(consulVersion);
+  return version === null || !isOlder(version, [1, 22, 0]);
 }

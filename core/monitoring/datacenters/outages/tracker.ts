@@ -51,7 +51,7 @@ export function createOutageTracker({ store, health, clusters, clock }: TrackerD
     const outage = { ...stored, serverIds };
     const survival = await readSurvival(outage, reading, snapshots.good?.raftIndex ?? 0);
     if (survival === null) return;
-    const ending = endingOf(outage, survival, snapshots);
+    const ending = endingOf(outage, survival, snapshots, reading.consulVersion);
     await (ending === null ? store.remove(outage) : store.end(outage, ending, new Date(clock.seenMs())));
   }
 
