@@ -182,5 +182,5 @@ test("after all keys were deleted and a snapshot was taken, the page is red and 
   await page.keyboard.press("ArrowDown");
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
   await press(everything);
-  await expect(page).toHaveURL(new RegExp(`snapshot=${full}&preflight=p-`));
+  await expect(page).toHaveURL(new RegExp(`snapshot=${full}&.*preflight=p-`));
 });

@@ -89,9 +89,9 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
             one.scrollWidth > one.clientWidth + 1 &&
             getComputedStyle(one).overflowX !== "visible",
         )
-        // The history and the audit log give each row one line, so a long text is in its tooltip.
+        // A row of the history and the evidence of an audit entry get one line, so a long text is in its tooltip.
         .filter((one) => one.closest('table[aria-label="Snapshots"] [title]') === null)
-        .filter((one) => !one.matches('table[aria-label="Audit log entries"] td:has(> [title])'))
+        .filter((one) => !one.matches('table[aria-label="Audit log entries"] [title]'))
         .map((one) => (one.textContent ?? "").slice(0, 80))
         .filter((text) => text !== ""),
     );

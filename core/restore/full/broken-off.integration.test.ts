@@ -217,6 +217,7 @@ describe("a run that broke off on a fault of Snapkeep's own", () => {
       "restore.run intent",
       "snapshot.take intent",
       "snapshot.take ok",
+      "restore.send ok",
       "restore.run ok",
     ]);
     expect(await fixture.markIn("before-the-fault")).toBeNull();
