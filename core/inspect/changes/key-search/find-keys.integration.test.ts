@@ -45,6 +45,20 @@ async function withSnapshots(states: string[][], { everyMs = minuteMs, stepMs = 
   return { find, indexFile, deps, prisma: fixture.db.prisma };
 }
 
+/** The summary that says that a key was removed after one of `count` snapshots. */
+const removalAfter = (at: number, count: number, key: string) => ({
+  ...dc1,
+  id: `s-${at + 1}`,
+  takenAt: ago((count - at - 1) * minuteMs),
+  beforeId: `s-${at}`,
+  beforeAt: ago((count - at) * minuteMs),
+  kindsJson: "[]",
+  mostlyInJson: "[]",
+  removedFromJson: JSON.stringify([
+    { ...toKeyName(Buffer.from(key)), isFolder: false, added: 0, changed: 0, removed: 1 },
+  ]),
+});
+
 it("a large folder hides no other match, and more matches than the limit are reported", async () => {
   const { find } = await withSnapshots([
     [
@@ -103,17 +117,7 @@ it("an unreadable index is counted, and older snapshots are still searched", asy
 it("after 205 deletions, the search finds the first, and the list of missing keys says that it has stopped", async () => {
   const keyAt = (at: number) => `job-${at}.lock`;
   const { find, deps, prisma } = await withSnapshots(times(206, (at) => [keyAt(at)]));
-  const removal = { isFolder: false, added: 0, changed: 0, removed: 1 };
-  const data = times(205, (at) => ({
-    ...dc1,
-    id: `s-${at + 1}`,
-    takenAt: ago((205 - at) * minuteMs),
-    beforeId: `s-${at}`,
-    beforeAt: ago((206 - at) * minuteMs),
-    kindsJson: "[]",
-    mostlyInJson: "[]",
-    removedFromJson: JSON.stringify([{ ...toKeyName(Buffer.from(keyAt(at))), ...removal }]),
-  }));
+  const data = times(205, (at) => removalAfter(at, 206, keyAt(at)));
   await prisma.snapshotChange.createMany({ data });
   expect((await find("-0.lock")).rows).toMatchObject([{ missing: { last: { snapshotId: "s-0" } } }]);
   const missingSince = (minutes: number) =>
@@ -121,4 +125,19 @@ it("after 205 deletions, the search finds the first, and the list of missing key
   expect(await missingSince(100)).toMatchObject({ keys: 100, isWhole: true });
   expect(await missingSince(101)).toMatchObject({ keys: 101, places: { length: 100 }, isWhole: false });
   expect(await missingSince(300)).toMatchObject({ keys: 200, isWhole: false });
+});
+
+it("a folder that is too large to compare says that its missing keys weren't all counted", async () => {
+  const keys = times(160_000, (at) => `app/${at}`);
+  const { find } = await withSnapshots([[...keys, "app/lost"], keys, keys]);
+  expect((await find("app")).rows).toMatchObject([{ text: "app/", isMissingWhole: false }]);
+});
+
+it("the list of missing keys says that it has stopped if a deletion is 2,000 snapshots ago", async () => {
+  const { deps, prisma } = await withSnapshots([["kept", "lost"], ...times(2_000, () => ["kept"])]);
+  await prisma.snapshotChange.create({ data: removalAfter(0, 2_001, "lost") });
+  expect(await createStillMissing(deps)({ ...dc1, reach: null, since: ago(2 * dayMs) })).toMatchObject({
+    keys: 0,
+    isWhole: false,
+  });
 });
