@@ -83,7 +83,7 @@ export const operationTable: Record<OperationName, Line> = {
   "protection.markNotNeeded": ["change", "cluster.not_needed", administrator, "target"],
   "protection.markNeeded": ["change", "cluster.needed", administrator, "target"],
   "snapshots.list": ["none", "snapshot.list", all, "somewhere"],
-  "snapshots.origin": ["none", "snapshot.get", all, "target"],
+  "snapshots.origin": ["none", "snapshot.get", all, "target", "contents"],
   "snapshots.get": ["none", "snapshot.get", all, "target"],
   "snapshots.status": ["none", "snapshot.summary", all, "somewhere"],
   "snapshots.charts": ["none", "snapshot.summary", all, "somewhere"],

@@ -31,6 +31,7 @@ export function createPreflightOperations(
         "GET /snapshots/{id}/origin",
         "Check whether a snapshot is from the datacenter that it is listed under",
       ],
+      uses: "contents",
       input: snapshotRef,
       output: origin,
       permission: "snapshot.read",
