@@ -1,6 +1,6 @@
 import { allOf, formatCount } from "#core/kernel/words.ts";
 import type { OutageStep } from "./contract.ts";
-import { mayDropInRecovery, newestOf, standingOf, withEarlier } from "./outages/standing.ts";
+import { mayDropEntries, newestOf, standingOf, withEarlier } from "./outages/standing.ts";
 import { sentences } from "./phrase.ts";
 import { hasOnlyRestarted, namesOf, type Quorum, survivorsOf, votersOf } from "./quorum.ts";
 import type { OutageSituation } from "./situation.ts";
@@ -82,7 +82,7 @@ function behindWarning(situation: OutageSituation): {
 }
 
 function dropWarning({ health, quorum }: OutageSituation): string {
-  if (!mayDropInRecovery(health.consulVersion)) return "";
+  if (!mayDropEntries(health.consulVersion)) return "";
   const saved = hasOnlyRestarted(quorum) ? "an archive from the copied data folder" : "the stale snapshot";
   return `Since Consul 1.22, this step can drop config entries and sidecars of the service mesh. So get ${saved} first, compare it with the datacenter afterwards, and restore what was dropped.`;
 }

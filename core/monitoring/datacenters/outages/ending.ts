@@ -1,6 +1,6 @@
 import type { OfferKind } from "../names.ts";
 import {
-  mayDropInRecovery,
+  mayDropEntries,
   newerStaleOf,
   newestOf,
   type OutageSnapshots,
@@ -41,6 +41,6 @@ export function endingOf(
   if (isMajority(serverIds.filter((id) => oldIds.includes(id)).length, serverIds)) return null;
   const remaining = oldIds.map((id) => withEarlier({ id, httpAddress: null, index: null }, survivors));
   const standing = standingOf(remaining, snapshots);
-  if (standing === "current" && !mayDropInRecovery(consulVersion)) return null;
+  if (standing === "current" && !mayDropEntries(consulVersion)) return null;
   return offering(standing === "behind" ? "behind" : "maybe_behind", newestOf(snapshots));
 }

@@ -53,7 +53,7 @@ export function withEarlier(survivor: Survivor, earlier: readonly Survivor[]): S
 }
 
 /** While it applies peers.json, a recent Consul can't assign virtual IPs, and skips the log entries that need one. */
-export function mayDropInRecovery(consulVersion: string | null): boolean {
+export function mayDropEntries(consulVersion: string | null): boolean {
   const version = parseConsulVersion(consulVersion);
   return version === null || !isOlder(version, [1, 22, 0]);
 }
