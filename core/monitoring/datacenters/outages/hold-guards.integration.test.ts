@@ -11,7 +11,17 @@ type Story = {
   isDismissed?: true;
   restoredId?: string;
   uploadIndex?: number;
+  serverIds?: string[];
 };
+const server = { ID: "old", Address: "127.0.0.1:8300", Suffrage: 0 };
+const metaJson = JSON.stringify({
+  ID: "",
+  Index: 120,
+  Term: 2,
+  Version: 1,
+  Size: 1,
+  Configuration: { Servers: [server] },
+});
 const ended = { endedDaysAgo: 2.9 };
 
 it.each<[string, Story, string[]]>([
@@ -23,10 +33,11 @@ it.each<[string, Story, string[]]>([
   ["had an equal snapshot restored", { ...ended, restoredId: "equal" }, []],
   ["had that index of a later term restored", { ...ended, restoredId: "reused" }, ["stale"]],
   ["had an older snapshot restored", { ...ended, restoredId: "lower" }, ["stale"]],
-  ["has an upload with a higher index", { uploadIndex: 120 }, ["good", "upload"]],
+  ["has a newer upload from its servers", { uploadIndex: 120, serverIds: ["old"] }, ["good", "upload"]],
+  ["has a newer upload that may be from anywhere", { uploadIndex: 120 }, ["good", "stale"]],
 ])(
   "keeps the right snapshots of an outage that %s",
-  async (_, { endedDaysAgo, isDismissed, restoredId, uploadIndex = 90 }, heldIds) => {
+  async (_, { endedDaysAgo, isDismissed, restoredId, uploadIndex = 90, serverIds = [] }, heldIds) => {
     const { db, clock, addSnapshots } = await openFixture();
     await db.prisma.outage.deleteMany();
     await db.prisma.restore.deleteMany();
@@ -35,14 +46,14 @@ it.each<[string, Story, string[]]>([
       good: { takenAt: daysAgo(6), raftIndex: 100 },
       stale: { state: "stale", takenAt: daysAgo(4.5), raftIndex: 110 },
       equal: { state: "stale", takenAt: daysAgo(4.6), raftIndex: 110 },
-      upload: { mode: "file", takenAt: daysAgo(4.2), raftIndex: uploadIndex },
+      upload: { mode: "file", takenAt: daysAgo(4.2), raftIndex: uploadIndex, metaJson },
       reused: { takenAt: daysAgo(2), raftIndex: 110, raftTerm: 99 },
       lower: { state: "stale", takenAt: daysAgo(4), raftIndex: 105 },
       next: { takenAt: daysAgo(1), raftIndex: 500 },
     } as const;
     await addSnapshots(rows);
     const store = createOutageStore(db);
-    await store.begin(outage, []);
+    await store.begin(outage, serverIds);
     if (endedDaysAgo)
       await store.end(outage, { offer: "new_servers", snapshotId: "stale" }, daysAgo(endedDaysAgo));
     if (isDismissed) await store.dismiss(dc1, "stale", db.prisma);
