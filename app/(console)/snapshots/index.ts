@@ -1,5 +1,5 @@
 export { TakeHost } from "./_components/take/take-host.tsx";
-export { contactWords } from "./_lib/snapshot-words.ts";
+export { contactWords } from "./_lib/contact-words.ts";
 export { openTake, showTakeProgress } from "./_lib/take-store.ts";
 export { openUpload } from "./_lib/upload-store.ts";
 export { usePin } from "./_lib/use-snapshot-acts.tsx";

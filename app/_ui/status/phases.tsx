@@ -1,7 +1,6 @@
 import { type Icon, IconAlertTriangle, IconCheck, IconCircle, IconX } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import css from "./phases.module.css";
-import type { Tone } from "./states.ts";
 
 export type PhaseState = "done" | "run" | "wait" | "bad" | "warn";
 export type Phase = {
@@ -66,27 +65,4 @@ function iconOf(phase: Phase): Icon {
     default:
       return phase.state satisfies never;
   }
-}
-
-type BarProps = { percent: number | null; label: string; tone?: Tone };
-
-/** A progress bar; `percent: null` means that the progress is unknown. */
-export function ProgressBar({ percent, label, tone = "run" }: BarProps) {
-  const value = percent === null ? {} : { "aria-valuenow": Math.round(percent) };
-  return (
-    <div
-      className={css.track}
-      role="progressbar"
-      aria-label={label}
-      aria-valuemin={0}
-      aria-valuemax={100}
-      {...value}
-    >
-      <div
-        className={percent === null ? `${css.fill} ${css.unknown}` : css.fill}
-        data-tone={tone}
-        style={percent === null ? undefined : { width: `${Math.min(100, Math.max(0, percent))}%` }}
-      />
-    </div>
-  );
 }

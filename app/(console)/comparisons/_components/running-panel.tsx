@@ -2,7 +2,8 @@
 
 import { IconCamera, IconGitCompare } from "@tabler/icons-react";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { type Phase, Phases, ProgressBar } from "#app/_ui/status/phases.tsx";
+import { type Phase, Phases } from "#app/_ui/status/phases.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago } from "#app/_ui/text/time.tsx";

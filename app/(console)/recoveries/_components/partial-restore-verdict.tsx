@@ -1,7 +1,7 @@
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { ProgressBar } from "#app/_ui/status/phases.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { checkHref } from "#core/kernel/manual.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import {

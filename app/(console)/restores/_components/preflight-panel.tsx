@@ -12,7 +12,7 @@ import { Fold } from "#app/_ui/layout/fold.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { ProgressBar } from "#app/_ui/status/phases.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber, formatSentence } from "#app/_ui/text/format.ts";

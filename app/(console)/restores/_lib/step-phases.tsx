@@ -12,7 +12,8 @@ import {
   IconUsers,
 } from "@tabler/icons-react";
 import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
-import { type Phase, type PhaseState, ProgressBar } from "#app/_ui/status/phases.tsx";
+import type { Phase, PhaseState } from "#app/_ui/status/phases.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { RestoreDetail, RestoreStep, RestoreStepView } from "#core/restore/full/contract.ts";

@@ -13,7 +13,7 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { totalBytes } from "../_lib/snapshot-words.ts";
+import { totalBytes } from "../_lib/selection-words.ts";
 import { deleteSnapshot } from "../actions.ts";
 import classes from "./delete-dialog.module.css";
 

@@ -2,8 +2,10 @@ import { describe, expect, it } from "vitest";
 import { isContactLoud, progressShare } from "#app/_client/snapshot-facts.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { contactWords } from "./contact-words.ts";
 import { dayWords, groupByDay } from "./day-groups.ts";
-import { bytesWords, contactWords, leftWords, selectionWords } from "./snapshot-words.ts";
+import { selectionWords } from "./selection-words.ts";
+import { bytesWords, leftWords } from "./snapshot-words.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const times = createTimes("UTC", now);

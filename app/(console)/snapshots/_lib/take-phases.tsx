@@ -1,6 +1,7 @@
 import { IconArchive, IconDownload, IconSend, IconShieldCheck } from "@tabler/icons-react";
 import { isInProgress, progressShare } from "#app/_client/snapshot-facts.ts";
-import { type Phase, type PhaseState, ProgressBar } from "#app/_ui/status/phases.tsx";
+import type { Phase, PhaseState } from "#app/_ui/status/phases.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatBytes, formatDuration, formatRate } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail, TakePhase } from "#core/backup/snapshots/contract.ts";
 import { bytesWords, leftWords, stepWords } from "./snapshot-words.ts";

@@ -20,7 +20,7 @@ import { datacenterOf, sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import { contactWords } from "../../_lib/snapshot-words.ts";
+import { contactWords } from "../../_lib/contact-words.ts";
 import { modeWords } from "../../_lib/vocabulary.ts";
 import { DrillMark } from "../drill-mark.tsx";
 import { LoadMark } from "../load-mark.tsx";

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { isInProgress, progressShare } from "#app/_client/snapshot-facts.ts";
-import { ProgressBar } from "#app/_ui/status/phases.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatRate } from "#app/_ui/text/format.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { phaseWords } from "../../_lib/snapshot-words.ts";

@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { ProgressBar } from "#app/_ui/status/phases.tsx";
+import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes, formatRate } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
