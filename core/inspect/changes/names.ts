@@ -6,21 +6,6 @@ import { allOf } from "#core/kernel/words.ts";
 export const lossLevels = ["small", "notice", "warning", "critical"] as const;
 export type LossLevel = (typeof lossLevels)[number];
 
-type Counts = { added: number; changed: number; removed: number };
-
-/** `+12 ~40 −31`, without zeros. */
-export function changeWords({ added, changed, removed }: Counts): string {
-  const parts = [
-    [added, "+"],
-    [changed, "~"],
-    [removed, "−"],
-  ] as const;
-  const words = parts.flatMap(([count, sign]) =>
-    count > 0 ? [`${sign}${count.toLocaleString("en-US")}`] : [],
-  );
-  return words.length > 0 ? words.join(" ") : "0";
-}
-
 /** The record types whose removal can be a loss. Consul writes and removes the others as it works. */
 export const lossKinds = [
   "kv",

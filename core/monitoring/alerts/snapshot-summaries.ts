@@ -1,5 +1,5 @@
 import type { SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { changeWords } from "#core/inspect/changes/names.ts";
+import { changeWords } from "#core/kernel/change-words.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";

@@ -1,6 +1,6 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { changeWords } from "#core/inspect/changes/names.ts";
+import { changeWords } from "#core/kernel/change-words.ts";
 
 /** `+12 ~40 −31`: changed records of all types since the previous snapshot. Empty without one. */
 export function RecordChanges({ changes }: { changes: SnapshotRow["recordChanges"] }) {

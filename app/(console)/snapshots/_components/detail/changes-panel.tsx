@@ -13,7 +13,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { PathChange, SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { changeWords } from "#core/inspect/changes/names.ts";
+import { changeWords } from "#core/kernel/change-words.ts";
 import classes from "./detail.module.css";
 
 /** Changes since the previous snapshot by record type, with the folders of removed keys. */
