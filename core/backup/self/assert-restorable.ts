@@ -10,7 +10,7 @@ import { journalName, lockName, unfinishedSuffix } from "./leftovers.ts";
 /**
  * A backup can be restored into any folder without a database, with two exceptions. A rehearsal ends with the deletion
  * of its folder, and a folder of PostgreSQL can be in use without having a database file or a lock.
- * @param archives the archive folder; null if this restore leaves it alone
+ * @param archives the archive folder; null if this restore doesn't write there
  * @throws AppError `conflict`
  */
 export async function assertRestorable(env: Env, archives: string | null): Promise<void> {

@@ -17,7 +17,7 @@ export const companionsOf = (database: string): string[] =>
 
 /**
  * Removes the unverified files of a failed or killed restore. It only looks where a restore writes.
- * @param archives the archive folder; null if this restore leaves it alone
+ * @param archives the archive folder; null if this restore doesn't write there
  */
 export async function removeUnfinished(dataFolder: string, archives: string | null): Promise<void> {
   const names = [databaseName, keyName, changesName, rehearsalName].map((name) => name + unfinishedSuffix);

@@ -54,7 +54,7 @@ const noLeader: Rule = (all) => {
   const { name, health, quorum } = all;
   if (health.state !== "no_leader") return null;
   const voters = votersOf(quorum ?? { peers: [] });
-  // Gossip notices failures one by one, and the first name alone would suggest that the other servers are fine.
+  // Gossip notices failures one by one, and naming only the first would suggest that the other servers are fine.
   const silent = voters.isQuorumLost ? namesOf(voters.silent) : [];
   const why =
     silent.length === 0 ? "" : `: ${allOf(silent)} ${silent.length === 1 ? "isn't" : "aren't"} responding`;

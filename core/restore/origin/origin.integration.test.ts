@@ -155,7 +155,7 @@ describe("into another cluster", { tags: ["linux"] }, () => {
     ]);
   });
 
-  it("a user with a role for the target alone never sees the source's name", async () => {
+  it("a user whose role only covers the target never sees the source's name", async () => {
     const id = snapshots["wrongly labelled"];
     const user = userWith("restorer", staging);
     const answers = [

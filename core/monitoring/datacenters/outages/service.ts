@@ -22,7 +22,7 @@ type Health = Datacenter & Pick<DatacenterHealth, "since" | "state">;
 const quorumKeptMs = minuteMs;
 const askEveryMs = 20_000;
 
-/** Follows each outage, also while nobody has its page open: after `peers.json`, no server tells how far it was. */
+/** Follows each outage, even if its page isn't open: after `peers.json`, no server tells how far it was. */
 export function createOutages(deps: TrackerDeps & { log: Logger }) {
   const { store, clusters, clock, log } = deps;
   const tracker = createOutageTracker(deps);
