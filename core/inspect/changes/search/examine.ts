@@ -1,10 +1,10 @@
 import { type Followed, isLarge, isLater, isNotice } from "../losses/loss.ts";
+import { type AddLossesDeps, addLosses } from "./add-losses.ts";
 import { follow } from "./follow.ts";
-import { type JudgeDeps, judge } from "./judge.ts";
 import type { Observation } from "./observation.ts";
 
 /** Updates the stored losses of a datacenter by one observation. @returns the open ones */
-export async function examine(observation: Observation, deps: JudgeDeps): Promise<Followed[]> {
+export async function examine(observation: Observation, deps: AddLossesDeps): Promise<Followed[]> {
   const { store } = deps;
   const { snapshot, restore } = observation;
   const stored = await store.followed(observation, restore?.returnOf ?? null);
@@ -14,7 +14,7 @@ export async function examine(observation: Observation, deps: JudgeDeps): Promis
   await store.save(stored, followed);
 
   const known = followed.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
-  const found = await judge(observation, known, deps);
+  const found = await addLosses(observation, known, deps);
   const losses = found.losses.map((loss) => noteSnapshot(confirm(loss, observation), observation));
   await store.save(known, losses);
 

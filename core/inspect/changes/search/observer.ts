@@ -11,12 +11,12 @@ import {
   unreadableIndex,
 } from "../losses/inventory.ts";
 import type { Taken } from "../losses/store.ts";
-import type { JudgeDeps } from "./judge.ts";
+import type { AddLossesDeps } from "./add-losses.ts";
 import type { Observation, OpenSnapshot, OwnDeletions, OwnRestore } from "./observation.ts";
 import { createPrimaries, type PrimaryDeps } from "./primaries.ts";
 
 export type ObserverDeps = IndexDeps &
-  Omit<JudgeDeps, "cleanups"> &
+  Omit<AddLossesDeps, "cleanups"> &
   PrimaryDeps & {
     clusters: Pick<ClusterService, "get">;
     /** The latest restore between two times that may have replaced all data. */

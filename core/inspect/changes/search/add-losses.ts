@@ -14,7 +14,7 @@ import { absentWithin, findAbsent } from "./find-absent.ts";
 import { findLostCounts } from "./large.ts";
 import type { Observation } from "./observation.ts";
 
-export type JudgeDeps = {
+export type AddLossesDeps = {
   store: LossStore;
   usualCounts: UsualCounts;
   /** By `keyOf`. A restart forgets them, which costs a running cleanup one more alert at most. */
@@ -26,10 +26,10 @@ export type JudgeDeps = {
  * @param known the losses so far, newest first. The result has them, too.
  * @returns `restoreId`: the restore that explains low counts
  */
-export async function judge(
+export async function addLosses(
   observation: Observation,
   known: readonly Followed[],
-  { store, usualCounts, cleanups }: JudgeDeps,
+  { store, usualCounts, cleanups }: AddLossesDeps,
 ): Promise<{ losses: Followed[]; lesson: Lesson; restoreId: string | null }> {
   const { base, snapshot, percent, counts, at } = observation;
   const deletion = await readDeletion(observation, known, store);
