@@ -21,7 +21,7 @@ const now = Date.parse("2026-07-23T20:00:00Z");
 const found = (typed: string) => findsOf(typed, [dc("dc1"), dc("eu-west")]).map(({ label }) => label);
 
 describe("search results", () => {
-  it("is nothing for nothing, and one thing for an id", () => {
+  it("are empty for blank input, and have one link for an ID", () => {
     expect(findsOf("  ", [dc("dc1")])).toEqual([]);
     expect(findsOf("s-7f3k2m9qabcd", [dc("dc1")])).toMatchObject([{ href: "/snapshots/s-7f3k2m9qabcd" }]);
     expect(findsOf("req-8f20c4", [])).toMatchObject([{ href: "/audit?q=req-8f20c4" }]);
@@ -59,7 +59,7 @@ describe("search results", () => {
     const keys = [{ ...folder, missing, isMissingWhole: false }];
     expect(findsOf("gateway", [], { keys, snapshots: [] }, createTimes("UTC", now))[0]?.hint).toBe(hint);
   });
-  it("reach every datacenter of a fleet, and the keys of each", () => {
+  it("link to any datacenter of a fleet, and to a key search in it", () => {
     const fleet = ["site-30", "site-31", "site-32", "site-33", "site-34", "site-3"].map(dc);
     const hrefs = (typed: string) => findsOf(typed, fleet).map(({ href }) => href);
     expect(hrefs("SITE-3")[0]).toBe("/datacenters/c-1/site-3");

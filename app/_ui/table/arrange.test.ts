@@ -27,7 +27,7 @@ test.each([
   expect(namesOf(sortRows(rows, readSort(columns, text)))).toBe(expected);
 });
 
-test("a heading sorts in its usual direction first, and then turns the order", () => {
+test("a heading sorts in its default direction first, and then reverses the order", () => {
   const after = (text: string) => [name, keys].map((column) => nextSort(column, readSort(columns, text)));
   expect(after("")).toEqual(["name", "-kv-keys"]);
   expect(after("name")).toEqual(["-name", "-kv-keys"]);

@@ -49,7 +49,7 @@ describe("sizes", () => {
     expect(formatBytes(999_960)).toBe("1.0 MB");
     expect(formatBytes(999_940)).toBe("999.9 KB");
   });
-  it("change with a sign, in the unit of the size beside them", () => {
+  it("show a change with its sign, in the unit of the total size", () => {
     expect(formatBytesChange(300_000, { of: 212_400_000 })).toBe("+0.3 MB");
     expect(formatBytesChange(-100_000, { of: 18_400_000 })).toBe("−0.1 MB");
     expect(formatBytesChange(-300, { of: 140_900_000 })).toBe("0.0 MB");
@@ -76,7 +76,7 @@ describe("durations and ages", () => {
     expect(formatAge(-500)).toBe("0 s");
     expect(formatAge(24 * hour + 30 * minute, { units: 2 })).toBe("1 d");
   });
-  it("describe objectives in common units", () => {
+  it("describe RPOs in common units", () => {
     expect(formatObjective(60)).toBe("1 h");
     expect(formatObjective(90)).toBe("1 h 30 min");
     expect(formatObjective(24 * 60)).toBe("24 h");
@@ -86,7 +86,7 @@ describe("durations and ages", () => {
 });
 
 describe("a label in a sentence", () => {
-  it("begins small, unless it begins with an abbreviation", () => {
+  it("begins in lower case, unless it begins with an abbreviation", () => {
     expect(["Config entries", "ACL tokens", "CA roots", "Legacy ACL tokens", "ID"].map(inSentence)).toEqual([
       "config entries",
       "ACL tokens",
@@ -98,7 +98,7 @@ describe("a label in a sentence", () => {
 });
 
 describe("digests", () => {
-  it("show their first and last four", () => {
+  it("show their first and last four characters", () => {
     expect(formatDigest("8c1f00112233445566778899e07a")).toBe("8c1f…e07a");
     expect(formatDigest(null)).toBe("—");
   });

@@ -5,7 +5,7 @@ import { parseTypedRange, toRangeTexts } from "./typed-range.ts";
 
 const berlin = createTimes("Europe/Berlin", Date.parse("2026-10-29T12:00:00Z"));
 
-it("months and quarters are offered as the days that they have, over the turn of a year", () => {
+it("the current and previous month and quarter are offered as date ranges, also in January", () => {
   expect(calendarSpans(createTimes("UTC", Date.parse("2027-01-15T12:00:00Z")))).toEqual([
     { value: "2027-01-01..2027-01-31", label: "January 2027" },
     { value: "2026-12-01..2026-12-31", label: "December 2026" },

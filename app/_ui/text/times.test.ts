@@ -24,7 +24,7 @@ it("a time has the offset of its own day, and a year only if that differs", () =
   expect([null, "nonsense"].map(berlin.exact)).toEqual(["—", "—"]);
 });
 
-it("a list tells the two hours apart that the clocks repeat", () => {
+it("a list distinguishes the repeated hour at the end of daylight saving time", () => {
   const night = ["24T23:07", "25T00:07", "25T01:07", "25T02:07"].map((at) => `2026-10-${at}Z`);
   expect(night.map(berlin.minute)).toEqual(["01:07", "02:07 CEST", "02:07 CET", "03:07"]);
   expect(berlin.dayHeading(night[0])).toBe("Sun 25 Oct (CEST, then CET)");

@@ -44,7 +44,9 @@ it.each([
   "14:60",
   "14:00 PST",
   "14:00 CEST",
-])("%j is no time", (typed) => expect(parseTypedTime(typed, berlin, "past")).toEqual({ kind: "invalid" }));
+])("%j is rejected as a time", (typed) =>
+  expect(parseTypedTime(typed, berlin, "past")).toEqual({ kind: "invalid" }),
+);
 
 it.each([
   ["Tuesday 22:00", "2026-11-03T21:00Z"],

@@ -13,7 +13,7 @@ it.each([
   expect(repeatOf(cron)).toBe(repeat);
 });
 
-it("each matches its own cron expression, and keeps minute and hour", () => {
+it("each preset is recognized from its cron expression, and choosing it keeps the time where it can", () => {
   for (const repeat of Object.keys(repeats) as Repeat[]) {
     expect(repeatOf(withRepeat("32 5 * * 1", repeat))).toBe(repeat);
     expect(repeatOf(withRepeat("no cron", repeat))).toBe(repeat);
@@ -22,7 +22,7 @@ it("each matches its own cron expression, and keeps minute and hour", () => {
   expect(withRepeat("32 5 * * 1", "daily")).toBe("32 5 * * *");
 });
 
-it("each has its words, and any other keeps those of the server", () => {
+it("presets have their own description, and other cron expressions use the server's", () => {
   const words = ["*/15 * * * *", "5 * * * *", "32 4 * * *", "0 16 * * 0", "0 4 1 * *"].map((cron) =>
     repeatWords(cron, "On day 1"),
   );

@@ -10,6 +10,6 @@ it("a key is shown with its control characters, and without its middle when it i
   expect(long.endsWith("xxx/end")).toBe(true);
 });
 
-it("a key of nothing but deceiving letters doesn't grow without limit", () => {
+it("a key made only of text-direction characters is still cut to the maximum length", () => {
   expect(keyWords("\u202e".repeat(10_000), 60).length).toBeLessThanOrEqual(60);
 });

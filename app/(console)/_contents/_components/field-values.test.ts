@@ -21,7 +21,7 @@ describe("a field", () => {
     expect(fieldAt(fields, "constructor", "name")).toBeUndefined();
   });
 
-  it("gives names of texts and of links", () => {
+  it("lists the names in an array of strings or of links", () => {
     expect(namesAt(fields, "Service", "Tags")).toEqual(["a", "b"]);
     expect(namesAt(fields, "Policies")).toEqual(["read", "2"]);
     expect(namesAt(fields, "Nothing")).toEqual([]);
@@ -35,7 +35,7 @@ describe("a field", () => {
     expect(cutBytesOf(fields.Large)).toBe(70_000);
   });
 
-  it("is no moment where Go's time was never set", () => {
+  it("has no time if it holds Go's zero time", () => {
     expect(momentAt(fields, "Expires")).toBeNull();
     expect(momentAt(fields, "Created")).toBe(fields.Created);
   });

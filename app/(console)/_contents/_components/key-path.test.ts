@@ -12,17 +12,17 @@ describe("the folders above a key", () => {
     expect(opensOf("")).toEqual([]);
   });
 
-  it("are right for doubled slashes and for bytes that are no UTF-8", () => {
+  it("are found despite double slashes and invalid UTF-8", () => {
     expect(ancestorsOf(id("/a//b"))).toEqual([id("/"), id("/a/"), id("/a//")]);
     expect(ancestorsOf(id([0xff, 0x2f, 0xfe]))).toEqual([id([0xff, 0x2f])]);
   });
 
-  it("are none for a broken link", () => {
+  it("are empty for an invalid key ID", () => {
     expect(ancestorsOf("%%%")).toEqual([]);
   });
 });
 
-it("a file's name leads nowhere", () => {
+it("the file name for a key's value has no path and no control characters", () => {
   expect(fileNameOf("app/config.json")).toBe("config.json");
   expect(fileNameOf("a/../..")).toBe("_");
   expect(fileNameOf("..\\x\0\u202egpj.exe")).toBe("x__gpj.exe");

@@ -23,7 +23,7 @@ describe("backupCommands", () => {
     ]);
   });
 
-  it("gives a shell every name as one word", () => {
+  it("quotes names, so that the shell reads each as one word", () => {
     const odd = "a b'; $(echo c) `echo d` !e";
     const named = [{ id: "c-3", name: odd, datacenters: [odd] }];
     const [consul, , curl] = backupCommands([grant("backup", "c-3", odd)], named, origin) ?? [];
@@ -48,7 +48,7 @@ describe("backupCommands", () => {
     expect(names).toEqual(["consul", "curl"]);
   });
 
-  it("has nothing for other tokens", () => {
+  it("returns no commands for an operator's token", () => {
     expect(backupCommands([grant("operator")], clusters, origin)).toBeNull();
   });
 });

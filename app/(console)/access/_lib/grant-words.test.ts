@@ -4,7 +4,7 @@ import { scopeKey, scopeOfKey, scopeWords } from "./grant-words.ts";
 const clusters = [{ id: "c-1", name: "prod-us", datacenters: ["dc1"] }];
 
 describe("scopeWords", () => {
-  it("says for every kind of scope how far it reaches", () => {
+  it("describes all clusters, one cluster and one datacenter", () => {
     expect(scopeWords({ clusterId: null, datacenter: null }, clusters)).toBe("all clusters");
     expect(scopeWords({ clusterId: "c-1", datacenter: null }, clusters)).toBe("all of prod-us");
     expect(scopeWords({ clusterId: "c-1", datacenter: "dc1" }, clusters)).toBe("dc1");

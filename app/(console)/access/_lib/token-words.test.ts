@@ -24,7 +24,7 @@ function token(given: Partial<TokenView>): TokenView {
 }
 
 describe("endsSoon", () => {
-  it("warns two weeks ahead, and of nothing that never ends or is over", () => {
+  it("is true two weeks before a token expires, unless it never expires or is revoked", () => {
     expect(endsSoon(token({ expiresAt: "2026-08-05T00:00:00Z" }), now)).toBe(true);
     expect(endsSoon(token({ expiresAt: "2026-08-07T00:00:00Z" }), now)).toBe(false);
     expect(endsSoon(token({ expiresAt: null }), now)).toBe(false);

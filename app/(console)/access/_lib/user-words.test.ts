@@ -26,7 +26,7 @@ function user(given: Partial<UserView>): UserView {
 }
 
 describe("waysWords", () => {
-  it("names every way in", () => {
+  it("lists a user's sign-in methods", () => {
     expect(waysWords({ ...local, passkeys: 2 })).toBe("password, 2 passkeys");
     expect(waysWords({ ...local, password: false, provider: "Okta" })).toBe("Okta");
     expect(waysWords({ ...local, password: false })).toBe("nothing");

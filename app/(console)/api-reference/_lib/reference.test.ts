@@ -78,7 +78,7 @@ describe("toSections", () => {
     expect(take?.answer).toMatchObject({ status: "202", words: "It has begun.", fields: [{ name: "id" }] });
   });
 
-  it("makes commands that a shell can run once their capitals are filled in", () => {
+  it("creates curl commands with placeholders in capitals", () => {
     const at = "https://keep.example/api/v1";
     expect(curl("get-snapshots")).toBe(`curl ${token} ${at}/snapshots`);
     expect(curl("post-snapshots")).toBe(

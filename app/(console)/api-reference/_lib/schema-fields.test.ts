@@ -5,7 +5,7 @@ import { type Field, type Json, toFields } from "./schema-fields.ts";
 const fieldsOf = (schema: z.ZodType): Field[] => toFields(z.toJSONSchema(schema, { io: "input" }) as Json);
 
 describe("toFields", () => {
-  it("says type, need, limits and default of each field", () => {
+  it("gives each field's type, limits and default, and whether it is required", () => {
     const fields = fieldsOf(
       z.object({
         name: z.string().max(60),
@@ -22,7 +22,7 @@ describe("toFields", () => {
     ]);
   });
 
-  it("opens objects, the objects in lists, and those that may be null", () => {
+  it("expands nested objects, also in lists and if they are nullable", () => {
     const inner = z.object({ id: z.string() });
     const fields = fieldsOf(z.object({ one: inner, many: z.array(inner), perhaps: inner.nullable() }));
     expect(fields.map(({ type }) => type)).toEqual(["object", "list of objects", "object or null"]);

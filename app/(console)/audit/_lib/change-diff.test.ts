@@ -21,7 +21,7 @@ const shown = (one: object | null, other: object | null) =>
     );
 
 describe("the lines of a record", () => {
-  it("have a name and a value, and quotes where a text could be something else", () => {
+  it("have a name and a value, with quotes around ambiguous strings", () => {
     expect(
       toFieldLines({
         a: "plain text",
@@ -93,7 +93,7 @@ describe("the difference of two records", () => {
     expect(diffFields(null, { a: 1, b: { c: 2 } }).changed).toBe(2);
   });
 
-  it("of the same is nothing changed", () => {
+  it("is empty if they are equal", () => {
     expect(diffFields(before, before).changed).toBe(0);
     expect(diffFields(null, null)).toEqual({ hunks: [], changed: 0 });
   });

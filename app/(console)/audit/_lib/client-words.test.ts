@@ -30,7 +30,7 @@ describe("the words for a client", () => {
     ).toBe("web, Chrome 138 on Android");
   });
 
-  it("call a browser that asks over a route web, and a program API", () => {
+  it("label a request to a route as web for a browser, and as API for a program", () => {
     const firefox = "Mozilla/5.0 (X11; Linux x86_64; rv:141.0) Gecko/20100101 Firefox/141.0";
     expect(clientWords({ door: "route", userAgent: firefox })).toBe("web, Firefox 141 on Linux");
     expect(clientWords({ door: "route", userAgent: "curl/8.5.0" })).toBe("API, curl 8.5.0");

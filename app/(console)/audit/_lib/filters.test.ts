@@ -24,7 +24,7 @@ const all: AuditFilters = {
 };
 
 describe("the filter in the URL", () => {
-  it("is understood by the API, every part of it", () => {
+  it("becomes valid API input with all its fields", () => {
     const input = toListInput({ ...all, before: "cursor", newer: null }, now);
     expect(auditListInput.parse(input)).toEqual({
       q: "10.44",
@@ -53,7 +53,7 @@ describe("the filter in the URL", () => {
     expect(toListInput({ ...noFilters, before: "b", newer: "n" }, now)).toEqual({ before: "b", limit: 100 });
   });
 
-  it("knows of each part whether anything is narrowed down", () => {
+  it("counts as active if any one of its fields is set", () => {
     expect(isFiltered(noFilters)).toBe(false);
     expect(isFiltered({ ...noFilters, q: "  " })).toBe(false);
     for (const name of Object.keys(all) as (keyof AuditFilters)[]) {

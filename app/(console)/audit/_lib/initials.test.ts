@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { initialsOf } from "./initials.ts";
 
-it("an actor has two letters at the most", () => {
+it("an actor's initials have at most two letters", () => {
   expect(["night-shift", "admin", "x", ""].map(initialsOf)).toEqual(["NS", "AD", "X", ""]);
 });

@@ -45,20 +45,20 @@ const page = (change: Partial<AuditPage> = {}): AuditPage => ({
   ...change,
 });
 
-describe("the pages beside a page", () => {
-  it("are none at the ends of the list", () => {
+describe("the previous and the next page", () => {
+  it("don't exist at the ends of the list", () => {
     expect(olderPage(page())).toBeUndefined();
     expect(newerPage(page())).toBeUndefined();
   });
 
-  it("are requested by their cursors, and the latest one without", () => {
+  it("are requested by cursor, except for the first page", () => {
     expect(olderPage(page({ nextCursor: "n" }))).toEqual({ before: "n" });
     expect(newerPage(page({ previousCursor: "p", offset: rowsPerPage }))).toBeNull();
     expect(newerPage(page({ previousCursor: "p", offset: rowsPerPage + 1 }))).toEqual({ newer: "p" });
   });
 });
 
-describe("a step from an entry", () => {
+describe("moving to the next or previous entry", () => {
   const beside = { previous: 19, next: 21 };
 
   it("follows the filtered list, not the whole log", () => {
@@ -66,7 +66,7 @@ describe("a step from an entry", () => {
     expect(stepFrom(page(), 20, -1, beside)).toEqual({ entry: 30 });
   });
 
-  it("goes over the edge of a page, and ends where the list ends", () => {
+  it("continues on the adjacent page, and stops at the ends of the list", () => {
     expect(stepFrom(page({ nextCursor: "n" }), 10, 1, beside)).toEqual({
       cursor: { before: "n" },
       take: "first",

@@ -5,7 +5,7 @@ const now = Date.parse("2026-07-23T03:14:22Z");
 const iso = (ms: number | null | undefined) =>
   ms === null || ms === undefined ? null : new Date(ms).toISOString();
 
-describe("a span up to now", () => {
+describe("a time range that ends now", () => {
   it("covers at least the named period, for every preset", () => {
     for (const { value, hours } of timePresets) {
       const range = parseTime(value, now);
@@ -20,14 +20,14 @@ describe("a span up to now", () => {
   });
 });
 
-describe("two days", () => {
-  it("are both part of the range, to the last second of the second", () => {
+describe("a date range", () => {
+  it("includes all of its first and last day", () => {
     const range = parseTime("2026-07-09..2026-07-10", now);
     expect(iso(range?.fromMs)).toBe("2026-07-09T00:00:00.000Z");
     expect(iso(range?.toMs)).toBe("2026-07-11T00:00:00.000Z");
   });
 
-  it("that can't be read mean any time", () => {
+  it("is ignored if it is invalid", () => {
     for (const text of ["", "5y", "2026-07-10..2026-07-09", "2026-13-01..2026-13-02", "2026-07-09"]) {
       expect(parseTime(text, now), text).toBeNull();
     }

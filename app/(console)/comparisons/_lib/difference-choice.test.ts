@@ -40,7 +40,7 @@ function planned(choice: DifferenceChoice): number[] {
   return groups.flatMap((one) => idsOf(one).filter((id) => isSelected(one.id, id)));
 }
 
-it("starts with what the user has pointed at", () => {
+it("starts with the preselected differences", () => {
   expect(planned(firstChoice(groups))).toEqual([1, 2, 3]);
 });
 

@@ -51,7 +51,7 @@ describe("rows under their folders", () => {
     expect(names).toEqual(["1", "2", "1", "top", "a/b/"]);
   });
 
-  it("have no folders where they are no keys", () => {
+  it("aren't grouped for records other than keys", () => {
     expect(toItems(rows, false, true).every((item) => item.type === "row")).toBe(true);
   });
 });
@@ -62,11 +62,11 @@ describe("the size of a row", () => {
     [2_400, 2_400, "2.4 KB, same size"],
     [4_100, 4_112, "4.1 KB, +12 B"],
     [4_112, 4_100, "4.1 KB, −12 B"],
-  ])("from %d to %d", (before, after, words) => {
+  ])("describes a change from %d to %d bytes", (before, after, words) => {
     expect(bytesWords(before, after)).toBe(words);
   });
 
-  it("is replaced by other changes of the key", () => {
+  it("gives way to what changed, such as the flags or the lock", () => {
     expect(sizeWords(key("k", { parts: ["flags"] }))).toBe("flags");
     expect(sizeWords(key("k", { parts: ["lockIndex", "session"] }))).toBe("lock");
     expect(sizeWords(key("k", { change: "touched", parts: [] }))).toBe("rewritten unchanged");

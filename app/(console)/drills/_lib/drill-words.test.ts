@@ -28,7 +28,7 @@ const report: DrillReport = {
 };
 
 describe("a drill's verdict", () => {
-  it("calls a restore proven only where it passed", () => {
+  it('says "proven" only if the drill passed', () => {
     const proven = drillStates.filter((state) => /proven/i.test(drillVerdict(state)));
     expect(proven).toEqual(["passed"]);
     expect(drillMeaning({ state: "failed", report: null })).toBe(
@@ -48,13 +48,13 @@ describe("a drill's verdict", () => {
     );
   });
 
-  it("has a word and a colour for every state, green for a pass alone", () => {
+  it("is green only if the drill passed", () => {
     const green = drillStates.filter((state) => drillState(state).tone === "good");
     expect(green).toEqual(["passed"]);
   });
 });
 
-describe("a drill that runs", () => {
+describe("a running drill", () => {
   it("has one step in progress in every phase except the last", () => {
     for (const phase of allPhases) {
       const running = drillPhases(phase).filter(({ state }) => state === "run");
@@ -64,8 +64,8 @@ describe("a drill that runs", () => {
   });
 });
 
-describe("the version", () => {
-  it("is said where it differs, and not where it is the same or unknown", () => {
+describe("the drill's Consul version", () => {
+  it("is only pointed out if it is known to differ from the snapshot's", () => {
     const versions = { consulVersion: "1.8.7", snapshotVersion: "1.21.3" };
     expect(versionWords({ ...versions, sameVersion: false })).toBe(
       "The drill used Consul 1.8.7, but the snapshot is from Consul 1.21.3.",

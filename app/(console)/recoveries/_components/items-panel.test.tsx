@@ -6,7 +6,7 @@ import { partialRestoreItemsQuery } from "../queries.ts";
 import { Items } from "./items-panel.tsx";
 
 it.each([true, false])(
-  "an empty list from the planning only counts for a plan without items (items: %s)",
+  'an empty list cached during planning shows "The plan is empty" only without items (items: %s)',
   (hasItems) => {
     const client = new QueryClient({
       defaultOptions: {

@@ -10,7 +10,7 @@ const policy = recordChoice("acl-policy", "0d4f", "operators");
 afterEach(() => clearChosen("s-1"));
 
 describe("selectable items", () => {
-  it("is a key by its bytes and a folder by its prefix", () => {
+  it("identify a key by its bytes, and a folder by its prefix", () => {
     expect(keyChoice({ keyId: "YQ", text: "a" })).toEqual({
       chosen: { id: "key:YQ", selection: { keyId: "YQ" }, words: "a" },
     });
@@ -19,7 +19,7 @@ describe("selectable items", () => {
     });
   });
 
-  it("is a record by its identity, called by its name", () => {
+  it("identify a record by its identity, and show its name", () => {
     expect(policy).toEqual({
       id: "acl-policy:0d4f",
       selection: { kind: "acl-policy", identity: "0d4f" },
@@ -27,7 +27,7 @@ describe("selectable items", () => {
     });
   });
 
-  it("is no folder whose name can't be said in text, and the reason is given", () => {
+  it("exclude a folder whose name is too long or isn't UTF-8, with the reason", () => {
     const binary = { path: { ...folder.path, isUtf8: false } };
     expect(folderChoice(binary)).toHaveProperty("reason");
     expect(prefixChoice("x".repeat(2_001))).toHaveProperty("reason");

@@ -22,7 +22,7 @@ const item: PartialRestoreItem = {
 };
 
 describe("an item of a plan", () => {
-  it("has the sizes that matter", () => {
+  it("shows the size before and after, or one size if it is new or equal", () => {
     expect(sizeWords(item)).toBe("812 B to 846 B");
     expect(sizeWords({ ...item, liveBytes: 846 })).toBe("846 B, same size");
     expect(sizeWords({ ...item, action: "create", liveBytes: null, snapshotBytes: 0 })).toBe("0 B");

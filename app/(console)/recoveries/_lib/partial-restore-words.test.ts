@@ -51,7 +51,7 @@ describe("a plan", () => {
     expect(planWords(plan({}))).toBe("Nothing to restore");
   });
 
-  it("uses the right nouns", () => {
+  it('says "records" or "keys and records", depending on the selection', () => {
     expect(planWords(plan({ create: 2 }, [policy]))).toBe("2 records to create");
     expect(planWords(plan({ create: 2 }, [policy, prefix]))).toBe("2 keys and records to create");
   });
@@ -66,8 +66,8 @@ describe("a plan", () => {
   });
 });
 
-describe("the verdict", () => {
-  it("is all there only where all of it is", () => {
+describe("the result of a partial restore", () => {
+  it('begins with "Only" unless everything was restored', () => {
     const row = { ...plan({ create: 3, applied: 2, conflict: 1 }), state: "partial" } as const;
     expect(partialRestoreVerdict(row)).toBe("Only 2 keys restored");
     expect(
@@ -75,7 +75,7 @@ describe("the verdict", () => {
     ).toBe("3 keys restored in dc1");
   });
 
-  it("is green only for a complete recovery", () => {
+  it("is green only if everything was restored", () => {
     expect(partialRestoreStates.filter((state) => partialRestoreState(state).tone === "good")).toEqual([
       "applied",
     ]);
@@ -89,7 +89,7 @@ describe("the verdict", () => {
     expect(partialRestoreMeaning(row)).not.toContain("sent");
   });
 
-  it("moves while something is done, and in no other state", () => {
+  it("shows as in progress only while planning, applying or undoing", () => {
     const moving = partialRestoreStates.filter((state) => isMoving({ state }));
     expect(moving).toEqual(["planning", "applying", "undoing"]);
     for (const state of moving) expect(partialRestoreState(state).tone).toBe("run");
@@ -108,7 +108,7 @@ describe("selectable items", () => {
 });
 
 describe("the selected items", () => {
-  it("is a key, a folder, all keys or a record", () => {
+  it("are described as a key, a folder, all keys or a record", () => {
     const id = Buffer.from("checkout/ü").toString("base64url");
     expect(selectionWords({ keyId: id }, keyTextOf)).toBe("checkout/ü");
     expect(selectionWords(prefix, keyTextOf)).toBe("checkout/…");

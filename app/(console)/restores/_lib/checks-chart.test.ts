@@ -14,7 +14,7 @@ const sample = (second: number, checksPassing: number | null, checksTotal: numbe
   }) as RestoreSample;
 
 describe("the passing checks since a restore", () => {
-  it("are drawn and said, with the lowest of them", () => {
+  it("get a chart and a text, both with the lowest count", () => {
     const chart = checksChart(
       [sample(0, 612), sample(10, 488), sample(20, 612)],
       "2026-07-23T03:18:09Z",
@@ -25,7 +25,7 @@ describe("the passing checks since a restore", () => {
     expect(chart?.appliedX).toBeCloseTo(145.8);
     expect(chart?.path).toBe("M0.0 8.0L162.0 44.0L324.0 8.0");
   });
-  it("keep the lowest value clear of the word beside the line of the moment of applying", () => {
+  it("have a label for the lowest count that doesn't overlap the restore's label", () => {
     const chart = checksChart(
       [sample(0, 612), sample(4, 488), sample(59, 612)],
       "2026-07-23T03:18:03Z",
@@ -41,7 +41,7 @@ describe("the passing checks since a restore", () => {
     expect(chart?.appliedX).toBeNull();
     expect(chart?.text).toBe("612 of 612 service checks passing, never lower since the restore");
   });
-  it("are not drawn of one sample, nor of samples that Consul did not answer", () => {
+  it("get no chart unless Consul responded for at least two samples", () => {
     expect(checksChart([sample(0, 612)], null, times)).toBeNull();
     expect(checksChart([sample(0, 612), sample(10, null, null)], null, times)).toBeNull();
   });

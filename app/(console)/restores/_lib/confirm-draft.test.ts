@@ -31,8 +31,8 @@ const preflight = {
 } as unknown as Preflight;
 const typed: ActDraft = { ...emptyDraft, reason: " CHG-4821 ", typed: "dc1 " };
 
-describe("before the red button", () => {
-  it("is on only with a reason and the datacenter's own name", () => {
+describe("confirming a restore", () => {
+  it("needs a reason and the datacenter's name", () => {
     expect(missingInDraft(emptyDraft, "dc1")).toBe("Enter a reason");
     expect(missingInDraft({ ...typed, typed: "dc2" }, "dc1")).toBe("Type dc1 to confirm");
     expect(missingInDraft(typed, "dc1")).toBeNull();
@@ -45,7 +45,7 @@ describe("before the red button", () => {
       missingInDraft({ ...typed, safety: false, withoutSafetyReason: "no leader for hours" }, "dc1"),
     ).toBeNull();
   });
-  it("waits for a preflight that is ready, young and without a block", () => {
+  it("needs a finished, recent preflight without a blocker", () => {
     expect(blockedBy(undefined, now)).toBe("The preflight is still running");
     expect(blockedBy({ ...preflight, state: "running" }, now)).toBe("The preflight is still running");
     expect(blockedBy({ ...preflight, state: "failed" }, now)).toBe("The preflight failed. Run it again");
@@ -94,7 +94,7 @@ describe("before the red button", () => {
 });
 
 describe("the preflight in words", () => {
-  it("counts", () => {
+  it("counts passed checks, warnings and blockers", () => {
     expect(preflightSummary(preflight.lines)).toBe("1 passed, 2 warnings, no blockers");
     expect(preflightSummary([line("target", "block")])).toBe("0 passed, 0 warnings, 1 blocker");
   });
@@ -114,7 +114,7 @@ describe("the preflight in words", () => {
       "removed, 0 B",
     );
   });
-  it("links to the comparison of that very moment", () => {
+  it("links to the comparison that the preflight made", () => {
     const impact = { comparisonId: "x-1" } as Parameters<typeof comparisonHref>[1];
     expect(comparisonHref(preflight, impact)).toBe(
       "/comparisons?a=s-1&b=live&id=x-1&cluster=c-1&datacenter=dc1",

@@ -45,7 +45,7 @@ describe("the steps of a restore", () => {
       "to come watch wait",
     ]);
   });
-  it("promise nothing more once it has ended", () => {
+  it("list no remaining steps after a failure", () => {
     const steps = [step("safety", "failed", "03:17:53")];
     expect(told(row({ state: "failed", phase: "done", steps }))).toEqual([
       "safety 0 bad 03:17:53 UTC, took 9 s",

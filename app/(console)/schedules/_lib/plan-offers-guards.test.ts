@@ -30,6 +30,6 @@ it.each([
   ["the settings file has set one", 1_440, { fixed: "It is set in the settings file." }],
   ["a user has chosen one", 360, { objectiveMinutes: 360 }],
   ["it already follows the schedule", null, { objectiveMinutes: 360, objectiveFollows: true }],
-])("if %s, the objective that the plan keeps is %s", (_, kept, cluster) => {
+])("if %s, the RPO that the plan keeps is %s", (_, kept, cluster) => {
   expect(keptObjective({ objectiveMinutes: 1_440, objectiveFollows: false, ...cluster })).toBe(kept);
 });

@@ -6,7 +6,7 @@ const unsaved = toDraft({ schedule: null, retention: null, drill: null });
 const inBerlin = { ...unsaved, schedule: { ...unsaved.schedule, enabled: true, timeZone: "Europe/Berlin" } };
 const mixed = { ...inBerlin, drill: { ...unsaved.drill, enabled: true } };
 
-it("parts share a time zone unless those in use differ", () => {
+it("the form has one time zone, unless its enabled parts use different ones", () => {
   expect([unsaved, inBerlin, mixed].map((saved) => sharedZone(saved, settingsParts))).toEqual([
     "UTC",
     "Europe/Berlin",

@@ -13,7 +13,7 @@ describe("the commands that take the same snapshot", () => {
       `curl -fsS -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" -o dc1.snap \\\n    'http://10.0.3.11:8500/v1/snapshot?dc=dc1'`,
     );
   });
-  it("says stale and the cluster's own CA where they apply", () => {
+  it("include the options for stale mode and a custom CA if needed", () => {
     const other = { ...plain, address: "https://consul:8501/", stale: true, ownCa: true };
     expect(consulCommand(other)).toContain("-stale -ca-file=ca.pem");
     expect(curlCommand(other)).toContain("--cacert ca.pem");
@@ -24,12 +24,12 @@ describe("the commands that take the same snapshot", () => {
     expect(command).toContain("--unix-socket /run/consul.sock");
     expect(command).toContain("'http://localhost/v1/snapshot?dc=dc1'");
   });
-  it("never lets a datacenter's name become a command", () => {
+  it("allow no shell injection through a datacenter's name", () => {
     const command = consulCommand({ ...plain, datacenter: "dc1; rm -rf '~'" });
     expect(command).toContain(`-datacenter='dc1; rm -rf '\\''~'\\'''`);
     expect(shellQuote("dc-1.eu")).toBe("dc-1.eu");
   });
-  it("never lets an address become a command", () => {
+  it("allow no shell injection through an address", () => {
     const command = curlCommand({ ...plain, address: "http://consul/$(id)" });
     expect(command).toContain("'http://consul/$(id)/v1/snapshot?dc=dc1'");
   });

@@ -9,8 +9,8 @@ const drill = {
   consulVersion: "1.8.7",
 } as const;
 
-describe("the mark of a drill", () => {
-  it("says proven for a pass alone, and on which version", () => {
+describe("a snapshot's drill label", () => {
+  it('says "Restore proven" only if the drill passed, and names the Consul version', () => {
     expect(drillMarkWords(drill)).toBe("Restore proven by a drill on Consul 1.8.7");
     expect(drillMarkWords({ ...drill, state: "differs" })).toBe("Drill found differences on Consul 1.8.7");
     expect(drillMarkWords({ ...drill, state: "failed", consulVersion: null })).toBe("Drill failed");

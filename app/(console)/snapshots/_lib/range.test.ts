@@ -9,7 +9,7 @@ it("a preset begins at a full hour, so that its key stays the same for an hour",
   expect(parseRange("14d", now + 20 * 60_000)).toEqual(morning);
 });
 
-it("two days are read whole, the last one included", () => {
+it("a date range includes all of its last day", () => {
   const range = parseRange("2026-07-09..2026-07-10", now);
   expect(range).toEqual({
     fromMs: Date.parse("2026-07-09T00:00:00Z"),

@@ -45,7 +45,7 @@ function row(takenAt: string, change: Partial<SnapshotRow> = {}): SnapshotRow {
 }
 
 describe("the selection", () => {
-  it("is one by name, two by how far they are apart, more by datacenter", () => {
+  it("names one snapshot, gives the time between two, and counts more by datacenter", () => {
     const first = row("2026-07-23T00:02:11Z");
     const second = row("2026-07-23T02:32:04Z");
     const other = row("2026-07-22T23:22:06Z", { datacenter: "eu-west" });
@@ -74,8 +74,8 @@ describe("the day's heading", () => {
   });
 });
 
-describe("freshness", () => {
-  it("is quiet up to 200 ms and loud beyond, or when no leader is known", () => {
+describe("staleness", () => {
+  it("is highlighted above 200 ms, or if no leader is known", () => {
     expect(isContactLoud({ lastContactMs: 200, knownLeader: true })).toBe(false);
     expect(isContactLoud({ lastContactMs: 201, knownLeader: true })).toBe(true);
     expect(isContactLoud({ lastContactMs: 0, knownLeader: false })).toBe(true);
@@ -93,7 +93,7 @@ describe("progress", () => {
     expect(bytesWords(progress, true)).toBe("141.0 MB of 212.0 MB");
     expect(leftWords(progress)).toBe("about 2 s left");
   });
-  it("never claims to be done while bytes still come", () => {
+  it("stays below 100% if the transfer exceeds its estimated size", () => {
     expect(progressShare({ bytesDone: 300e6, bytesExpected: 212e6 })).toBe(0.99);
     expect(progressShare({ bytesDone: 300e6, bytesExpected: null })).toBeNull();
     expect(leftWords({ ...progress, bytesDone: 300e6 })).toBe("taking longer than estimated");

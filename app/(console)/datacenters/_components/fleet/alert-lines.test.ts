@@ -32,13 +32,16 @@ it.each<[string, AlertGroup, boolean, string[]]>([
     true,
     ["dc1: About dc1.", "dc2: About dc2."],
   ],
-])("each sentence and action of a cause %s has one place", (_, group, isAbove, inRows) => {
-  const lines = [...linesByDatacenter([group]).values()].flat();
-  expect(isShared(group)).toBe(isAbove);
-  expect(
-    lines.map((line) => `${line.datacenter}: ${line.detail} ${line.action?.label ?? ""}`.trim()),
-  ).toEqual(inRows);
-});
+])(
+  "an alert group %s is shown above the table or in its rows, without repeating a text or button",
+  (_, group, isAbove, inRows) => {
+    const lines = [...linesByDatacenter([group]).values()].flat();
+    expect(isShared(group)).toBe(isAbove);
+    expect(
+      lines.map((line) => `${line.datacenter}: ${line.detail} ${line.action?.label ?? ""}`.trim()),
+    ).toEqual(inRows);
+  },
+);
 
 it.each([
   ["loss", false, [], true],
@@ -48,7 +51,7 @@ it.each([
   ["unreachable", true, ["unreachable"], false],
   ["gap", false, [], false],
 ])(
-  "a row of the kind %s (in trouble: %s) with the alerts %j lacks a line: %s",
+  "a row with the status %s (in trouble: %s) and the alerts %j needs an extra line: %s",
   (kind, isInTrouble, conditions, lacks) => {
     const lines = conditions.map((condition) => ({ condition }) as Line);
     expect(lacksLine({ kind, isInTrouble } as FleetRow["verdict"], lines)).toBe(lacks);

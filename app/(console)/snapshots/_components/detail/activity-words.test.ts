@@ -60,7 +60,7 @@ describe("an event in a snapshot's history", () => {
     );
   });
 
-  it("never says that something was done which was not", () => {
+  it("doesn't use the words for success with any other outcome", () => {
     for (const action of [
       "snapshot.download",
       "restore.run",
