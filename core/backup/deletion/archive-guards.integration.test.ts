@@ -137,7 +137,7 @@ describe("the deletion of a snapshot", () => {
     [{ state: "verified" }, true],
     [{ state: "stale" }, true],
     [{ state: "corrupt" }, true],
-  ])("as a leftover, with the row %o, keeps the archive: %s", async (row, stays) => {
+  ])("when cleaning up stray files, with the row %o, keeps the archive: %s", async (row, stays) => {
     const fixture = await fixtureWith(row);
     expect((await refusal(fixture.deletion.removeStray("s"))) !== "ok").toBe(stays);
     expect((await fixture.archives()).includes("s")).toBe(stays);

@@ -95,7 +95,7 @@ describe("the only copy of a local archive", () => {
     ["the archive was changed after it was read", inTurn(readBefore, damage)],
     ["the archive was removed after it was read", inTurn(readBefore, (r) => rmSync(r.archiveFile("s")))],
     [
-      "the archive has decayed in the day since it was read",
+      "the archive became corrupt in the day since it was read",
       inTurn(freezeFileTime, readBefore, damage, (r) => r.pass(dayMs)),
     ],
     [
@@ -105,7 +105,7 @@ describe("the only copy of a local archive", () => {
     ["the archive is about to be removed", (r) => r.setSnapshot("s", { awayAt: ago(0) })],
     ["the snapshot is pinned while the archive is read", whileRead(pin)],
     [
-      "the archive is left to this copy while it is read",
+      "the archive is removed in favour of this copy while it is read",
       whileRead((r) => r.setSnapshot("s", { awayAt: ago(0) })),
     ],
     [
@@ -203,17 +203,20 @@ describe("one of two copies without a local archive", () => {
     ["s@b", "expired"],
     ["s@a", "good"],
     ["t@b", "good"],
-  ])("with %s as the other one is %s afterwards, whatever the caller has checked", async (otherId, state) => {
-    const fixture = await newFixture();
-    await fixture.addDestinations({ a: {}, b: {} });
-    await fixture.addCopies({ "s@a": {}, "s@b": {}, "t@b": {} });
-    await createDeletionStore(fixture.db).claimBesideCopy(
-      await fixture.copy("s@a"),
-      otherId,
-      await fixture.destination("b"),
-    );
-    expect(await fixture.copy("s@a")).toMatchObject({ state });
-  });
+  ])(
+    "when the store is told to rely on the copy %s, ends as %s, whatever the caller has checked",
+    async (otherId, state) => {
+      const fixture = await newFixture();
+      await fixture.addDestinations({ a: {}, b: {} });
+      await fixture.addCopies({ "s@a": {}, "s@b": {}, "t@b": {} });
+      await createDeletionStore(fixture.db).claimBesideCopy(
+        await fixture.copy("s@a"),
+        otherId,
+        await fixture.destination("b"),
+      );
+      expect(await fixture.copy("s@a")).toMatchObject({ state });
+    },
+  );
 
   it("is only compared with Snapkeep's other good copies of the same snapshot", async () => {
     const fixture = await newFixture();

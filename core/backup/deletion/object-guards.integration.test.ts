@@ -114,7 +114,7 @@ describe("an object in a destination", () => {
     [conflict("Locked."), "ok"],
     [new AppError({ code: "storage_failed", userMessage: "Denied." }), "storage_failed: Denied."],
     [Object.assign(new Error("broken"), { code: "conflict" }), "fault: Error: broken"],
-  ])("of a test that can't be deleted (%s) ends it with: %s", async (error, result) => {
+  ])("that a connection test can't delete (%s) ends the test with: %s", async (error, result) => {
     const endTrial = () => Promise.reject(error);
     const { fixture, driver } = await fixtureWith("snapkeep-test-1", (whole) => ({ ...whole, endTrial }));
     expect(await refusal(asTrial(fixture, driver, "snapkeep-test-1"))).toBe(result);
@@ -165,7 +165,7 @@ describe("reading a copy", () => {
     expect(fixture.deletion.isFresh("s@a")).toBe(false);
   });
 
-  it("counts for a day, however many others are read", async () => {
+  it("is still remembered after 10,000 other copies were read", async () => {
     const fixture = await newFixture();
     const fresh = createFresh<number>(fixture.clock);
     for (let count = 0; count <= 10_000; count += 1) fresh.set(String(count), count);

@@ -73,7 +73,7 @@ const rules = fc.record({
   leastDays: fc.nat(4),
 });
 
-it("a clock that is set by days, for a while or for good, and set again, deletes nothing that would have stayed", () => {
+it("changing the clock by days, once or repeatedly, deletes nothing that a correct clock would keep", () => {
   const days = fc.integer({ min: -4_000, max: 4_000 }).map((count) => count * dayMs);
   fc.assert(
     fc.property(stepsWith(days).filter(hasFewLeaps), rules, (steps, some) => {
@@ -89,7 +89,7 @@ it("a clock that is set by days, for a while or for good, and set again, deletes
   );
 });
 
-it("the latest and recent snapshots stay regardless of clock changes and downtime, and after a few, one for each day", () => {
+it("the latest and recent snapshots survive clock changes and downtime, and daily ones survive a few changes", () => {
   const any = fc.integer({ min: -400 * 24 * 60, max: 400 * 24 * 60 }).map((minutes) => minutes * 60_000);
   const off = fc.oneof({ weight: 3, arbitrary: fc.constant(0) }, fc.nat(400));
   fc.assert(
@@ -114,7 +114,7 @@ it("the latest and recent snapshots stay regardless of clock changes and downtim
   );
 });
 
-it("a clock that was wrong once keeps nothing for ever", () => {
+it("a clock that was wrong once doesn't make a snapshot stay forever", () => {
   const steps = Array.from({ length: 400 }, (_, index) => ({
     hours: 6,
     wrongMs: index === 40 ? 900 * dayMs : index < 80 ? 0 : -3 * dayMs,

@@ -32,7 +32,7 @@ function hourly(hours: number, rules: Rules) {
 const runs = Array.from({ length: 24 }, (_, hour) => Date.parse("2026-07-23T03:32Z") + hour * hourMs);
 const coming = { now, until: now + dayMs, runs, most: 3 };
 
-it("dates each snapshot by the run that replaces it", () => {
+it("predicts that each snapshot is deleted at the run that replaces it", () => {
   const rules = { ...noRules, hourly: 48, daily: 30 };
   const { ids, first } = forecast(hourly(24 * 60, rules), rules, coming);
   expect(first.map(({ id, at }) => `${id} goes at ${new Date(at).toISOString().slice(5, 16)}`)).toEqual([
@@ -48,7 +48,7 @@ it("dates each snapshot by the run that replaces it", () => {
   });
 });
 
-it("finds the same as a look at every moment", () => {
+it("predicts the same as applying the rules at each point in time", () => {
   for (const rules of [
     { ...noRules, last: 5 },
     { ...noRules, last: 3, hourly: 12, daily: 7, weekly: 4 },
@@ -75,7 +75,7 @@ it("finds the same as a look at every moment", () => {
   }
 });
 
-it("without a run to come only an age ends, and the latest good one stays", () => {
+it("without further runs, snapshots only expire by age, and the latest good one stays", () => {
   const rules = { ...noRules, leastDays: 1 };
   const kept = [taken("2026-07-22T04:00Z"), taken("2026-07-22T05:00Z")];
   expect(forecast(kept, rules, { ...coming, runs: [] })).toEqual({
@@ -85,7 +85,7 @@ it("without a run to come only an age ends, and the latest good one stays", () =
   expect(forecast(kept, { ...noRules, last: 2 }, { ...coming, runs: [] })).toEqual({ ids: [], first: [] });
 });
 
-it("says why no rule keeps one", () => {
+it("explains why no rule keeps a snapshot", () => {
   const good = Array.from({ length: 24 * 60 }, (_, ago) => Date.parse("2026-07-23T03:32Z") - ago * hourMs);
   const why = (at: string, rules: Partial<Rules>, state: Candidate["state"] = "verified") =>
     deletionReason(taken(at, { state }), { ...noRules, ...rules }, good);

@@ -79,12 +79,12 @@ it.each<[string, Given[], string]>([
 });
 
 it.each<[string, Given, string]>([
-  ["is a moment too young", ago(2 * dayMs - 1), "age"],
+  ["is a millisecond below it", ago(2 * dayMs - 1), "age"],
   ["has reached it", days(2), "-"],
   ["is old, but was just uploaded", days(9, { receivedAt: now }), "age"],
-  ["was dated later than it came", days(1, { receivedAt: now - 9 * dayMs }), "age"],
+  ["has a timestamp later than its arrival", days(1, { receivedAt: now - 9 * dayMs }), "age"],
   ["only looks old because the clock jumped ahead", days(9, { nowByItsClock: now - 8 * dayMs }), "age"],
-])("the minimum age of a snapshot that %s", (_, one, word) => {
+])("decides whether the minimum age keeps a snapshot that %s", (_, one, word) => {
   expect(wordsOf([ago(0), one], { leastDays: 2 })).toBe(`age+newest ${word}`);
 });
 
@@ -179,13 +179,13 @@ describe("a rule", () => {
       "newest+daily - daily",
     ],
     [
-      "keeps both parts of a day that a clock has split",
+      "keeps a snapshot from before and after the clock was set back on one day",
       { daily: 1 },
       [ago(0), ago(hourMs, { clockSetBacks: 1 })],
       "newest+daily daily",
     ],
     [
-      "doesn't let a split day displace an older one",
+      "doesn't let a day on which the clock was set back displace an older day",
       { daily: 2 },
       [ago(0), ago(hourMs - 5 * dayMs, setBack), days(-4, setBack), days(-3, setBack)],
       "newest+daily daily daily -",
@@ -206,15 +206,18 @@ describe("a rule", () => {
     ["weekly", "2026-12-13T23:59", "2026-12-07T00:00"],
     ["monthly", "2026-10-31T23:59", "2026-10-01T00:00"],
     ["yearly", "2024-12-31T23:59", "2024-01-01T00:00"],
-  ])("%s keeps each part of a split period, however early it ends", (rule, last, first) => {
-    const given = [
-      at(last),
-      at(last, { clockSetBacks: 1 }),
-      at(first, { clockSetBacks: 2 }),
-      at("2020-01-01T00:00", { clockSetBacks: 2 }),
-    ];
-    expect(wordsOf(given, { [rule]: 1 })).toBe(`newest+${rule} ${rule} ${rule} -`);
-  });
+  ])(
+    "%s keeps a snapshot from each part of a period in which the clock was set back",
+    (rule, last, first) => {
+      const given = [
+        at(last),
+        at(last, { clockSetBacks: 1 }),
+        at(first, { clockSetBacks: 2 }),
+        at("2020-01-01T00:00", { clockSetBacks: 2 }),
+      ];
+      expect(wordsOf(given, { [rule]: 1 })).toBe(`newest+${rule} ${rule} ${rule} -`);
+    },
+  );
 });
 
 it.each<[string, Given, Partial<Rules>, string | null]>([
@@ -259,7 +262,7 @@ it.each<[string, Given, Partial<Rules>, string | null]>([
   expect(certainUntil(reasonsOf([one], rules)[0] ?? [])).toBe(until && Date.parse(`${until}Z`));
 });
 
-it("a reason without a date gives no date", () => {
+it("a reason to keep a snapshot without an end date guarantees no date", () => {
   expect(reasonsOf([days(1)], {})).toEqual([[{ by: "newest", until: null, isCertain: false }]]);
   expect(certainUntil([{ by: "age", until: null, isCertain: true }])).toBeNull();
 });
@@ -316,7 +319,7 @@ describe("the clock that dated a snapshot", () => {
     ).toEqual(setBacks);
   });
 
-  it("of an upload is the one at its arrival", () => {
+  it("is, for an upload, the clock at the time of its arrival", () => {
     const [one] = withOwnClocks([came(1, -dayMs, 0)], { wallMs: now, seenMs: now });
     expect(one?.nowByItsClock).toBe(now - dayMs);
   });

@@ -35,7 +35,7 @@ describe("the rules", () => {
     [{ yearly: 2 }, 1],
     // The last 24 include the latest of today and of yesterday.
     [{ last: 24, daily: 7 }, 24 + 5],
-  ])("%o keep %i of hourly ones over 70 days", (rules, count) => {
+  ])("%o keep %i of 70 days of hourly snapshots", (rules, count) => {
     expect(keptOf(hourly, rules)).toHaveLength(count);
   });
 
@@ -46,7 +46,7 @@ describe("the rules", () => {
     expect(kept("Europe/Berlin")).toEqual(["18T22", "19T10"]);
   });
 
-  it("say when a snapshot goes at the earliest", () => {
+  it("give the earliest time at which a snapshot can be deleted", () => {
     const one = at("2026-12-13T08:00Z");
     const all = [one, snapshot(now)];
     const reasons = plan(all, { ...noRules, daily: 30, weekly: 8, timeZone: "Europe/Berlin" }, now).get(
@@ -58,7 +58,7 @@ describe("the rules", () => {
     ]);
   });
 
-  it("are certain of a snapshot once its period is over, or while it is young", () => {
+  it("guarantee to keep a snapshot once its period is over, or while it is below the minimum age", () => {
     const [night, evening] = [at("2026-12-18T02:00Z"), at("2026-12-18T23:00Z")];
     const certain = (one: Candidate, some: Partial<Rules>, atMs = now) => {
       const until = certainUntil(plan([night, evening], { ...noRules, ...some }, atMs).get(one.id) ?? []);
@@ -110,7 +110,7 @@ describe("whatever the rules say", () => {
     expect(reasonsOf([newest, ahead], newest)).toEqual(["newest"]);
   });
 
-  it("the least age counts from when it came here, so that an old archive can be uploaded", () => {
+  it("the minimum age counts from a snapshot's arrival, so that an old archive can be uploaded", () => {
     const uploaded = at("2020-01-01T00:00Z", { receivedAt: now - dayMs });
     expect(reasonsOf([newest, uploaded], uploaded, { leastDays: 2 })).toEqual(["age"]);
     expect(reasonsOf([newest, uploaded], uploaded, { leastDays: 1 })).toEqual([]);
@@ -180,7 +180,7 @@ describe("an upload", () => {
     expect(keptOf(history, { daily: 2 })).toHaveLength(3);
   });
 
-  it("never displaces a taken snapshot, and stays wherever a taken one would", () => {
+  it("never displaces a snapshot that Snapkeep took, and is kept whenever such a snapshot would be", () => {
     const entries = fc.uniqueArray(fc.tuple(fc.nat(24 * 20), fc.boolean()), {
       selector: ([hours]) => hours,
       maxLength: 30,

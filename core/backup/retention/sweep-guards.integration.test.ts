@@ -171,7 +171,7 @@ describe("a snapshot that no rule keeps", () => {
       inTurn(wantCopies, empty, (r) => r.addCopies({ "old@a": {} })),
     ],
     ["it is the latest one with all records", (r) => Object.assign(r.full, { latest: "old" })],
-    ["it is the latest one that lacks none", (r) => Object.assign(r.full, { withoutLoss: "old" })],
+    ["it is the latest one without a loss", (r) => Object.assign(r.full, { withoutLoss: "old" })],
     ["a small loss followed it 29 days ago", lose({ level: "small", seenAt: daysAgo(29) })],
     ["its critical loss has been open for a year", lose({ seenAt: daysAgo(365) })],
     ["its critical loss ended 29 days ago", lose({ endedAt: daysAgo(29), seenAt: daysAgo(29) })],
@@ -263,7 +263,7 @@ describe("on a full disk", () => {
   it.each<[string, string[], Step<Fixture>]>([
     ["the next archive still fits", [], inTurn(wantCopies, freeBytes(11))],
     ["snapshots wait for copies", ["a"], inTurn(wantCopies, full)],
-    ["two archives are missing", ["a", "b"], inTurn(wantCopies, freeBytes(0))],
+    ["the space for two archives has to be freed", ["a", "b"], inTurn(wantCopies, freeBytes(0))],
     ["the latest attempt failed", ["a"], inTurn(fail, full)],
     ["the attempt failed, and only one snapshot has a copy", ["b"], inTurn(wantCopies, copied, fail, full)],
     [
@@ -281,7 +281,7 @@ describe("on a full disk", () => {
       attempt({ failureCode: "consul_error" }),
     ],
     [
-      "room was already made after the failed attempt",
+      "space was already freed after the failed attempt",
       ["a", "b"],
       inTurn(attempt({ failureCode: "storage_full", takenAt: ago(0) }), (r) => r.sweep.runRound()),
     ],

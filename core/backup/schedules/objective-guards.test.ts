@@ -12,12 +12,12 @@ it.each([
   ["0 9-17 * * MON-FRI", 65],
   ["0 4 * * 1", 169],
   ["@monthly", 745],
-])("an objective that follows %s has %d hours", (cron, hours) => {
+])("an RPO that follows the schedule %s is %d hours", (cron, hours) => {
   expect(objectiveOf(following, { ...daily, cron }, now)).toBe(hours * 60);
 });
 
 it.each([
-  ["the objective is fixed", { ...following, objectiveFollows: false }, daily],
+  ["the RPO is fixed", { ...following, objectiveFollows: false }, daily],
   ["there is no schedule", following, null],
   ["the schedule is disabled", following, { ...daily, enabled: false }],
 ])("the stored number applies if %s", (_, cluster, schedule) => {

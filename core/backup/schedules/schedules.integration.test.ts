@@ -74,7 +74,7 @@ describe("a schedule", () => {
     ]);
   });
 
-  it("tries again when Consul was away, and says how often", async () => {
+  it("retries a run if Consul was unavailable, and counts the failed attempts", async () => {
     await proxy.use({ kind: "answer-at-once", status: 503, text: "busy" }, { path: "/v1/snapshot" });
     nowMs += minuteMs;
     const waiting = await waitForRun(snapkeep, "retrying");
@@ -125,7 +125,7 @@ describe("a schedule", () => {
     expect(await runsOf(snapkeep)).toHaveLength(1);
   });
 
-  it("a clock that was a day ahead for a moment leaves out none of the next day", async () => {
+  it("still runs at a time that it already ran at while the clock was a day ahead", async () => {
     nowMs += 24 * hourMs + minuteMs;
     const early = await waitForRun(snapkeep, "verified");
     nowMs -= 24 * hourMs + minuteMs;
@@ -166,8 +166,8 @@ describe("a schedule", () => {
 
 describe("a scheduled snapshot interrupted by SIGKILL", () => {
   it.each([
-    ["with all verified but not yet in its place is taken again", "commit:before", 2],
-    ["with the archive in its place but not in the records is kept", "commit:after", 1],
+    ["after the verification, but before the archive's rename, is taken again", "commit:before", 2],
+    ["after the archive's rename, but before its row is saved, is kept", "commit:after", 1],
   ] as const)("%s", async (_when, point, asked) => {
     const victim = await startKillableServer({ consulAddress: proxy.address });
     const { dataFolder } = victim;

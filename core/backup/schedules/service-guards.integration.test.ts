@@ -58,7 +58,7 @@ it.each<[string, boolean, number, Partial<ScheduleRecord>]>([
   ["is on", true, 1, {}],
   ["is off", false, 1, { enabled: false }],
   ["is of a removed cluster", false, 0, { clusterId: "d", datacenter: "dc2" }],
-])("a schedule that %s promises snapshots: %s, and the list has %i", async (_, promises, count, change) => {
+])("a schedule that %s has a next run: %s, and is listed %i times", async (_, promises, count, change) => {
   const { service, prisma } = await fixtureWith();
   await prisma.schedule.updateMany({ data: change });
   const { schedules, places } = await service.list(null);

@@ -19,7 +19,7 @@ it.each<[string, number, Partial<NewRun>]>([
   ["is old and has ended", 0, {}],
   ["is running", 1, { state: "running" }],
   ["will be repeated", 1, { state: "retrying" }],
-])("if a run %s, the cleanup leaves %i", async (_, count, change) => {
+])("if a run %s, the cleanup leaves %i runs", async (_, count, change) => {
   const { prisma, store } = await fixtureWithRun(change);
   await store.removeRunsBefore(daysAgo(1));
   expect(await prisma.scheduleRun.count()).toBe(count);
@@ -28,7 +28,7 @@ it.each<[string, number, Partial<NewRun>]>([
 it.each([
   ["dc1", 1],
   ["dc2", 0],
-])("with a run in %s, a viewer of dc1 sees %i", async (datacenter, count) => {
+])("with a run in %s, a viewer of dc1 sees %i runs", async (datacenter, count) => {
   const { store } = await fixtureWithRun({ datacenter });
   expect(await store.countSince(dueAt, null, [dc1])).toBe(count);
   expect(await store.runsSince(dueAt, ["failed"], 1, [dc1])).toHaveLength(count);

@@ -8,7 +8,7 @@ it.each([
   ["file", "s.snap", true],
   ["file", "s.snap.partial", false],
   ["folder", "s.snap", false],
-])("a backup takes the %s %s for a complete file: %s", async (kind, name, isWhole) => {
+])("a backup counts the %s %s as a complete file: %s", async (kind, name, isWhole) => {
   const folder = folderWith({});
   if (kind === "folder") mkdirSync(path.join(folder, name));
   else writeFileSync(path.join(folder, name), "an archive");

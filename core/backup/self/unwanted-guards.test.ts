@@ -27,38 +27,56 @@ const [plan, audit] = ["recoveries/r-1.plan", "audit/1-9.jsonl.gz"];
 
 it.each<[string, Listed, Listed[], Partial<Wanted>, "goes" | "stays"]>([
   ["the fourth series of a day", series(4), three, {}, "goes"],
-  ["the same if it is being written", series(4), three, { current: idOf(4, ours) }, "stays"],
-  ["the same of another installation", series(4, stranger), three, {}, "stays"],
-  ["the same of another instance", series(4, clone), three, {}, "stays"],
-  ["the same of an earlier version", series(4, ""), three, {}, "stays"],
-  ["the same after three without a first part", series(4), broken, {}, "stays"],
+  ["a fourth series that is being written", series(4), three, { current: idOf(4, ours) }, "stays"],
+  ["a fourth series from another installation", series(4, stranger), three, {}, "stays"],
+  ["a fourth series from another instance", series(4, clone), three, {}, "stays"],
+  ["a fourth series from an earlier version", series(4, ""), three, {}, "stays"],
+  ["a fourth series if the other three lack their first part", series(4), broken, {}, "stays"],
   [
-    "the same after three of a stranger",
+    "a fourth series if the other three are from another installation",
     series(4),
     [1, 2, 3].map((age) => series(age, stranger)),
     {},
     "stays",
   ],
   ["an unencrypted series after an encrypted one", series(1), [], encrypted, "goes"],
-  ["the same before there is an encrypted one", series(1), [], { ...encrypted, current: null }, "stays"],
-  ["a series after a refusal", series(1), [], { gets: "nothing" }, "goes"],
-  ["the same of a stranger", series(1, stranger), [], { gets: "nothing" }, "stays"],
+  [
+    "an unencrypted series before there is an encrypted one",
+    series(1),
+    [],
+    { ...encrypted, current: null },
+    "stays",
+  ],
+  ["a series in a destination that must not get the database", series(1), [], { gets: "nothing" }, "goes"],
+  [
+    "another installation's series in such a destination",
+    series(1, stranger),
+    [],
+    { gets: "nothing" },
+    "stays",
+  ],
   ["a temporary snapshot", file("restores/checks/s-1.snap"), [], {}, "goes"],
   ["unencrypted values", file(plan), [], { getsValues: true }, "goes"],
   ["encrypted values", file(plan, ".age"), [], encrypted, "stays"],
-  ["the same without a decision", file(plan, ".age"), [], { ...encrypted, getsValues: false }, "goes"],
-  ["values that may be a stranger's", file(plan), [series(1, stranger)], {}, "stays"],
   [
-    "our values beside a stranger's series",
+    "encrypted values in a destination that doesn't get values",
+    file(plan, ".age"),
+    [],
+    { ...encrypted, getsValues: false },
+    "goes",
+  ],
+  ["values that may belong to another installation", file(plan), [series(1, stranger)], {}, "stays"],
+  [
+    "our values beside another installation's series",
     file(plan),
     [series(1, stranger)],
     local("recoveries/r-1.items"),
     "goes",
   ],
   ["an unencrypted audit file that was replaced", file(audit), [], { ...encrypted, ...local(audit) }, "goes"],
-  ["the same if this host doesn't have it", file(audit), [], encrypted, "stays"],
+  ["an unencrypted audit file that this host doesn't have", file(audit), [], encrypted, "stays"],
   [
-    "the same if a series needs it",
+    "an unencrypted audit file that a series needs",
     file(audit),
     [series(1, clone)],
     { ...encrypted, ...local(audit) },
@@ -66,8 +84,8 @@ it.each<[string, Listed, Listed[], Partial<Wanted>, "goes" | "stays"]>([
   ],
   ["an old audit file", file(audit, "", 99 * dayMs), [], {}, "stays"],
   ["an old list of items", file("recoveries/r-1.items", "", 31 * dayMs), [], {}, "goes"],
-  ["a recent one", file("recoveries/r-1.items", "", 29 * dayMs), [], {}, "stays"],
-])("%s", (_, subject, beside, more, expected) => {
+  ["a recent list of items", file("recoveries/r-1.items", "", 29 * dayMs), [], {}, "stays"],
+])("decides whether to delete %s", (_, subject, beside, more, expected) => {
   const wanted: Wanted = {
     gets: "plain",
     getsValues: false,
@@ -88,7 +106,10 @@ it.each([
   ["in a new installation", [], {}, false],
   ["before an administrator has decided", [""], { databaseChoice: "inherited" as const }, false],
   ["from before the destination was added", [""], { createdAt: new Date(nowMs + dayMs) }, false],
-])("a series of an earlier version is our own, or not, %s", (_, before, change, expected) => {
-  const earlier = { owner: null, begunAt: new Date(nowMs) };
-  expect(isOwnSeries(earlier, { ...own, before }, { ...destination, ...change })).toBe(expected);
-});
+])(
+  "decides whether a backup series from an earlier version belongs to this instance %s",
+  (_, before, change, expected) => {
+    const earlier = { owner: null, begunAt: new Date(nowMs) };
+    expect(isOwnSeries(earlier, { ...own, before }, { ...destination, ...change })).toBe(expected);
+  },
+);

@@ -88,7 +88,7 @@ it.each<[string, string, Step<Fixture>[]]>([
   ["failed", "a crash has left no archive", [taking, removeFile, restart]],
   ["taking", "the disk is unmounted after a crash", [taking, unmount, restart]],
   ["deleted", "a crash has interrupted its deletion", [deleting, restart]],
-  ["deleting", "the disk is unmounted after that", [deleting, unmount, restart]],
+  ["deleting", "the disk is unmounted after an interrupted deletion", [deleting, unmount, restart]],
   ["deleted", "a user deletes it", [remove]],
   ["verified", "a user deletes it while it is pinned", [set({ pinned: true }), remove]],
   [
@@ -172,7 +172,7 @@ it.each<[string, string[], Step<Fixture>]>([
   expect(await fixture.archives()).toEqual(archives);
 });
 
-it("an archive that is in use isn't left to its copy", async () => {
+it("a local archive that is in use isn't removed in favour of its copy", async () => {
   const { snapshots } = await openFixture();
   snapshots.addChangeGuard(async () => "It is in use.");
   expect(await refusal(snapshots.removeLocalArchive({ id: "s@a", snapshotId: "s" }))).toMatch("in use");

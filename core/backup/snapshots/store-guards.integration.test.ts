@@ -33,7 +33,7 @@ it.each<[string, boolean, boolean, SnapshotChange]>([
   ["is damaged", false, false, { state: "corrupt" }],
   ["belongs to another program", true, false, { foundIn: "a" }],
 ])(
-  "a snapshot that %s stands for a found archive: %s, and for an imported one: %s",
+  "a snapshot that %s counts as a duplicate of a found archive: %s, and of an imported one: %s",
   async (_, isGood, isOwn, change) => {
     const { store } = await fixtureWith(change);
     expect((await store.goodBySha256(sha256)) !== null).toBe(isGood);
@@ -75,7 +75,7 @@ it.each<[string, Date | null, { snapshot?: SnapshotChange; copy?: CopyChange; pr
   ["it is damaged", null, { snapshot: { state: "corrupt" } }],
   ["its archive was removed earlier", daysAgo(1), { snapshot: { awayAt: daysAgo(1) } }],
 ])(
-  "with a new archive folder, if %s, a snapshot is left to its copy since %j",
+  "with a new archive folder, if %s, a snapshot is marked as only having copies since %j",
   async (_, awayAt, { snapshot = {}, copy = {}, present = [] }) => {
     const { store, addDestinations, addCopies } = await fixtureWith(snapshot);
     await addDestinations({ a: {} });
@@ -86,7 +86,7 @@ it.each<[string, Date | null, { snapshot?: SnapshotChange; copy?: CopyChange; pr
 );
 
 it.each<[string, boolean, SnapshotChange]>([
-  ["was left to its copy", true, {}],
+  ["had its local archive removed", true, {}],
   ["is being deleted", false, { state: "deleting" }],
 ])("a snapshot that %s exists only as a copy: %s", async (_, isRemote, change) => {
   const { store } = await fixtureWith({ awayAt: now, ...change });

@@ -155,7 +155,7 @@ describe("a round of a destination", () => {
     expect(fixture.ownership.isRight(await fixture.destination("a"))).toBe(false);
   });
 
-  it("notes when a copy lost its snapshot by both clocks, and nothing for other copies", async () => {
+  it("records when a copy's snapshot was deleted, in wall-clock and running time, and only for such copies", async () => {
     const fixture = await openFixture();
     await fixture.setCopy("left@a", { leftAt: null, leftSeenAt: null });
     fixture.setClock(-99 * dayMs);

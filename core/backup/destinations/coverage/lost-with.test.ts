@@ -17,6 +17,6 @@ it("uses the later of two mounts at the same path", () => {
   expect(mountOf("/mnt/nas", table)).toMatchObject({ device: "0:60", type: "cifs" });
 });
 
-it("knows nothing without a table", () => {
+it("finds no file system if the mount table is empty", () => {
   expect(mountOf("/var", "")).toBeNull();
 });

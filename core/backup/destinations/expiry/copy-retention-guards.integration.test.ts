@@ -127,11 +127,14 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     ["the destination's rules are no JSON", (r) => r.setDestination("a", { rulesJson: "{" })],
     ["the destination's rules lack a count", (r) => r.setDestination("a", { rulesJson: '{"last":1}' })],
     ["the hold on earlier snapshots is unreadable", (r) => r.store.putOldDatabase("{}")],
-    ["a moment is missing", old(leftAgo(30 * dayMs - 1))],
-    ["a moment is missing, and it is damaged", inTurn(damaged, old(leftAgo(30 * dayMs - 1)))],
-    ["only the clock says so", inTurn(old(leftAgo(0)), (r) => r.setClock(99 * dayMs))],
+    ["the 30 days aren't quite over", old(leftAgo(30 * dayMs - 1))],
+    ["the 30 days aren't quite over, and it is damaged", inTurn(damaged, old(leftAgo(30 * dayMs - 1)))],
     [
-      "only the clock says so, and it is damaged",
+      "the 30 days only passed because the clock jumped",
+      inTurn(old(leftAgo(0)), (r) => r.setClock(99 * dayMs)),
+    ],
+    [
+      "the 30 days only passed because the clock jumped, and it is damaged",
       inTurn(damaged, old(leftAgo(0)), (r) => r.setClock(99 * dayMs)),
     ],
     ["it is the latest one of another datacenter", old({ datacenter: "dc2" })],

@@ -29,7 +29,7 @@ it.each<[string, HeldCopy[], string[]]>([
   ["it is needed", pair({ isNeeded: true }), []],
   ["its restore is proven", pair({ isProven: true }), []],
   ["it was only copied today", pair({ receivedAt: now }), []],
-  ["it is young by its own clock", pair({ nowByItsClock: now - 3 * dayMs }), []],
+  ["it is below the minimum age by the clock that dated it", pair({ nowByItsClock: now - 3 * dayMs }), []],
   ["the clock was set back between the two", pair({}, { clockSetBacks: 1 }), []],
 ])("a destination's own rules delete the right copies if %s", (_, copies, going) => {
   expect(ids(copiesToDelete(copies, { rules, outliveDays: 30 }, now))).toEqual(going);
@@ -38,7 +38,7 @@ it.each<[string, HeldCopy[], string[]]>([
 const left = { leftAt: now - 2 * dayMs };
 it.each<[string, HeldCopy[], string[]]>([
   ["its snapshot was deleted long enough ago", pair(left), ["old"]],
-  ["a moment is missing", pair({ leftAt: left.leftAt + 1 }), []],
+  ["its snapshot was deleted a millisecond too recently", pair({ leftAt: left.leftAt + 1 }), []],
   ["its snapshot exists", pair({}), []],
   ["the snapshots of all were deleted", pair(left, left), ["old"]],
   ["the later one is stale", pair(left, { isStale: true }), []],
@@ -89,7 +89,7 @@ it.each([
   [hourMs, 0],
   [hourMs + 1, 1],
 ])(
-  "a copy whose snapshot came %i ms after it was taken counts %i set-backs of the clock",
+  "a copy whose snapshot arrived %i ms after it was taken counts %i backward clock changes",
   (lateMs, clockSetBacks) => {
     const beforeSetBack = copyOf("before", now + dayMs, { seenAt: now - dayMs });
     const late = copyOf("late", now - lateMs, { startedAt: now, seenAt: now });

@@ -14,7 +14,7 @@ const ids = (copies: readonly HeldCopy[]) => copies.map(({ id }) => id);
 
 const [old, newer, newest] = [copyOf(now - 3 * dayMs), copyOf(now - 2 * hourMs), copyOf(now - hourMs)];
 
-describe("copies by rules of their own", () => {
+describe("copies in a destination with its own retention rules", () => {
   const going = (copies: HeldCopy[], rules: Partial<Rules>) =>
     ids(copiesToDelete(copies, { rules: { ...noRules, ...rules }, outliveDays: 30 }, now));
   const made = (copies: HeldCopy[], rules: Partial<Rules>) => {
@@ -31,7 +31,7 @@ describe("copies by rules of their own", () => {
     expect(going([newer, { ...newest, state: "waiting" }], { last: 1 })).toEqual([]);
   });
 
-  it("aren't made when they would go at once, unless the one in their place can't be", () => {
+  it("are skipped if they would be deleted at once, unless the copy that replaces them has failed", () => {
     const [first, second] = [
       { ...newer, state: "waiting" as const },
       { ...newest, state: "waiting" as const },
@@ -55,7 +55,7 @@ it("copies without their own rules are deleted some days after their snapshots, 
   expect(ids(copiesToDelete([left(newer, 9), left(newest, 9)], keeping, now))).toEqual([newer.id]);
 });
 
-it("a clock that is set to another time lets no copy go, and ends no time after a deletion", () => {
+it("changing the clock deletes no copy, and doesn't shorten the time that a copy outlives its snapshot", () => {
   const rules: Keeping = { rules: { ...noRules, daily: 3, leastDays: 1 }, outliveDays: 0 };
   const all = [1, 2, 3].map((days) => copyOf(now - days * dayMs));
   for (const days of [-400, -4, 4, 400]) {

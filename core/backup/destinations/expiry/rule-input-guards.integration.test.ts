@@ -133,7 +133,7 @@ describe("a destination's rules", () => {
     ["lost its snapshot in an earlier version", copy({ leftAt: daysAgo(9) }), { leftAt: msAgo(9) }],
     ["is locked", copy({ lockedUntil: daysAgo(-7) }), { lockedUntil: msAgo(-7) }],
     ["waits for another attempt", copy({ nextTryAt: daysAgo(-1) }), { nextTryAt: msAgo(-1) }],
-  ])("know a copy that %s", async (_, change, differences) => {
+  ])("get the right facts about a copy that %s", async (_, change, differences) => {
     expect(await heldAfter(change)).toMatchObject([{ ...usual, ...differences }]);
   });
 
@@ -148,7 +148,7 @@ describe("a destination's rules", () => {
   });
 });
 
-describe("a snapshot", () => {
+describe("whether a snapshot waits for its first copy, and whether a destination has to copy it,", () => {
   const destination =
     (change: Parameters<DeletionFixture["setDestination"]>[1]): Step =>
     (r) =>
@@ -182,12 +182,16 @@ describe("a snapshot", () => {
     ],
     ["is older than the destination", addedAt(later, later), { waits: false, isMissing: false }],
     ["is newer, but the clock was set back", addedAt(taken, later), { waits: true, isMissing: true }],
-    ["is newer, but a crash lost seen time", addedAt(later, taken), { waits: true, isMissing: true }],
+    [
+      "is newer, but a crash lost some of the recorded running time",
+      addedAt(later, taken),
+      { waits: true, isMissing: true },
+    ],
     ["is of the destination's datacenter", destination(dc1), { waits: true, isMissing: true }],
     ["is of another cluster", destination({ clusterId: "d" }), { waits: false, isMissing: false }],
     ["is of another datacenter", destination({ datacenter: "dc2" }), { waits: false, isMissing: false }],
     ["has only disabled destinations", destination({ enabled: false }), { waits: false, isMissing: true }],
-  ])("that %s", async (_, change, expected) => {
+  ])("if it %s", async (_, change, expected) => {
     const fixture = await fixtureAfter(change);
     const store = storeOf(fixture);
     const waiting = await store.waitingForFirst(null);
@@ -225,7 +229,7 @@ describe("a batch", () => {
 it.each([
   ["waiting", "expired"],
   ["good", "good"],
-] as const)("a copy that the rules skip, and that is %s by then, is %s", async (before, after) => {
+] as const)("skipping a copy whose state is %s by then leaves it %s", async (before, after) => {
   const fixture = await fixtureAfter(copyIn("a", { state: before }));
   await storeOf(fixture).setStates(["s@a"], "waiting", "expired");
   expect((await fixture.copy("s@a")).state).toBe(after);

@@ -104,7 +104,7 @@ it.each<[string, boolean, Step<Fixture>]>([
   ["it was ten minutes ago", false, (r) => r.pass(10 * minuteMs)],
   ["the location was edited", false, (r) => r.setDestination("a", { sealedConfig: "other" })],
   ["the destination is on hold", false, (r) => r.setDestination("a", { heldFor: "missing" })],
-])("if %s, the last look at the marker still counts: %s", async (_, counts, change) => {
+])("if %s, the last check of the marker is still valid: %s", async (_, counts, change) => {
   const fixture = await openFixture();
   await change(fixture);
   expect(fixture.ownership.isFresh(await fixture.destination("a"))).toBe(counts);
@@ -122,7 +122,7 @@ it.each<[string, string, { adopts?: true; isRead?: true; holds?: true }]>([
   ["an unfinished upload", "backup.snap.partial", { adopts: true }],
   ["a copy of a destination in a subfolder", `inner/${name}`, { adopts: true }],
 ])(
-  "whether Snapkeep reads %s, and holds back retention",
+  "decides whether to read %s, and whether it pauses retention",
   async (_, file, { adopts = false, isRead, holds = false }) => {
     const fixture = await openFixture();
     await fixture.setDestination("a", { adopts });

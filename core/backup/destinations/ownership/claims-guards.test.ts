@@ -38,7 +38,7 @@ describe("an instance that starts", () =>
     ["deletes at once after a crash while it wrote the marker", { numbers: ["4/before", own.number] }, "own"],
     ["waits after a reboot, because it may be a clone", { home: "elsewhere" }, "claim"],
     ["waits if its marker is gone", { marker: null }, "claim"],
-    ["waits again if its claim is young", marker(claim, { atMs: nowMs - claimMs + 1 }), "claim"],
+    ["waits again if its claim is recent", marker(claim, { atMs: nowMs - claimMs + 1 }), "claim"],
     [
       "doesn't wait again if no other instance has rejected its claim",
       marker(claim, { atMs: nowMs - claimMs }),
@@ -73,7 +73,7 @@ describe("the only instance at a destination", () =>
     ["writes it again after a day", owner(dayMs), "own"],
     ["writes it again if it is gone", { ...owner(), marker: null }, "own"],
     ["writes it again if the location is behind", { ...owner(), ...marker({ number: "4/before" }) }, "own"],
-    ["waits while its claim is young", { ...claimant(claimMs - 1), ...marker(claim) }, "stay"],
+    ["waits while its claim is recent", { ...claimant(claimMs - 1), ...marker(claim) }, "stay"],
     ["deletes once its claim is old enough", { ...claimant(claimMs), ...marker(claim) }, "own"],
     [
       "claims again if no other instance could see its claim",

@@ -93,7 +93,7 @@ it.each<[string, isCopy: boolean, witnesses: string[], Step<Fixture>[]]>([
   ["an administrator has chosen it", false, ["a"], [confirm]],
   ["it was only given another destination's location", true, [], [rival({ destination: "b" }), confirm]],
 ])(
-  "if %s, a copied database is a copy: %s, with the witnesses %j",
+  "if %s, a copied database still counts as a copy: %s, and %j can show that it was only moved",
   async (...[, isCopy, witnesses, steps]) => {
     const fixture = await openFixture();
     await inTurn(asCopy, restart("clone"), ...steps, look)(fixture);

@@ -91,14 +91,17 @@ describe("after a check, a copy and its snapshot", () => {
 it.each([
   ["good", false],
   ["waiting", true],
-])("a copy that was just read is %s before a deletion if it is hidden: %s", async (state, isHidden) => {
-  const fixture = await openFixture();
-  await fixture.setCopy("s@a", { version: "1" });
-  await fixture.check();
-  const versions = { isHidden: async () => isHidden, async *listHidden() {} };
-  const driver = await fixture.open("a", (whole) => ({ ...whole, versions }));
-  expect(await fixture.checks.vouch(await fixture.destination("a"), driver, await fixture.copy("s@a"))).toBe(
-    !isHidden,
-  );
-  expect(await fixture.copy("s@a")).toMatchObject({ state });
-});
+])(
+  "before a deletion, a copy that was just read is %s (hidden in a versioned bucket: %s)",
+  async (state, isHidden) => {
+    const fixture = await openFixture();
+    await fixture.setCopy("s@a", { version: "1" });
+    await fixture.check();
+    const versions = { isHidden: async () => isHidden, async *listHidden() {} };
+    const driver = await fixture.open("a", (whole) => ({ ...whole, versions }));
+    expect(
+      await fixture.checks.vouch(await fixture.destination("a"), driver, await fixture.copy("s@a")),
+    ).toBe(!isHidden);
+    expect(await fixture.copy("s@a")).toMatchObject({ state });
+  },
+);

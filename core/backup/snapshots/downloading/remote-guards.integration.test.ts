@@ -42,9 +42,9 @@ it.each([
 });
 
 it.each([
-  ["archive", "was left to its copy", true, away],
+  ["archive", "only exists as a copy", true, away],
   ["archive", "should be here", false, {}],
-  ["contents", "was left to its copy", false, away],
+  ["contents", "only exists as a copy", false, away],
 ] as const)(
   "the missing %s file of a snapshot that %s is available: %s",
   async (part, _, isAvailable, row) => {

@@ -15,7 +15,7 @@ import { readLatest } from "./summary.ts";
 const newFixture = prepareDeletionFixtures();
 
 it.each(["lastAttempts", "lastVerified"] as const)(
-  "a first snapshot that ends right after the query %s isn't an attempt without a good snapshot",
+  "a first snapshot that finishes right after the query %s doesn't look like a failed attempt",
   async (query) => {
     const { db, clock, addSnapshots } = await newFixture();
     await addSnapshots({ first: { state: "taking" } });

@@ -54,7 +54,7 @@ describe("retention", () => {
       { startedAt: daysAgo(2), seenAt: null },
       { receivedAt: msAgo(2), seenAt: msAgo(2) },
     ],
-  ])("knows a snapshot that %s", async (_, change, differences) => {
+  ])("gets the right facts about a snapshot that %s", async (_, change, differences) => {
     expect(await keptWith(change)).toEqual([{ ...usual, ...differences }]);
   });
 

@@ -34,7 +34,7 @@ it.each<[string, Event[], string | undefined, string[]]>([
   ],
   ["a snapshot that is being taken", [start, taking, round, round], "taking", ["s"]],
   ["a good snapshot", [start, round, round], "verified", ["s"]],
-])("what the cleanup leaves of %s", async (_, events, state, archives) => {
+])("the cleanup leaves the right row and archive after %s", async (_, events, state, archives) => {
   const fixture = await newFixture();
   await fixture.addSnapshots({ s: {} });
   await inTurn(...events)(fixture);

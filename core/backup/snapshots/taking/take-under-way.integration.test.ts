@@ -137,7 +137,7 @@ describe("a slow Consul", () => {
     expect(outcomes).toEqual(["intent", "failed"]);
   });
 
-  it("that is silent for longer than SNAPKEEP_FIRST_BYTE_TIMEOUT_MS fails with a sentence", async () => {
+  it("that is silent for longer than SNAPKEEP_FIRST_BYTE_TIMEOUT_MS fails with an explanation", async () => {
     const impatient = await startRuntime({
       consulAddress: proxy.address,
       env: { SNAPKEEP_FIRST_BYTE_TIMEOUT_MS: "1000" },
@@ -240,7 +240,7 @@ describe("a graceful stop", () => {
 });
 
 describe("a clock set back by an hour during a snapshot", () => {
-  it("makes no negative duration, and the list stays whole and in order", async () => {
+  it("causes no negative duration, and the list stays complete and in order", async () => {
     const first = await snapkeep.take();
     const { id, goOn } = await beginHeldTake();
     offsetMs = -hourMs;

@@ -147,7 +147,7 @@ it("stores every header in the order and spelling in which it came, its value un
   expect(headerOf(row, "X-Oddly-CASED")).toBe("one,  two");
 });
 
-it("keeps archives that `consul snapshot inspect` accepts and shows the same of", async () => {
+it("stores archives for which `consul snapshot inspect` shows the same ID, index and term", async () => {
   const row = await snapkeep.take();
   const words = await runConsul(["snapshot", "inspect", snapkeep.archivePath(row.id)]);
   expect(words).toContain(row.meta?.id);
@@ -179,7 +179,7 @@ it("takes two snapshots of one datacenter in parallel, and both are valid", asyn
   expect(snapkeep.archiveFiles().filter((name) => name.endsWith(".partial"))).toEqual([]);
 });
 
-it("says how the size changed against the archive before it of the same datacenter", async () => {
+it("reports the change in size since the same datacenter's previous archive", async () => {
   const before = await snapkeep.take({ datacenter: "dc2" });
   await snapkeep.take({ datacenter: "dc1" });
   await seedKeys({ client: federation.secondary.target(), count: 40, prefixes: ["more/"] });
@@ -209,7 +209,7 @@ describe("a secret", () => {
     return (await snapkeep.execute("clusters.create", { name, addresses: [proxy.address] })).id;
   }
 
-  it("typed for one act is used, and is nowhere afterwards: not in the records, the log or the audit", async () => {
+  it("entered for one snapshot is used, but isn't in the database, the log or the audit log", async () => {
     const clusterId = await addTokenlessCluster("tokenless");
     const policies = [{ Name: "global-management" }];
     const made = await callConsul<{ SecretID: string }>(federation.primary.target(), "PUT", "/v1/acl/token", {
@@ -223,7 +223,7 @@ describe("a secret", () => {
     expect(await snapkeep.take({ clusterId })).toMatchObject({ failureCode: "consul_denied" });
   });
 
-  it("typed for one act that fails is nowhere afterwards either", async () => {
+  it("entered for a snapshot that fails isn't stored either", async () => {
     const clusterId = await addTokenlessCluster("refusing");
     const wrong = "deadbeef-0000-1111-2222-333344445555";
     await snapkeep.take({ clusterId, token: wrong });
@@ -232,7 +232,7 @@ describe("a secret", () => {
     await expectNowhere(wrong);
   });
 
-  it("of a cluster is sealed in the records, and in no log", async () => {
+  it("of a cluster is encrypted in the database, and is never logged", async () => {
     const token = federation.managementToken ?? "";
     expect(token).not.toBe("");
     await snapkeep.take();

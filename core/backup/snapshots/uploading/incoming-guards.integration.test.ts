@@ -110,13 +110,16 @@ it.each<[string, string, boolean, Record<string, SnapshotChange>]>([
 it.each([
   ["its size", true, good],
   ["another size", false, content],
-])("a found archive keeps a local file of %s, and counts it: %s", async (_, isLocal, bytes) => {
-  const fixture = await newFixture();
-  writeFileSync(fixture.archiveFile(id), bytes);
-  await adopt(fixture);
-  expect(await rowsOf(fixture)).toMatchObject([{ takenAt, awayAt: isLocal ? null : daysAgo(0) }]);
-  expect(readFileSync(fixture.archiveFile(id))).toEqual(bytes);
-});
+])(
+  "adding a found archive keeps an existing file of %s, and uses it as the local archive: %s",
+  async (_, isLocal, bytes) => {
+    const fixture = await newFixture();
+    writeFileSync(fixture.archiveFile(id), bytes);
+    await adopt(fixture);
+    expect(await rowsOf(fixture)).toMatchObject([{ takenAt, awayAt: isLocal ? null : daysAgo(0) }]);
+    expect(readFileSync(fixture.archiveFile(id))).toEqual(bytes);
+  },
+);
 
 it.each([
   ["longer", "but has more", good.length - 1],
