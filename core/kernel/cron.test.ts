@@ -81,7 +81,7 @@ it("an ambiguous zone is refused, but a stored schedule keeps it and runs", () =
   );
 });
 
-it("a name that is no time zone is refused by its field", () => {
+it("an unknown time zone is refused with the field's name", () => {
   expect(() =>
     assertTimetable({ cron: "0 4 * * *", timeZone: "Berlin" }, at("2026-11-23T04:00:00Z")),
   ).toThrow(expect.objectContaining({ field: "timeZone" }));
@@ -128,7 +128,7 @@ describe("over both changes of summer time", () => {
   });
 });
 
-it("times between two others are counted without them, up to a limit", () => {
+it("runs between two times are counted up to a limit, excluding both ends", () => {
   const [after, before] = [at("2026-11-23T04:00Z"), at("2026-11-23T08:00Z")];
   const found = timesBetween(utc("0 * * * *"), after, before, 100);
   expect([found.count, found.newest?.toISOString()]).toEqual([3, "2026-11-23T07:00:00.000Z"]);

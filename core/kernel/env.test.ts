@@ -5,7 +5,7 @@ import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { keptOddPaths, readEnv, serviceLinks, unknownVariables } from "./env.ts";
 
 describe("without any variable", () => {
-  it("Snapkeep listens on loopback only and keeps its data beside itself", () => {
+  it("Snapkeep listens on loopback only, and keeps its data in .snapkeep", () => {
     expect(readEnv({})).toMatchObject({
       SNAPKEEP_HOST: "127.0.0.1",
       SNAPKEEP_PORT: 8680,
@@ -83,7 +83,7 @@ describe("Snapkeep's variables", () => {
     ["SNAPKEEP_IDLE_TIMEOUT_MS", "5m"],
     ["SNAPKEEP_LOG_LEVEL", "loud"],
     ["SNAPKEEP_DEV", "maybe"],
-  ])("%s=%s is refused by its name", (name, text) => {
+  ])("%s=%s is refused with the variable's name", (name, text) => {
     expect(() => readEnv({ [name]: text })).toThrow(
       new RegExp(`Invalid environment variables: ${name}: .+\\.$`),
     );
@@ -104,7 +104,7 @@ describe("Snapkeep's variables", () => {
     ["snapkeep.example.com:8680", "must be a URL like"],
     ["https://ada:pw@host.example", "must be a URL like"],
     ["https://host.example/?a=b", "must be a URL like"],
-  ])("the base URL %s is refused by name", (text, words) => {
+  ])("the base URL %s is refused with the variable's name", (text, words) => {
     expect(() => readEnv({ SNAPKEEP_BASE_URL: text })).toThrow(`SNAPKEEP_BASE_URL: ${words}`);
   });
 
@@ -215,7 +215,7 @@ describe("a secret of the environment", () => {
     expect(unknownVariables(file)).toEqual([]);
   });
 
-  it.each(names)("%s_FILE that can't be used is refused by its name", (name) => {
+  it.each(names)("an unusable %s_FILE is refused with the variable's name", (name) => {
     const variable = `${name}_FILE`;
     expect(() => readEnv({ [variable]: at("none") })).toThrow(`${variable}: can't read the file: ENOENT`);
     expect(() => readEnv({ [variable]: at("empty") })).toThrow(`${variable}: the file is empty.`);

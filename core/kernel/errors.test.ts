@@ -31,7 +31,7 @@ const statuses: Record<ErrorCode, number> = {
 const codes = Object.keys(statuses) as ErrorCode[];
 
 describe("the table of errors", () => {
-  it("answers the pinned status for every code", () => {
+  it("has the expected HTTP status for every code", () => {
     const actual = Object.fromEntries(Object.entries(errorTable).map(([code, row]) => [code, row.status]));
     expect(actual).toEqual(statuses);
   });
@@ -51,7 +51,7 @@ describe("the table of errors", () => {
 });
 
 describe("an AppError", () => {
-  it("goes out with its sentence, its field, whether to try again, and the request's id", () => {
+  it("is sent with its message for users, its field, whether to retry, and the request ID", () => {
     const error = new AppError({
       code: "conflict",
       userMessage: "A cluster named a already exists.",
@@ -70,7 +70,7 @@ describe("an AppError", () => {
     expect(error.message).toBe("unique constraint Cluster.name");
   });
 
-  it("is known as one when it comes from another copy of the module", () => {
+  it("is recognized if it comes from another copy of the module", () => {
     const other = Object.assign(new Error("x"), { [Symbol.for("snapkeep.AppError")]: true });
     expect(isAppError(other)).toBe(true);
     expect(toAppError(other)).toBe(other);

@@ -44,7 +44,7 @@ describe("a secret that another server repeats is removed", () => {
     expect(withoutSecrets("a bad password: a", ["a"])).toBe("[redacted] bad password: [redacted]");
   });
 
-  it("by its name, where only a library knew it", () => {
+  it("by the name of its header or parameter, if Snapkeep doesn't know its value", () => {
     const said = '{"x-amz-security-token":"IQoJb3","Authorization":"Bearer tk_1"} ?sig=Ab%2B&x=1';
     expect(withoutSecrets(said, [])).toBe(
       '{"x-amz-security-token":"[redacted]","Authorization":"[redacted]"} ?sig=[redacted]&x=1',
@@ -65,7 +65,7 @@ describe("a secret that another server repeats is removed", () => {
     "Permission denied: token with AccessorID '1' lacks permission 'acl:write'",
     "requests that require authorization: ACL not found",
     "error validating signature: failed to verify id token",
-  ])("and words that only look like one stay: %s", (said) => {
+  ])("but ordinary text about tokens and signatures stays: %s", (said) => {
     expect(withoutSecrets(said, ["", " ", null, undefined, "hunter2"])).toBe(said);
   });
 

@@ -55,7 +55,7 @@ describe("nothing secret is in a log line", () => {
     expect(lines[1]).toContain("refused");
   });
 
-  it("if the whole object has to be logged, without changing the caller's object", () => {
+  it("and redacting doesn't change the caller's object", () => {
     const { log } = listen();
     const input = { token: secret };
     log.info({ input }, "used");

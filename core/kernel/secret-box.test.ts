@@ -17,7 +17,7 @@ function refusal(work: () => unknown): string {
 }
 const doesNotOpen = /^internal: Can't decrypt a stored secret/;
 
-describe("a sealed secret", () => {
+describe("an encrypted secret", () => {
   it.each(["", "s3cr3t", "schlüssel 🔑", "x".repeat(100_000)])("decrypts to the original value", (plain) => {
     expect(box.decrypt(box.encrypt(plain, context), context)).toBe(plain);
   });
@@ -45,7 +45,7 @@ describe("a sealed secret", () => {
     }
   });
 
-  it("doesn't open with any one bit of it turned over, nor cut short, nor under another version", () => {
+  it("doesn't open with a flipped bit, if it is cut short, or with another version", () => {
     const encrypted = box.encrypt("s3cr3t", context);
     const bytes = Buffer.from(encrypted.slice(3), "base64url");
     for (let bit = 0; bit < bytes.length * 8; bit += 1) {

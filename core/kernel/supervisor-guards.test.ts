@@ -77,7 +77,7 @@ it.each([
   expect(state()).toBe(expected);
 });
 
-it("a round that has just begun doesn't hang because the clocks jump", () => {
+it("a round that has just begun doesn't count as hanging if the clocks jump", () => {
   let ms = 0;
   const state = start(hang, { clock: { nowMs: () => ms, monotonicMs: () => ms } });
   ms += dayMs;

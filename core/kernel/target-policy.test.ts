@@ -4,7 +4,7 @@ import { createTargetPolicy, literalAddress } from "./target-policy.ts";
 const open = createTargetPolicy(true);
 const closed = createTargetPolicy(false);
 
-describe("where Snapkeep may connect to", () => {
+describe("the policy for outgoing connections", () => {
   it.each([
     "169.254.169.254",
     "169.254.170.2",
@@ -30,7 +30,7 @@ describe("where Snapkeep may connect to", () => {
     "240.0.0.1",
     "2002:a9fe:a9fe::1",
     "not an address",
-  ])("is never %s", (address) => {
+  ])("always refuses %s", (address) => {
     expect(open.refusal(address)).not.toBeNull();
     expect(closed.refusal(address)).not.toBeNull();
   });
@@ -47,19 +47,19 @@ describe("where Snapkeep may connect to", () => {
     "64:ff9b::10.0.0.1",
     "64:ff9b:1:5db8:d8:2200:a00:1",
     "::10.0.0.1",
-  ])("is %s only where private targets are allowed", (address) => {
+  ])("allows %s only if private targets are allowed", (address) => {
     expect(open.refusal(address)).toBeNull();
     expect(closed.refusal(address)).toContain("SNAPKEEP_PRIVATE_TARGETS");
   });
 
   it.each(["93.184.216.34", "2606:2800:220:1:248:1893:25c8:1946", "64:ff9b::93.184.216.34"])(
-    "is %s",
+    "allows the public address %s",
     (address) => {
       expect(closed.refusal(address)).toBeNull();
     },
   );
 
-  it("is judged after resolving the name, by every address that it has", async () => {
+  it("resolves a hostname, and checks all its addresses", async () => {
     const ask = (policy: typeof open, all: boolean) =>
       new Promise<unknown[]>((resolve) =>
         policy.lookup("localhost", { all }, (...answer) => resolve(answer)),
@@ -72,7 +72,7 @@ describe("where Snapkeep may connect to", () => {
     expect((await ask(open, false))[1]).toMatch(/^127\.0\.0\.1$|^::1$/);
   });
 
-  it("knows an address in a URL from a name", () => {
+  it("distinguishes an IP address in a URL from a hostname", () => {
     expect(["[::1]", "10.0.0.1", "consul.example", "1.2.3"].map(literalAddress)).toEqual([
       "::1",
       "10.0.0.1",

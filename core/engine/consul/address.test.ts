@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { isAppError } from "#core/kernel/errors.ts";
 import { parseConsulAddress } from "./address.ts";
 
-describe("an address goes where it says", () => {
+describe("parsing an address", () => {
   it.each([
     ["https://gate.example.com/consul", false, "https://gate.example.com/consul"],
     ["http://gate.example.com:8080/team/consul/", false, "http://gate.example.com:8080/team/consul"],
@@ -41,7 +41,7 @@ describe("an address goes where it says", () => {
     });
   });
 
-  it("a scheme that was written beats CONSUL_HTTP_SSL", () => {
+  it("an explicit scheme overrides CONSUL_HTTP_SSL", () => {
     expect(parseConsulAddress("http://a:1", true).tls).toBe(false);
     expect(parseConsulAddress("https://a:1", false).tls).toBe(true);
   });
@@ -57,7 +57,7 @@ describe("an address goes where it says", () => {
     },
   );
 
-  it("a unix socket is a path, spoken to without TLS", () => {
+  it("a unix socket has a path, and uses no TLS", () => {
     expect(parseConsulAddress("unix:///run/consul/http.sock", true)).toEqual({
       text: "unix:///run/consul/http.sock",
       base: "http://localhost",

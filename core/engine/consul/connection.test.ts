@@ -21,14 +21,14 @@ describe.each([true, false])("a unix socket, private targets allowed: %s", (allo
     expect(() => assertTarget(entered, targets)).toThrow(/only supported through CONSUL_HTTP_ADDR/);
   });
 
-  it("is spoken to where the environment names it", async () => {
+  it("is accepted from the environment", async () => {
     const sender = createSender(() => ({ ...connection, addresses: ["unix:///run/consul.sock"] }), targets);
     expect(sender.addresses[0]?.socketPath).toBe("/run/consul.sock");
     await sender.close();
   });
 });
 
-it("an address is judged where it is entered and where it is used", () => {
+it("a link-local address is refused both when it is entered and when it is used", () => {
   const targets = createTargetPolicy(true);
   const linkLocal = "http://169.254.1.1";
   expect(() => assertTarget(parseConsulAddress(linkLocal), targets)).toThrow(/link-local/);

@@ -41,11 +41,11 @@ function refusal(source: Record<string, string>): string {
 }
 
 describe("CONSUL_* variables work as for the consul command", () => {
-  it("is none without an address", () => {
+  it("there is no connection without an address", () => {
     expect(connectionFromEnv(readEnv({ CONSUL_HTTP_TOKEN: "t" }))).toBeNull();
   });
 
-  it("is plain, verified and anonymous with an address alone", () => {
+  it("with only an address, there is no token or certificate, and TLS verification is on", () => {
     expect(read({})).toEqual({
       addresses: ["http://127.0.0.1:8500"],
       token: null,
@@ -61,7 +61,7 @@ describe("CONSUL_* variables work as for the consul command", () => {
 
   // How Windows, PowerShell, editors and env files change a token or an address.
   it.each([
-    ["a mark for UTF-8", Buffer.from("\ufefffrom-file\r\n")],
+    ["a UTF-8 byte order mark", Buffer.from("\ufefffrom-file\r\n")],
     ["UTF-16 as PowerShell writes it", Buffer.from("\ufefffrom-file\r\n", "utf16le")],
     ["UTF-16 without a mark", Buffer.from("from-file\n", "utf16le")],
     ["UTF-16 the other way round", Buffer.from("\ufefffrom-file\n", "utf16le").swap16()],
@@ -183,7 +183,7 @@ describe("a missing file is reported with the name of its variable", () => {
   });
 
   it.each(["ftp://host", "host:99999", "unix://relative"])(
-    "an address that can't be used (%s) as well",
+    "an invalid address (%s) is reported, too",
     (address) => {
       expect(refusal({ CONSUL_HTTP_ADDR: address })).toMatch(
         /^invalid_input: CONSUL_HTTP_ADDR: Invalid address ".+": /,

@@ -141,7 +141,7 @@ it.each([
 const nginx = (title: string) =>
   `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>nginx/1.24.0 (Ubuntu)</center>\r\n</body>\r\n</html>\r\n`;
 
-describe("an answer that Consul did not give says who answered, and its title instead of its markup", () => {
+describe("a gateway's error names the gateway, and shows the page's title instead of its markup", () => {
   it.each<[string, ConsulAnswer, boolean, string]>([
     [
       "nginx that refuses a body",
@@ -200,7 +200,7 @@ describe("an answer that Consul did not give says who answered, and its title in
     expect(judged(passedOn)).toMatchObject({ code: "consul_denied", words: expect.stringMatching(/^Perm/) });
   });
 
-  it("a page that mentions a refusal of Consul is none", () => {
+  it("an HTML page that says \"Permission denied\" isn't taken for Consul's refusal", () => {
     const page = { status: 403, text: "<html><title>Permission denied</title>" };
     expect(judged(page)).toMatchObject({ code: "consul_error" });
   });
@@ -241,18 +241,18 @@ describe("a connection's fault names the address and the reason", () => {
     expect(error.retryable).toBe(true);
   });
 
-  it("a time limit of our own reads like any other", () => {
+  it('Snapkeep\'s own timeout is reported as "timed out"', () => {
     expect(faultWords(new DOMException("The operation was aborted due to timeout", "TimeoutError"))).toBe(
       "timed out",
     );
   });
 
-  it("the innermost cause speaks, also out of several attempts at once", () => {
+  it("the innermost cause is reported, also from several parallel attempts", () => {
     const attempts = new AggregateError([fault("ECONNREFUSED"), fault("ECONNREFUSED")]);
     expect(faultWords(new Error("fetch failed", { cause: attempts }))).toBe("connection refused");
   });
 
-  it("a fault without a code speaks by its message", () => {
+  it("an error without a code is reported with its message", () => {
     expect(faultWords(new Error("strange\nthing"))).toBe("strange thing");
     expect(faultWords("text")).toBe("unknown error");
   });

@@ -123,18 +123,21 @@ it.each(names)("the texts for %s are recognized as Consul sends them", (name) =>
   expect(texts[name].filter((text) => !consulSays(name, text))).toEqual([]);
 });
 
-it.each(allTexts)("%s means the same on every way, even if its longest word is the token", async (text) => {
-  const client = connectWith("correct horse");
-  await answerWith(text);
-  const [token = ""] = (text.match(/\w+/g) ?? []).toSorted((a, b) => b.length - a.length);
-  const expected = meaningOf(fromAnswer({ status: 500, text }));
-  for (const [way, ask] of Object.entries(ways))
-    expect(meaningOf(await ask(client, token)), way).toEqual(expected);
-  const snapshot = client.getSnapshot({ ...patience, ...once, datacenter: "dc1", stale: false, token });
-  expect(meaningOf(await refused(snapshot))).toEqual(
-    meaningOf(fromAnswer({ status: 500, text, isSnapshot: true })),
-  );
-});
+it.each(allTexts)(
+  "%s is recognized in every kind of request, even if the token equals its longest word",
+  async (text) => {
+    const client = connectWith("correct horse");
+    await answerWith(text);
+    const [token = ""] = (text.match(/\w+/g) ?? []).toSorted((a, b) => b.length - a.length);
+    const expected = meaningOf(fromAnswer({ status: 500, text }));
+    for (const [way, ask] of Object.entries(ways))
+      expect(meaningOf(await ask(client, token)), way).toEqual(expected);
+    const snapshot = client.getSnapshot({ ...patience, ...once, datacenter: "dc1", stale: false, token });
+    expect(meaningOf(await refused(snapshot))).toEqual(
+      meaningOf(fromAnswer({ status: 500, text, isSnapshot: true })),
+    );
+  },
+);
 
 it.each(allTexts)("%s means the same after it was forwarded, even if all its words are secrets", (text) => {
   const sent = `rpc error making call: ${text}`;

@@ -19,7 +19,7 @@ const sourceOf = (bytes: Buffer): ArchiveSource => ({
 it.each([
   ["archive", /^ok$/],
   ["archivE", /^archive_invalid/],
-])("an archive that now reads %s gets %s", async (text, outcome) => {
+])("checking for changes when the archive contains %s gives %s", async (text, outcome) => {
   const archive = { ...sourceOf(Buffer.from("archive")), open: sourceOf(Buffer.from(text)).open };
   expect(await refusal(assertUnchanged(archive, new AbortController().signal))).toMatch(outcome);
 });

@@ -26,7 +26,7 @@ describe("the time limits of an agent", () => {
     ["1.22.5", 15 * minuteMs],
     ["1.23.0+ent", 15 * minuteMs],
     ["2.0.0", 15 * minuteMs],
-  ])("are the defaults of %s where it says nothing", async (version, limitMs) => {
+  ])("are the defaults of Consul %s if the agent reports none", async (version, limitMs) => {
     expect(await readTransferLimits(answering(version, {}), at)).toEqual({
       readMs: limitMs,
       writeMs: limitMs,
@@ -51,7 +51,7 @@ it.each([
   expect(parseGoDuration(text)).toBe(ms);
 });
 
-it("only a transfer that took as long as the limit was ended by it", () => {
+it("a transfer is only blamed on the limit if it took that long", () => {
   expect(isPastLimit(15 * minuteMs + 40, 15 * minuteMs)).toBe(true);
   expect(isPastLimit(14 * minuteMs, 15 * minuteMs)).toBe(false);
   expect(isPastLimit(15 * minuteMs, null)).toBe(false);

@@ -121,7 +121,7 @@ describe("within a transaction", () => {
 });
 
 describe("200 transactions and statements at once", () => {
-  it("all end, each all or nothing", async () => {
+  it("all finish, and each is atomic", async () => {
     const jobs = Array.from({ length: 200 }, (_, i) => {
       const key = `g-${String(i).padStart(3, "0")}`;
       switch (i % 5) {

@@ -14,7 +14,7 @@ it("a view has the fields of its schema and no others, with dates as texts and B
   });
 });
 
-it("the compiler refuses a row with a sealed column, without a field, or with a field of another type", () => {
+it("the compiler refuses a row with an encrypted column, a missing field or a field of another type", () => {
   type Row = typeof row;
   type Accepted = Parameters<typeof toJson<typeof view>>[1];
   expectTypeOf<Row>().toExtend<Accepted>();

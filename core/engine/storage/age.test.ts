@@ -49,7 +49,7 @@ describe("an encrypted copy", () => {
     expect((await all(decrypt(inPieces(encrypted, 7_001), identities))).equals(plain)).toBe(true);
   });
 
-  it("gives nothing false, wherever it was changed or cut", async () => {
+  it("fails to decrypt, wherever it was changed or cut", async () => {
     const plain = randomBytes(3 * piece + 10);
     const encrypted = await all(encrypt(inPieces(plain, 50_000), recipients));
     const position = fc.integer({ min: 0, max: encrypted.length - 1 });

@@ -19,7 +19,7 @@ const container = driverConfig.parse({
 });
 
 describe("the visible fields of a location", () => {
-  it("is everything but the secret", () => {
+  it("include everything but the secret", () => {
     expect(shownConfig(bucket)).toEqual({
       bucket: "acme-consul",
       region: "us-east-1",
@@ -49,7 +49,7 @@ describe("the visible fields of a location", () => {
     expect(JSON.stringify(shownConfig(driverConfig.parse(bySas)))).not.toContain("hush");
   });
 
-  it("has no secret of an address that only a connection string explains", () => {
+  it("leave the account empty for a connection string with a custom endpoint", () => {
     const key = `BlobEndpoint=https://blobs.example.com;AccountName=acme;AccountKey=${accountKey}`;
     const own = driverConfig.parse({ kind: "azure", key, container: "consul" });
     expect(shownConfig(own)).toMatchObject({ account: "", container: "consul" });
@@ -73,7 +73,7 @@ describe("a location with changed fields", () => {
     expect(changedConfig(temporary, renewed)).toMatchObject(renewed);
   });
 
-  it("keeps the others, and its secret", () => {
+  it("keeps its other fields and its secret", () => {
     expect(changedConfig(bucket, { lockBy: "days", lockDays: "7", bucket: "other" })).toEqual({
       ...bucket,
       bucket: "other",
@@ -87,7 +87,7 @@ describe("a location with changed fields", () => {
   });
 
   it.each<ConfigFields>([{ endpoint: "https://s3.example.org" }, { endpoint: "" }, { accessKeyId: "AKIA2" }])(
-    "uses a stored secret nowhere else: %j",
+    "needs the secret again for another endpoint or access key: %j",
     (changes) => {
       expect(() => changedConfig(bucket, changes)).toThrow("Enter the secret again");
       expect(changedConfig(bucket, { ...changes, secretAccessKey: "new" })).toMatchObject({

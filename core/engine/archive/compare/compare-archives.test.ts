@@ -130,7 +130,7 @@ describe("records other than keys", () => {
     ]);
   });
 
-  it("say the same with maps and records in another order, and with empty fields that a version left out", async () => {
+  it("are equal despite another order of maps and records, and despite omitted empty fields", async () => {
     const a = [node(), service({ Meta: { x: "1", y: "2" } }), entry("web"), entry("api")];
     const b = [
       entry("api"),
@@ -151,14 +151,14 @@ describe("records other than keys", () => {
     ]);
   });
 
-  it("of a service or check do not change with the node that they repeat", async () => {
+  it("don't count a service as changed if only its node changed", async () => {
     const moved = { Address: "10.0.0.2", NodeMeta: { a: "9" }, ...index(9) };
     expect(await told([node(), service()], [node(moved), service({}, moved)])).toEqual([
       "changed node web-1",
     ]);
   });
 
-  it("are never lost where an identity comes twice", async () => {
+  it("are all reported if several have the same identity", async () => {
     expect(await told([service()], [service(), service({ Port: 2 }), service()])).toEqual([
       "added service web-1/api (2)",
       "added service web-1/api (3)",
@@ -167,7 +167,7 @@ describe("records other than keys", () => {
 });
 
 describe("churn", () => {
-  it("has the states of federation, which only the leaders of datacenters write", async () => {
+  it("includes federation states, which only the leaders of datacenters write", async () => {
     const state = (more: object) => record(30, { Datacenter: "dc2", State: { Datacenter: "dc2", ...more } });
     expect(await told([], [state({})])).toEqual([]);
     expect(await told([state({})], [state({ MeshGateways: [{ ID: "g" }] })])).toEqual([]);
@@ -284,7 +284,7 @@ describe("keys", () => {
     });
   });
 
-  it("of other namespaces are other keys", async () => {
+  it("with the same name in different namespaces are different keys", async () => {
     const a = [kv("k", "1", 5, { Namespace: "a" }), kv("k", "1", 5, { Namespace: "b" })];
     const { told } = await compare(
       writeArchive({ records: a }),
@@ -364,7 +364,7 @@ describe("compareArchives", () => {
     );
   });
 
-  it("claims nothing where an archive is broken anywhere", async () => {
+  it("returns no summary if either archive is cut off", async () => {
     const records = Array.from({ length: 2_000 }, (_, at) =>
       kv(String(at).padStart(6, "0"), randomBytes(20)),
     );

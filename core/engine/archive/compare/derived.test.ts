@@ -38,7 +38,7 @@ function at(path: string, value: FieldValue, more: RecordFields = {}): RecordFie
 
 describe("a field that Consul derives", () => {
   it.each(derivedFields.map((field) => [`${field.kind} ${field.path}`, field] as const))(
-    "%s says nothing, and hides nothing beside it",
+    "%s is ignored, but changes to other fields still count",
     (_name, { kind, path, of }) => {
       const owner = { kind, identity: identityFor(of) };
       const content = (value: FieldValue, more?: RecordFields) =>
@@ -64,7 +64,7 @@ it.each([
   ["config-entry", "api-gateway/bound-api-gateway/gw", false],
   ["system-metadata", "server-management-token", true],
   ["system-metadata", "virtual-ips", false],
-] as const)("%s %s is Consul's own: %s", (kind, identity, isOwn) => {
+] as const)("the record %s %s is derived by Consul: %s", (kind, identity, isOwn) => {
   expect(isDerivedRecord(kind, identity)).toBe(isOwn);
 });
 
@@ -86,7 +86,7 @@ describe("changes when loading a snapshot", () => {
   });
 
   it.each(excused)(
-    "%s %s: is excused alone, and not with a change beside it",
+    "%s %s: is attributed to Consul, unless another field changed, too",
     (kind, identity, a, b, act) => {
       const explain = (more: RecordFields, others: RecordFields) =>
         explainChange(
@@ -103,8 +103,13 @@ describe("changes when loading a snapshot", () => {
   );
 
   it.each([
-    ["a token whose rights went with its type", "acl-token", { Type: "management" }, { Type: "" }],
-    ["the rules of somebody's policy", "acl-policy", { Rules: "a" }, { Rules: "b" }],
+    [
+      "a token that lost its permissions along with its type",
+      "acl-token",
+      { Type: "management" },
+      { Type: "" },
+    ],
+    ["the rules of a user's policy", "acl-policy", { Rules: "a" }, { Rules: "b" }],
     ["another provider", "ca-root", { Name: "Consul CA Root Cert" }, { Name: "Vault CA Primary Cert" }],
     ["one of two manual IPs", "service-virtual-ip", { ManualIPs: ["a", "b"] }, { ManualIPs: ["a"] }],
     ["a key of a map", "node", { NodeMeta: { Rack: "1" } }, { NodeMeta: {} }],
@@ -133,7 +138,7 @@ describe("changes when loading a snapshot", () => {
   });
 });
 
-describe("a record that became another one", () => {
+describe("a record that Consul migrated", () => {
   const intention = record("intention", "i-1", {
     ID: "i-1",
     SourceName: "web",
@@ -151,7 +156,7 @@ describe("a record that became another one", () => {
     ...pairRecords({ gone: [gone], made: [made] }).keys(),
   ];
 
-  it("is an intention whose source says the same", () => {
+  it("is recognized if an intention became an equal source of a config entry", () => {
     const whole = entry([source]);
     expect(paired(intention, whole)).toEqual([intention, whole]);
     const others: RecordFields[] = [
@@ -163,12 +168,12 @@ describe("a record that became another one", () => {
     for (const other of others) expect(paired(intention, entry([{ ...source, ...other }]))).toEqual([]);
   });
 
-  it("and the entry is a user's change with another source or with metadata", () => {
+  it("doesn't explain a config entry that also has another source or metadata", () => {
     expect(paired(intention, entry([source, { Name: "api", Action: "allow" }]))).toEqual([intention]);
     expect(paired(intention, entry([source], { Meta: { a: "b" } }))).toEqual([intention]);
   });
 
-  it("is a token of before 1.4 that may do the same", () => {
+  it("is recognized if a token from before 1.4 kept its permissions", () => {
     const legacy = record("acl-legacy", "a", { ID: "secret", Name: "a", Type: "client", Rules: "r" });
     const token = (more: RecordFields) =>
       record("acl-token", "t", { SecretID: "secret", Description: "a", Type: "client", Rules: "r", ...more });
@@ -180,7 +185,7 @@ describe("a record that became another one", () => {
     expect(paired(manager, token({ Type: "management", Rules: "", ...management }))).toHaveLength(2);
   });
 
-  it("is the built-in CA's key under another id, and no other key", () => {
+  it("is recognized if the built-in CA has the same key under a new ID", () => {
     const state = (id: string, key: string) =>
       record("ca-provider-state", id, { ID: id, PrivateKey: key, RootCert: "PEM" });
     expect(paired(state("a", "key"), state("b", "key"))).toHaveLength(2);

@@ -170,7 +170,7 @@ const inOrder = (list: Key[]) => list.sort((x, y) => Buffer.compare(x.key, y.key
 const batch = fc.integer({ min: 1, max: 7 });
 
 describe("the keys of two archives", () => {
-  it("are compared as maps would be, however they arrive", async () => {
+  it("give the same differences as comparing two maps, for any batch size", async () => {
     await fc.assert(
       fc.asyncProperty(keys.map(inOrder), keys.map(inOrder), batch, batch, async (a, b, sizeA, sizeB) => {
         const { result, told } = await compareKeysOf(archiveOf(a, sizeA), archiveOf(b, sizeB));
@@ -206,7 +206,7 @@ const key = (name: string, value: string, index = 1): Key => ({
 });
 
 describe("a comparison", () => {
-  it("says keys-unsorted where it cannot read again, without a summary", async () => {
+  it("ends as keys-unsorted, without a summary, if it can't read unsorted archives again", async () => {
     const a = archiveOf([key("b", "1"), key("a", "1")], 1);
     const result = await compareWith(bytesFor(a), bytesFor(a), {}, startFor([a, a]));
     expect(result).toMatchObject({
@@ -216,7 +216,7 @@ describe("a comparison", () => {
     });
   });
 
-  it("says keys-unsorted where there are more keys than memory is meant for", async () => {
+  it("ends as keys-unsorted if the unsorted keys exceed the memory limit", async () => {
     const a = archiveOf([key("b", "1"), key("a", "1")], 1);
     const { result, told } = await compareKeysOf(a, a, { keysInMemoryMax: 1 });
     expect(result).toMatchObject({ outcome: "keys-unsorted", summary: null });
@@ -236,7 +236,7 @@ describe("a comparison", () => {
     [true, false],
     [false, true],
     [false, false],
-  ])("claims nothing where an archive does not verify (%s, %s)", async (okA, okB) => {
+  ])("returns no summary if an archive fails its verification (%s, %s)", async (okA, okB) => {
     const many = Array.from({ length: 500 }, (_, at) => key(String(at).padStart(4, "0"), "x"));
     const a = archiveOf(okA ? many : many.slice(0, 100), 10, okA);
     const b = archiveOf(okB ? many : many.slice(0, 50), 10, okB);
@@ -331,7 +331,7 @@ describe("a comparison", () => {
     );
   });
 
-  it("compares nothing with nothing", async () => {
+  it("finds two empty archives identical", async () => {
     const { result } = await compareKeysOf(archiveOf([], 1), archiveOf([], 1));
     const total = {
       added: 0,

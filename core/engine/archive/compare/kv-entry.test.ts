@@ -25,7 +25,7 @@ const record = ({
 describe("a stored KV record", () => {
   const keep = createKvKeeper();
 
-  it("is the same with its value as with the value's hash", () => {
+  it("compares equal whether it holds its value or the value's hash", () => {
     const [whole, hashed] = [keep(record(), false), keep(record(), true)];
     const other = keep(record({ value: Buffer.from("w".repeat(100)) }), true);
     expect(hashed.end - hashed.keyEnd).toBe(32);
@@ -35,7 +35,7 @@ describe("a stored KV record", () => {
     expect(differingParts(other, hashed)).toEqual(["value"]);
   });
 
-  it("whose value was not read has another one when it was written again", () => {
+  it("whose value wasn't read counts as changed if it was written again", () => {
     const unread = (modifyIndex: number) => keep(record({ value: null, modifyIndex }), false);
     expect(differingParts(unread(2), unread(2))).toEqual([]);
     expect(differingParts(unread(2), unread(3))).toEqual(["value"]);
@@ -43,7 +43,7 @@ describe("a stored KV record", () => {
     expect(isSameRecord(unread(2), record({ value: null }))).toBe(false);
   });
 
-  it("has no other value when nil becomes empty", () => {
+  it("treats a nil value and an empty value as equal", () => {
     const nil = keep(record({ value: null, valueBytes: 0 }), false);
     const empty = keep(record({ value: Buffer.alloc(0), valueBytes: 0 }), false);
     expect(differingParts(nil, empty)).toEqual([]);

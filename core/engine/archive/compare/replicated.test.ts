@@ -46,7 +46,7 @@ describe("records replicated from a primary datacenter", () => {
     ]);
   });
 
-  it("are no tokens unless their replication is on, and no ACLs where they are off", async () => {
+  it("include tokens and other ACL records only if their replication is on", async () => {
     expect(await replicated({ datacenter: "dc1", acls: "policies" })).toEqual([
       "acl-policy p",
       "acl-role r",
@@ -57,7 +57,7 @@ describe("records replicated from a primary datacenter", () => {
     ]);
   });
 
-  it("is nothing where the datacenter has no other one", async () => {
+  it("don't exist if there is no primary", async () => {
     expect(await replicated(null)).toEqual([]);
   });
 });

@@ -29,8 +29,8 @@ async function compare(a: string, b: string): Promise<Told> {
   };
 }
 
-describe("of two snapshots of Consul 1.21", () => {
-  it("a restart shows nothing", async () => {
+describe("comparing two snapshots of Consul 1.21", () => {
+  it("a restart causes no differences", async () => {
     const { names, byConsul, summary } = await compare("1.21/restart-before", "1.21/restart-after");
     expect([names, byConsul, summary?.identical]).toEqual([[], [], true]);
   });
@@ -44,7 +44,7 @@ describe("of two snapshots of Consul 1.21", () => {
     expect(summary?.total).toMatchObject({ changed: 1, lost: 1, migrated: 0 });
   });
 
-  it("each thing that was written shows, and nothing else", async () => {
+  it("exactly the written records differ", async () => {
     const { names, byConsul } = await compare("1.21/diff-before", "1.21/diff-after");
     expect(byConsul).toEqual([]);
     expect(names).toEqual([

@@ -16,18 +16,21 @@ async function* pieces(size: number, bytes = archive): AsyncGenerator<Buffer> {
 }
 
 describe("bytes of state.bin, read out of an archive", () => {
-  it.each([1, 100, archive.length])("are each record's own, in pieces of %i bytes", async (size) => {
-    const ranges: Pick<KvRecord, "offset" | "bytes">[] = [];
-    await verifyArchive(pieces(archive.length), {
-      visitor: { kv: ({ offset, bytes }) => void ranges.push({ offset, bytes }) },
-    });
-    const read: string[] = [];
-    for (const range of ranges) {
-      const record = decodeRecord(await readStateRange(pieces(size), range));
-      if (isKvRecord(record)) read.push(Buffer.from(record.value ?? []).toString());
-    }
-    expect(read).toEqual(values);
-  });
+  it.each([1, 100, archive.length])(
+    "match each record's range, when read in chunks of %i bytes",
+    async (size) => {
+      const ranges: Pick<KvRecord, "offset" | "bytes">[] = [];
+      await verifyArchive(pieces(archive.length), {
+        visitor: { kv: ({ offset, bytes }) => void ranges.push({ offset, bytes }) },
+      });
+      const read: string[] = [];
+      for (const range of ranges) {
+        const record = decodeRecord(await readStateRange(pieces(size), range));
+        if (isKvRecord(record)) read.push(Buffer.from(record.value ?? []).toString());
+      }
+      expect(read).toEqual(values);
+    },
+  );
 
   it("stops reading once it has them", async () => {
     // Random data, which gzip can't compress, larger than the decompression buffer.
@@ -46,7 +49,7 @@ describe("bytes of state.bin, read out of an archive", () => {
     expect(given).toBeLessThan(noise.length / 2);
   });
 
-  it("are not made up where the archive has none", async () => {
+  it("cause an error if the range is beyond the end of the archive", async () => {
     await expect(readStateRange(pieces(1_000), { offset: 1e9, bytes: 10 })).rejects.toMatchObject({
       code: "RECORD_TRUNCATED",
     });

@@ -75,14 +75,14 @@ describe("a damaged index", () => {
     }
   });
 
-  it("says when it is no index at all, and when a source gives less than it said", async () => {
+  it("has different errors for a file that is no index and for a short read", async () => {
     const foreign = sourceOf(new Uint8Array(1000).fill(7));
     await expect(openContentsIndex(foreign)).rejects.toMatchObject({ code: "NOT_AN_INDEX" });
     const short = { bytes: small.length, read: async () => new Uint8Array(3) };
     await expect(openContentsIndex(short)).rejects.toMatchObject({ code: "CUT" });
   });
 
-  it("lets a fault of the source pass unchanged", async () => {
+  it("passes on a read error unchanged", async () => {
     const fault = new Error("EIO");
     const failing = { bytes: small.length, read: () => Promise.reject(fault) };
     await expect(openContentsIndex(failing)).rejects.toBe(fault);

@@ -9,7 +9,7 @@ const matches = (pattern: string, text: string) => {
 };
 
 describe("a glob", () => {
-  it("says the same as a regular expression", () => {
+  it("matches the same texts as the equivalent regular expression", () => {
     const piece = fc.constantFrom("*", "?", "a", "b", "/", "ü", "aa");
     const letters = fc.array(fc.constantFrom("a", "b", "/", "ü"), { maxLength: 8 });
     fc.assert(

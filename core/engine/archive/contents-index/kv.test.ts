@@ -25,7 +25,7 @@ describe("an index of keys", () => {
     expect(await openContentsIndex(source, { stateSha256: testFacts.stateSha256 })).toBeDefined();
   });
 
-  it("keeps nothing of the memory in which the keys came", async () => {
+  it("stays correct if the caller reuses the buffer of its keys", async () => {
     const memory = Buffer.alloc(16);
     const chunks: Uint8Array[] = [];
     const writer = createContentsIndexWriter({
@@ -152,7 +152,7 @@ describe("an index of keys", () => {
     expect(await texts("other/*", "checkout/")).toEqual([]);
   });
 
-  it("refuses a cursor of another question, a changed one, and limits out of range", async () => {
+  it("refuses another query's cursor, a changed cursor, and limits out of range", async () => {
     const index = await openKeys(["a/1", "a/2", "b/1", "b/2"]);
     const { next } = await index.kv.children("a/", { limit: 1 });
     const after = next ?? "";

@@ -43,7 +43,7 @@ describe("fields in an index", () => {
     );
   });
 
-  it("too large leave their length, and the rest of the record stays", () => {
+  it("are replaced by their length if they are too large, and the other fields stay", () => {
     const large = "ü".repeat(40_000);
     const decoded = decodeFields(
       JSON.parse(encodeFields({ large, bytes: new Uint8Array(70_000), small: "x" })),
@@ -56,7 +56,7 @@ describe("fields in an index", () => {
     expect(cut).toBe('{"many":{"cut":true,"bytes":2400121},"small":"x"}');
   });
 
-  it("nested without end are cut, not followed", () => {
+  it("are cut off if they are nested too deeply", () => {
     let deep: FieldValue = "bottom";
     for (let i = 0; i < 20_000; i += 1) deep = [deep];
     expect(encodeFields({ deep }).length).toBeLessThan(1000);
@@ -128,7 +128,7 @@ describe("records in an index", () => {
     expect(legacy?.identity).toMatch(/^old\/sealed [0-9a-f]{12}$/);
   });
 
-  it("refuse the cursor of another question", async () => {
+  it("refuse another query's cursor", async () => {
     const index = await openContentsIndex(sourceOf(makeIndex(sessions)));
     const { next } = await index.records("session", { limit: 5 });
     const other = index.records("session", { limit: 5, after: next ?? "", filter: "x" });

@@ -51,7 +51,7 @@ const counts = ({ matches, equal, moved, writtenSince, unexplained }: IdentityRe
 describe("a datacenter with the contents of the archive", () => {
   const records = [token("t-1", 7), key("a", "1", 10), key("b", "2", 11)];
 
-  it("matches exactly, with churn that says nothing", async () => {
+  it("matches exactly, despite an additional tombstone", async () => {
     const same = await compare(records, [...records, tombstone("gone", 300)]);
     expect(same).toMatchObject({
       matches: true,
@@ -95,14 +95,18 @@ describe("a datacenter with the contents of the archive", () => {
 describe("a difference without a reason", () => {
   const wanted = [token("t-1", 7), key("a", "1", 10)];
   it.each([
-    ["another value of the time before", [token("t-1", 7), key("a", "other", 90)], "other kv a"],
     [
-      "a key that the archive has not, of before",
+      "another value that was written before the restore",
+      [token("t-1", 7), key("a", "other", 90)],
+      "other kv a",
+    ],
+    [
+      "an additional key that was written before the restore",
       [token("t-1", 7), key("a", "1", 10), key("z", "1", 90)],
       "unknown kv z",
     ],
     ["a key that is gone without a tombstone", [token("t-1", 7)], "missing kv a"],
-    ["a key that was deleted before", [token("t-1", 7), tombstone("a", 90)], "missing kv a"],
+    ["a key that was deleted before the restore", [token("t-1", 7), tombstone("a", 90)], "missing kv a"],
     ["a token that is gone", [key("a", "1", 10)], "missing acl-token t-1"],
     [
       "another secret of the same token",
@@ -116,12 +120,12 @@ describe("a difference without a reason", () => {
     expect(JSON.stringify(report)).not.toContain("secret of");
   });
 
-  it("where nothing is known of the time before, every difference is one", async () => {
+  it("includes an added key if the raft index before the restore is unknown", async () => {
     const report = await compare(wanted, [...wanted, key("c", "3", 141)], { sinceIndex: null });
     expect(report).toMatchObject({ matches: false, unexplained: 1, writtenSince: 0 });
   });
 
-  it("an archive that does not verify is no side of a comparison", async () => {
+  it("an archive that fails its verification can't be compared", async () => {
     const cut = async () =>
       (async function* () {
         yield writeArchive({ records: wanted }).subarray(0, -9);

@@ -100,7 +100,7 @@ describe("temporary records", () => {
   });
 });
 
-it("a thread finds the same", async () => {
+it("a worker thread returns the same facts", async () => {
   const records = numbered(300);
   expect(await facts(records, true)).toEqual(await facts(records));
 });

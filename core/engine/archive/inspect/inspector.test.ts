@@ -84,7 +84,7 @@ describe("an inspection", () => {
     expect(inspection.stateBytes).toBe(report.stateBytes);
   });
 
-  it("has nothing to say of an empty state", async () => {
+  it("has empty totals for an empty state", async () => {
     const { report, inspection } = await inspect([]);
     expect(inspection).toMatchObject({ clusterId: null, stateBytes: 0, types: [], edition: "community" });
     expect(JSON.parse(toConsulInspectJson(report, inspection))).toMatchObject({
@@ -132,7 +132,7 @@ describe("keys by prefix", () => {
         ["a", 1],
       ],
     ],
-  ] as const)("are joined to the depth of %i as Consul's own split does", async (kvDepth, wanted) => {
+  ] as const)("are grouped at depth %i as Consul groups them", async (kvDepth, wanted) => {
     const found = prefixes(await inspect(keys(...list), { kvDepth }));
     expect(found.toSorted()).toEqual([...wanted].map(([name, count]) => [name, count]).toSorted());
   });
@@ -164,7 +164,7 @@ describe("keys by prefix", () => {
     );
   });
 
-  it("have no depth below 0", async () => {
+  it("reject a negative depth", async () => {
     await expect(inspect([], { kvDepth: -1 })).rejects.toThrow(RangeError);
   });
 });
@@ -172,7 +172,7 @@ describe("keys by prefix", () => {
 describe("Consul's own output", () => {
   const records = [...keys("app/a/x", "app/b", "<&>\u2028"), { type: 16, value: { Key: "kvs", Value: 3 } }];
 
-  it("as JSON counts the header into the first record, its type and its prefix", async () => {
+  it("as JSON adds the header's bytes to the first record's type and prefix", async () => {
     const { report, inspection } = await inspect(records);
     const recordBytes = writeState({ records: keys("app/b") }).length - 12;
     expect(toConsulInspectJson(report, inspection)).toBe(`{
@@ -271,7 +271,7 @@ describe("a bare state.bin", () => {
     expect(cut.report.findings.map(({ code }) => code)).toEqual(["SIZE_MISMATCH", "RECORD_TRUNCATED"]);
   });
 
-  it("is read without a meta.json that can be", async () => {
+  it("is still read if its meta.json is invalid", async () => {
     const { report } = await inspectState(Readable.from([state]), Buffer.from("{"));
     expect(report.findings.map(({ code }) => code)).toEqual(["META_INVALID"]);
     expect(report.records.total).toBe(recordSamples.length);

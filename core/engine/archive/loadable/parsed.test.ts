@@ -18,7 +18,7 @@ describe("a template of a prepared query", () => {
     fc.assert(fc.property(fc.array(part), (parts) => isTemplateClosed(parts.join(""))));
   });
 
-  it("is open where the last brace is missing, or a name is unknown", () => {
+  it("is invalid if the last brace is missing, or a name is unknown", () => {
     fc.assert(fc.property(literal, known, (text, code) => !isTemplateClosed(`${text}\${${code}`)));
     expect(isTemplateClosed(`web-\${nam.full}`)).toBe(false);
     expect(isTemplateClosed(`web-\${match(1)}-$\${x}"`)).toBe(true);
@@ -66,7 +66,7 @@ describe("a record of any shape", () => {
     ),
   }));
 
-  it("is looked at without an error, and named in bounded words", () => {
+  it("is checked without an error, and each fault names at most five records", () => {
     const one = fc.record({ kind: fc.constantFrom(...recordKinds), identity: fc.string(), fields });
     fc.assert(
       fc.property(fc.array(one), (records) => {

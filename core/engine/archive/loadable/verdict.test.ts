@@ -10,7 +10,7 @@ function verdictOf(rule: LoadRuleName, version: string | null): "stops" | "may" 
   return stops.length > 0 ? "stops" : mayStop.length > 0 ? "may" : "loads";
 }
 
-describe("a fault stops", () => {
+describe("whether a fault stops Consul from loading a snapshot", () => {
   it.each([
     ["check-node-case", "1.11.3", "stops"],
     ["check-node-case", "1.11.4", "loads"],
@@ -30,18 +30,18 @@ describe("a fault stops", () => {
   });
 });
 
-describe("the words", () => {
+describe("the descriptions of faults", () => {
   it("name the first records and count all", () => {
     const { detail } = describeLoadFaults([{ rule: "no-value", count: 2_000, records: ["a", "b"] }]);
     expect(detail).toContain("(2,000 records, first: a, b)");
   });
 
-  it("have nothing to do where no Consul writes such a record", () => {
+  it("suggest no fix for a record that no Consul version writes", () => {
     expect(describeLoadFaults([fault("no-uuid")]).fix).toBeNull();
   });
 });
 
-it("a sameness group is no problem for its own servers, and a doubt for an unknown edition", () => {
+it("a sameness group loads on Enterprise servers, and may fail if the edition is unknown", () => {
   const faults = [fault("sameness-group")];
   expect(describeOwnLoad(faults, "1.21.4")).toBeNull();
   expect(judgeLoad(faults, "1.21.4", "1.21.4+ent")).toEqual({ stops: [], mayStop: [] });

@@ -5,7 +5,7 @@ import { hasDowngradeMode, keepsOneAuthMethod, loadsConfigKind, loadsType, newes
 const at = (text: string): ConsulVersion => parseConsulVersion(text) ?? [0, 0, 0];
 
 describe("records that a version of Consul can load", () => {
-  it("begins and ends where its restore code does", () => {
+  it("follow the versions that added and removed each type", () => {
     const spans: [type: number, before: string, since: string][] = [
       [30, "1.7.14", "1.8.0"],
       [31, "1.8.19", "1.9.0"],
@@ -30,7 +30,7 @@ describe("records that a version of Consul can load", () => {
     expect(loadsConfigKind(at("2.3.0"), "brand-new")).toBeNull();
   });
 
-  it("leaves out records of Enterprise since 1.18.2, and auth methods until three releases of one day", () => {
+  it("depend on the downgrade mode of 1.18.2, and the fix for auth methods in 1.7.14, 1.8.10 and 1.9.5", () => {
     expect(["1.17.3", "1.18.1", "1.18.2", "2.1.0"].map((text) => hasDowngradeMode(at(text)))).toEqual([
       false,
       false,

@@ -49,7 +49,7 @@ const { value: values } = fc.letrec<{ value: MsgpackValue }>((tie) => ({
 }));
 
 describe("encoded values", () => {
-  it("comes back from a record of an unknown type", () => {
+  it("are decoded unchanged from a record of an unknown type", () => {
     fc.assert(
       fc.property(values, (value) => {
         const record = decodeRecord(Buffer.concat([Buffer.from([200]), encodeMsgpack({ of: value })]));
@@ -62,7 +62,7 @@ describe("encoded values", () => {
     );
   });
 
-  it("comes back from a KV record", () => {
+  it("are decoded unchanged from a KV record", () => {
     const bytes = (maxLength: number) => fc.uint8Array({ maxLength }).map((array) => Buffer.from(array));
     const fields = fc.record({
       Key: bytes(600),

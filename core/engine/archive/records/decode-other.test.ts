@@ -77,12 +77,12 @@ describe("each type of record", () => {
     ]);
   });
 
-  it("is among the samples, for every kind that there is", () => {
+  it("has a sample in this test", () => {
     const seen = new Set(["kv", ...others.map(({ kind }) => kind)]);
     expect(recordKinds.filter((kind) => !seen.has(kind))).toEqual([]);
   });
 
-  it("keeps its place and its length", () => {
+  it("keeps its offset and its length", () => {
     for (const [at, sample] of recordSamples.filter(({ type }) => type !== 2).entries()) {
       expect(others[at]).toMatchObject({ type: sample.type, offset: 100, bytes: bytesOf(sample).length });
     }
@@ -164,7 +164,7 @@ describe("fields", () => {
     });
   });
 
-  it("have only their real names, regardless of the names in a snapshot", () => {
+  it("inherit no properties, and a field named __proto__ pollutes nothing", () => {
     const named = Buffer.concat([
       Buffer.from([0x81]),
       encodeMsgpack("__proto__"),
@@ -219,7 +219,7 @@ describe("undecodable records", () => {
     ["a message with field 0", bytesOf({ type: 40, value: Buffer.from([0x00, 0x01]) })],
     ["more bytes behind the record", Buffer.concat([bytesOf({ type: 16, value: {} }), Buffer.from([0xc0])])],
     ["a cut record", bytesOf({ type: 16, value: { Key: "kvs" } }).subarray(0, -1)],
-    ["what is no msgpack", Buffer.from([200, 0xc1])],
+    ["bytes that aren't msgpack", Buffer.from([200, 0xc1])],
     [
       "300 lists inside each other",
       Buffer.concat([Buffer.from([200]), Buffer.alloc(300, 0x91), Buffer.from([0xc0])]),
@@ -238,7 +238,7 @@ describe("undecodable records", () => {
     expect.unreachable();
   });
 
-  it("is nothing of Enterprise's, whose records have no public definition", () => {
+  it("don't include Enterprise records, which are read as an unknown type", () => {
     expect(decodeSample({ type: 65, value: { Name: "team" } })).toMatchObject({ kind: "unknown" });
   });
 

@@ -145,7 +145,7 @@ describe("KV records that cannot be decoded", () => {
     ["a list", [1]],
     ["nil", null],
     [
-      "a name in a form that hides it",
+      "a field name in a longer msgpack encoding than needed",
       new Encoded(Buffer.concat([Buffer.from("81d9034b6579", "hex"), encodeMsgpack("k")])),
     ],
   ];
@@ -166,19 +166,22 @@ describe("limits", () => {
   const bytes = Buffer.alloc(100_000, "x");
   const limits = { recordBytesMax: 90_000 };
 
-  it.each([1 << 20, 1_000])("of a record's bytes count no KV value, in pieces of %i", async (pieceBytes) => {
-    const state = stateOf(kvsEntry("a", bytes, 1), kvsEntry("b", Buffer.from("v"), 2));
-    expect(readKeys(state, pieceBytes, true, limits)).toMatchObject([
-      { key: "a", value: null, valueBytes: 100_000 },
-      { key: "b", value: "v" },
-    ]);
-  });
+  it.each([1 << 20, 1_000])(
+    "on a record's size don't count a KV value, in chunks of %i bytes",
+    async (pieceBytes) => {
+      const state = stateOf(kvsEntry("a", bytes, 1), kvsEntry("b", Buffer.from("v"), 2));
+      expect(readKeys(state, pieceBytes, true, limits)).toMatchObject([
+        { key: "a", value: null, valueBytes: 100_000 },
+        { key: "b", value: "v" },
+      ]);
+    },
+  );
 
   it.each([
     ["a key", { type: 2, value: { Key: bytes } }],
     ["a policy", { type: 19, value: { ID: "1", Rules: bytes } }],
     ["an unknown type", { type: 99, value: [bytes] }],
-  ])("of a record's bytes count %s", async (_name, record) => {
+  ])("on a record's size apply to %s", async (_name, record) => {
     const archive = writeArchive({ records: [record] });
     for (const pieceBytes of [archive.length, 1]) {
       const report = await verify(archive, pieceBytes, limits);
@@ -186,7 +189,7 @@ describe("limits", () => {
     }
   });
 
-  it("end a record that claims 4 GB before it is joined", () => {
+  it("reject a record that claims 4 GB before buffering it", () => {
     const claim = Buffer.concat([
       Buffer.from("\x81\xa9LastIndex\x01\x13\x81\xa2ID\xdb", "latin1"),
       Buffer.alloc(4, 0xff),
@@ -199,7 +202,7 @@ describe("limits", () => {
     expect(() => reader.write(claim)).toThrow("more than 67108864 bytes");
   });
 
-  it("of a record's values are for every type but keys", async () => {
+  it("on the number of values reject a policy with too many", async () => {
     const archive = writeArchive({
       records: [{ type: 19, value: { ID: "1", Datacenters: Array(50).fill("dc") } }],
     });

@@ -94,14 +94,14 @@ const open = [
   "\u0000\ufffd",
 ];
 
-describe("the names that close a key", () => {
+describe("key names that look like credentials", () => {
   for (const [glob, names] of Object.entries(closed)) {
-    it(`closes as ${glob}`, () => {
+    it(`are redacted by the pattern ${glob}`, () => {
       for (const name of names) expect([name, credentialRule(name)]).toEqual([name, glob]);
     });
   }
 
-  it("leaves names open that only resemble a credential's", () => {
+  it("don't include names that are only similar", () => {
     for (const name of open) expect([name, credentialRule(name)]).toEqual([name, null]);
   });
 });

@@ -133,7 +133,7 @@ describe("the fields that are secrets", () => {
     }
   });
 
-  it("leave their length and a fingerprint, and nothing else changes", () => {
+  it("are replaced by their length and a fingerprint, and nothing else changes", () => {
     for (const [kind, fields, wanted] of cases) {
       const redacted = redactFields(kind, fields, fingerprintOf);
       for (const path of wanted) expect(isRedactedValue(valueAt(redacted, path))).toBe(true);
@@ -203,7 +203,7 @@ describe("the fields that are secrets", () => {
     expect(token.identity).toBe("accessor");
   });
 
-  it("nested without end are closed, not followed", () => {
+  it("include values that are nested too deeply to check", () => {
     let deep: FieldValue = "bottom";
     for (let i = 0; i < 5000; i += 1) deep = [deep];
     expect(JSON.stringify(redactFields("service", { Meta: { deep } }, fingerprintOf))).toContain(

@@ -86,7 +86,7 @@ describe("an archive thread", () => {
     await expect(empty.result).rejects.toThrow("fewer bytes");
   });
 
-  it("puts out an index that opens, and has written all of it before it answers", async () => {
+  it("writes a complete, readable index before it returns its report", async () => {
     const output: Uint8Array[] = [];
     const onOutput = async (bytes: Uint8Array) => {
       await new Promise((resolve) => setImmediate(resolve));
@@ -125,7 +125,7 @@ describe("an archive thread", () => {
     await expect(thread.sources[1].write(archive)).rejects.toThrow("the disk is full");
   });
 
-  it("ends at once when it is aborted, however much was sent and never taken in", async () => {
+  it("ends at once when it is aborted, even with unread input", async () => {
     const thread = openArchiveThread({ kind: "verify" });
     const flood = (async () => {
       for (;;) await thread.sources[0].write(Buffer.alloc(1024 * 1024));

@@ -11,7 +11,7 @@ async function verify(bytes: Buffer): Promise<VerifyReport> {
   return await verifier.end();
 }
 
-describe("no damage passes", () => {
+describe("verification detects damage", () => {
   it("a flipped bit in any byte is detected, or doesn't change the contents", async () => {
     const { ok: _ok, findings: _findings, digests: right, ...rightRest } = await verify(archive);
     const passedOffsets: number[] = [];
@@ -54,7 +54,7 @@ describe("no damage passes", () => {
     }
   });
 
-  it("a tar that is cut at any byte and gzipped well is found", async () => {
+  it("a tar that is cut at any byte is found inside a valid gzip stream", async () => {
     const tar = writeTar();
     for (let bytes = 0; bytes < tar.length; bytes += 7) {
       const report = await verify(gzipAsGo(tar.subarray(0, bytes), { gzipLevel: 0 }));
@@ -62,7 +62,7 @@ describe("no damage passes", () => {
     }
   });
 
-  it("a state.bin that is cut at any byte, with right sums, is found unless it ends at a record", async () => {
+  it("a cut state.bin with matching checksums is found, unless the cut is between two records", async () => {
     const state = writeState();
     const recordEnds = new Set<number>();
     for (let bytes = 0; bytes < state.length; bytes++) {

@@ -26,7 +26,7 @@ function* bytesOf(archive: Buffer): Generator<Buffer> {
 const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
 
-describe("every way to be broken has its finding", () => {
+describe("each kind of broken archive gets its finding", () => {
   it.each(archiveCases)("$name", async ({ archive, codes }) => {
     const report = await verifyPieces([archive]);
     expect(report.findings.map(({ code }) => code)).toEqual(codes);
@@ -35,7 +35,7 @@ describe("every way to be broken has its finding", () => {
     expect(report.digests.archiveSha256).toBe(sha256(archive));
   });
 
-  it("and every code but EXPANSION_LIMIT is among them", () => {
+  it("the cases cover every code but EXPANSION_LIMIT", () => {
     const seen = new Set(archiveCases.flatMap(({ codes }) => codes));
     expect(archiveFindingCodes.filter((code) => !seen.has(code))).toEqual(["EXPANSION_LIMIT"]);
   });

@@ -30,10 +30,10 @@ describe("the access to an account of Azure", () => {
       byKey,
     ],
     ["by a connection string", { container: "consul", key: connection }, byKey],
-    ["by one in the wrong field", { account: connection, container: "consul" }, byKey],
+    ["by a connection string in the wrong field", { account: connection, container: "consul" }, byKey],
     ["by a SAS", { account: "acmebackups", container: "consul", key: `?${sas}` }, bySas],
     ["by the address of a SAS alone", { key: `${endpoint}/consul?${sas}` }, bySas],
-    ["by that in the field of the account", { account: `${endpoint}/consul?${sas}` }, bySas],
+    ["by the address of a SAS in the account's field", { account: `${endpoint}/consul?${sas}` }, bySas],
     [
       "by a connection string with a SAS",
       { container: "consul", key: `BlobEndpoint=${endpoint}/;SharedAccessSignature=${sas}` },
@@ -63,7 +63,7 @@ describe("the access to an account of Azure", () => {
       "key",
       /connection string/,
     ],
-  ])("that can't be read says why: %o", (given, field, problem) => {
+  ])("names the field and the problem if the input is invalid: %o", (given, field, problem) => {
     expect(readAccess(typed(given))).toEqual({ field, problem: expect.stringMatching(problem) });
   });
 });
