@@ -28,7 +28,7 @@ it.each<[string, (day: number) => number, [first: number, last: number] | []]>([
   ["one import", (day) => (day < 40 ? 5 : 50), []],
   ["applications that move in after an hour", (day) => (day === 0 ? 0.005 : 50), []],
   ["a small datacenter that grows tenfold", (day) => 0.05 + day / 240, []],
-])("%s", async (_name, megabytesAt, span) => {
+])("raises the alert on the expected days, if any, for %s", async (_name, megabytesAt, span) => {
   const days = await alertDays(120, megabytesAt);
   expect(days.length === 0 ? [] : [days[0], days.at(-1)]).toEqual(span);
 });

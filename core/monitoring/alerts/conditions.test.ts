@@ -73,7 +73,7 @@ const said = async (change: Partial<DatacenterStatus>, own: Partial<SnapkeepStat
     ({ condition, severity, title }) => `${severity} ${condition}: ${title}`,
   );
 
-it("names and keys are those of the last release: channels and open incidents of other services know them", async () => {
+it("alert names and keys stay as released, because channels and open incidents refer to them", async () => {
   const released = [
     "no-snapshot",
     "overdue",
@@ -136,16 +136,16 @@ it("nothing is reported without a problem", async () => {
   expect(await said({})).toEqual([]);
 });
 
-describe("a datacenter", () => {
+describe("the alerts for a datacenter", () => {
   it.each<[string, Partial<DatacenterStatus>, string[]]>([
     [
-      "past its objective",
+      "that has missed its RPO",
       { lastGood: { id: "s", takenAt: ago(30), archiveBytes: 1, verifiedAt: null } },
       ["critical overdue: dc1 in prod has had no good snapshot since 2026-12-18 06:00 UTC."],
     ],
     ["without any", { lastGood: null }, ["critical no-snapshot: dc1 in prod has no good snapshot."]],
     [
-      "with only imported ones",
+      "with only imported snapshots",
       { lastGood: null, importedAt: ago(0) },
       ["critical no-snapshot: Snapkeep hasn't taken a good snapshot of dc1 in prod."],
     ],
@@ -175,12 +175,12 @@ describe("a datacenter", () => {
       ["critical no-leader: dc1 in prod has no leader."],
     ],
     [
-      "that elects one",
+      "that is electing a leader",
       { health: health("no_leader", 0.01) },
       ["notice no-leader: dc1 in prod has no leader."],
     ],
     [
-      "whose snapshot failed for want of the leader, a minute after that was lost",
+      "whose snapshot failed because it lost its leader a minute earlier",
       { health: health("no_leader", 1 / 60), lastAttempt: attempt("failed", 0.01, "consul_no_leader") },
       ["critical no-leader: dc1 in prod has no leader."],
     ],
@@ -225,7 +225,7 @@ describe("a datacenter", () => {
       ["warning copies: 2 copies of dc1 in prod can't be used."],
     ],
     [
-      "whose proof is old",
+      "whose last successful restore or drill is old",
       { lastProven: { at: ago(24 * 40), ms: null } },
       ["warning proof: No restore or drill of dc1 in prod has succeeded since 2026-11-09 12:00 UTC."],
     ],

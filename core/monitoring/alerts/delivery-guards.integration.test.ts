@@ -82,7 +82,7 @@ it.each<[string, Event[], string[]]>([
   ],
   ["gets worse after the upgrade", [low, upgrade, full], [warning, critical]],
   ["was missed before the upgrade", [missed, upgrade, save], [critical]],
-])("what a channel gets of an alert that %s", async (_, events, expected) => {
+])("a channel gets the right messages for an alert that %s", async (_, events, expected) => {
   const fixture = await createAlertFixture(await newFixture());
   await inTurn(...events)(fixture);
   const got = fixture.channel.received.filter(({ condition }) => condition === "store");

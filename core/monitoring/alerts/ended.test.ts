@@ -25,8 +25,8 @@ const leftOf = (...rows: ReturnType<typeof row>[]) =>
     settleEnded(rows).map(({ id, message }) => [id, message.alarms.map(({ key }) => key).join()]),
   );
 
-describe("the end of an alert", () => {
-  it("isn't sent when its beginning never arrived, which isn't sent either", () => {
+describe("the message that an alert is resolved", () => {
+  it("is dropped, with any waiting first message, if the alert never arrived", () => {
     const [a, b] = [alert("a"), alert("b")];
     expect(leftOf(row("raised waiting", [a, b]), row("resolved waiting", [a]))).toEqual({
       "raised waiting": "b",
@@ -37,7 +37,7 @@ describe("the end of an alert", () => {
     });
   });
 
-  it("is sent when its beginning arrived, alone or with others, or may have", () => {
+  it("is sent if the alert arrived, alone or with others, or may have arrived", () => {
     const [a, b] = [alert("a"), alert("b")];
     const end = row("resolved waiting", [a]);
     expect(leftOf(row("raised sent", [a, b]), end)).toEqual({ "resolved waiting": "a" });
@@ -49,7 +49,7 @@ describe("the end of an alert", () => {
     });
   });
 
-  it("that is still to be sent doesn't close a new alert for the same problem, whose own end does", () => {
+  it("doesn't close a newer alert for the same problem, which gets its own such message", () => {
     const [first, second] = [alert("a", 1), alert("a", 2)];
     const end = row("resolved waiting", [first], { isSettled: true });
     expect(leftOf(end, row("raised sent", [second]))).toEqual({ "resolved waiting": "" });

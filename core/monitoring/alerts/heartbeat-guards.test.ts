@@ -33,7 +33,7 @@ const emptied = (ms: number) => ({ ...good, removal: { before: before(ms), lost:
 it.each<[string, number, object[], { channel?: Partial<ChannelRecord>; deps?: Partial<Deps> }]>([
   ["all is well", 1, [good], {}],
   ["there is no datacenter", 0, [], {}],
-  ["one misses its objective", 0, [good, late], {}],
+  ["one datacenter misses its RPO", 0, [good, late], {}],
   ["one has no good snapshot", 0, [good, { ...good, lastGood: null }], {}],
   ["only another channel's datacenter is late", 1, [good, late], { channel: { datacenter: "dc1" } }],
   ["only another cluster is well", 0, [good], { channel: { clusterId: "other" } }],

@@ -84,7 +84,10 @@ const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null
 const wipe = [{ severity: "critical", firstSeenAt: ago(0) }];
 const unclearEnds: Row["ends"] = {
   "an answer isn't understood": [{ ...unclear, facts: good(2) }, "stays"],
-  "an answer isn't understood, and the live check stays away": [{ ...unclear, ...live(ago(2)) }, "stays"],
+  "an answer isn't understood, and the deletion check hasn't run since": [
+    { ...unclear, ...live(ago(2)) },
+    "stays",
+  ],
   "an answer isn't understood, but the live check works": [{ ...unclear, ...live(ago(0)) }, "works"],
   "an answer isn't understood, but a snapshot is verified": [unclear, "works"],
   "an answer isn't understood, and that snapshot isn't searched yet": [
@@ -99,7 +102,7 @@ const works: Row["ends"] = { "all is well": [{}, "works"] };
 const outageEnds: Row["ends"] = {
   "the records are there": [live(ago(0)), "works"],
   "an older loss is open": [live(ago(0), [{ severity: "critical", firstSeenAt: ago(9) }]), "works"],
-  "the live check stays away": [{ ...live(ago(2)), health: { since: ago(0.6) } }, "works"],
+  "the deletion check hasn't run since": [{ ...live(ago(2)), health: { since: ago(0.6) } }, "works"],
   "the records aren't checked yet": [live(ago(2)), "stays"],
   ...unclearEnds,
   "an answer isn't understood, and records are missing": [{ ...unclear, ...live(ago(0), wipe) }, "stays"],
@@ -303,7 +306,7 @@ const table: Record<ConditionName, Row[]> = {
     },
     {
       fault: { ask: { unreadableValues: () => ["the silences"] } },
-      ends: { "none is met any more": [{}, "no unreadable value"] },
+      ends: { "no value is unreadable any more": [{}, "no unreadable value"] },
     },
     { fault: { own: { unlisted: 1 } }, canWait: true, ends: works },
     {
@@ -393,11 +396,11 @@ async function endOf(alert: Awaited<ReturnType<typeof raise>>, later: Change): P
 describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name, ...row }))))(
   "$name",
   ({ name, fault, ends, canWait }) => {
-    it.each(Object.entries(ends))("tells the truth if %s", async (_, [later, outcome]) => {
+    it.each(Object.entries(ends))("reports the right outcome if %s", async (_, [later, outcome]) => {
       expect(await endOf(await raise(name, fault), later)).toContain(outcome);
     });
 
-    it("links to its remedy, reminds unless it can wait, and names who removed its cluster", async () => {
+    it("links to its fix, has reminders if it is urgent, and names who removed its cluster", async () => {
       const alert = await raise(name, fault);
       const { link, alarms } = toMessage("raised", [alert], "https://snapkeep.test/alerts", () => "prod/dc1");
       expect(link).not.toMatch(alert.datacenter === null ? /\/alerts$/ : /\/(alerts|clusters)$/);
@@ -416,7 +419,7 @@ it("an outage that stays open after the leader is back no longer suggests a stal
 
 it.each<[string, Change]>([
   ["a daily snapshot that takes ten minutes when the clocks change", { facts: good(25.17) }],
-  ["an hourly snapshot with an objective of an hour", { facts: { ...good(1.05), objectiveMinutes: 60 } }],
+  ["an hourly snapshot with an RPO of an hour", { facts: { ...good(1.05), objectiveMinutes: 60 } }],
   ["one manual drill long ago", noDrills],
   ["a token for a day with four hours left", { own: { tokens: expiring(4, dayMs) } }],
   ["a certificate for a month with five days left", { own: { certificates: expiring(120, 30 * dayMs) } }],

@@ -58,7 +58,7 @@ it.each([
   ["[]", '{"n-1":"2027-03-02T11:00:00Z"}', ""],
   ["[]", '{"n-1":"2027-03-01T11:00:00Z"}', "repeated backup/d-1"],
 ])(
-  "a channel for %s gets a destination's alerts as one, if the backup's was sent at %s",
+  "a channel for %s gets at most one alert for a destination and its backup (already sent: %s)",
   (onlyJson, toldJson, sent) => {
     const now = new Date("2027-03-02T12:00:00Z");
     const common = { severity: "warning", condition: "copies", title: "", since: now, toldJson: "{}" };

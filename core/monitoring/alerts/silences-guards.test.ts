@@ -21,22 +21,37 @@ it.each([
   ["at its end, after Snapkeep was stopped for most of it", at(1_200, 110), "ended"],
   ["in its middle, with a clock that was set back", at(5, 150), "active"],
   ["at its end, with a clock that was set back into it", at(1_150, 200), "ended"],
-])("a silence %s", (_, clock, state) => {
+])("a silence has the right state %s", (_, clock, state) => {
   expect(stateOf(silence(dc1), clock)).toBe(state);
   expect(silenceFinder([silence(dc1)], clock)(alert) !== undefined).toBe(state === "active");
 });
 
 it.each([
   ["a datacenter covers its alerts", dc1, alert, true],
-  ["a datacenter leaves its neighbor", dc1, { ...alert, datacenter: "dc2" }, false],
-  ["a datacenter leaves its namesake", dc1, { ...alert, clusterId: "c-2" }, false],
-  ["a datacenter leaves its cluster", dc1, { ...alert, datacenter: null }, false],
+  ["a datacenter doesn't cover another datacenter", dc1, { ...alert, datacenter: "dc2" }, false],
+  [
+    "a datacenter doesn't cover one with the same name in another cluster",
+    dc1,
+    { ...alert, clusterId: "c-2" },
+    false,
+  ],
+  ["a datacenter doesn't cover its cluster's alerts", dc1, { ...alert, datacenter: null }, false],
   ["a cluster covers its datacenters", { ...dc1, datacenter: null }, alert, true],
-  ["a cluster leaves Snapkeep", { ...dc1, datacenter: null }, { ...alert, ...everywhere }, false],
+  [
+    "a cluster doesn't cover alerts about Snapkeep",
+    { ...dc1, datacenter: null },
+    { ...alert, ...everywhere },
+    false,
+  ],
   ["everything covers Snapkeep", everywhere, { ...alert, ...everywhere }, true],
   ["an alert covers it", { ...dc1, alert }, alert, true],
-  ["an alert leaves others", { ...dc1, alert }, { ...alert, key: "c-1/dc1/size" }, false],
-  ["an alert leaves a higher severity", { ...dc1, alert }, { ...alert, severity: "critical" }, false],
+  ["an alert doesn't cover other alerts", { ...dc1, alert }, { ...alert, key: "c-1/dc1/size" }, false],
+  [
+    "an alert doesn't cover it at a higher severity",
+    { ...dc1, alert },
+    { ...alert, severity: "critical" },
+    false,
+  ],
 ] as const)("a silence of %s", (_, scope, found, isSilenced) => {
   expect(silenceFinder([silence(scope)], at(1_150, 150))(found) !== undefined).toBe(isSilenced);
 });

@@ -40,7 +40,7 @@ it.each<[string, Event[], number]>([
   ["it is a notice", [save({ leastSeverity: "notice" }), refuses, loss, change({ severity: "notice" })], 0],
   ["it is about something else", [refuses, raise], 0],
   ["it has ended", [refuses, loss, change({ endedAt: new Date() })], 0],
-])("whether the three days of an alert wait if %s", async (_, events, count) => {
+])("decides whether a loss's alert stays open as undelivered if %s", async (_, events, count) => {
   const fixture = await createAlertFixture(await newFixture());
   await inTurn(...events)(fixture);
   expect(await unheardLosses(fixture.store, new Date(fixture.clock.nowMs()))).toHaveLength(count);
@@ -51,7 +51,7 @@ it.each([
   [null, 4 * dayMs, ["raised"]],
   ["warning", 4 * dayMs, []],
 ] as const)(
-  "a channel that has received %s of a loss gets, after %i ms: %j",
+  "a channel that has received a loss with the severity %s gets, after %i ms: %j",
   async (received, afterMs, kinds) => {
     const fixture = await createAlertFixture(await newFixture());
     await inTurn(save({ repeatHours: 24 }), loss)(fixture);

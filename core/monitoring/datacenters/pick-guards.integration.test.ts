@@ -55,7 +55,7 @@ describe("without a live check", () => {
     expect((await timeline(name)).key).toMatchObject({ existsNow: null, text });
   });
 
-  it("a picked snapshot claims no result of one", async () => {
+  it("the texts for a picked snapshot don't claim to know what Consul has now", async () => {
     const { note, everythingText } = await pick("latest");
     expect(`${note} ${everythingText}`).not.toMatch(/is missing in Consul|No keys would be removed/);
   });

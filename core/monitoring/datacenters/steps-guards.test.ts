@@ -136,7 +136,7 @@ const expired = { ...asked(2, false), answerText: "the server's certificate has 
 
 it.each<[string, ServerAnswer[], string]>([
   ["two servers respond", [asked(1, true), asked(2, true)], "stale wait"],
-  ["only gossip vouches for the second one", [asked(1, true)], "stale start peers"],
+  ["only gossip shows that the second server is alive", [asked(1, true)], "stale start peers"],
   ["the only survivor was restarted", [restarted], "copy start peers"],
   ["one of two was restarted", [restarted, asked(2, true)], "stale wait"],
   ["a certificate has expired", [asked(1, true), expired], "certificate stale start peers"],

@@ -9,7 +9,7 @@ const period = { from: daysAgo(40), until: null };
 it.each([
   ["its datacenter", true, {}],
   ["another datacenter", false, { datacenter: "dc2" }],
-  ["a namesake in another cluster", false, { clusterId: "other" }],
+  ["a datacenter with the same name in another cluster", false, { clusterId: "other" }],
 ])("a timeline shows what happened in %s: %s", async (_, isShown, scope) => {
   const fixture = await newFixture();
   await fixture.addSnapshots({ s: scope });

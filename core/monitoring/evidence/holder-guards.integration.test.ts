@@ -50,7 +50,7 @@ it.each([
   ["has one datacenter", withGrant({ clusterId: "c", datacenter: "dc1" }), { now: ["restorer: dc1 in c"] }],
   ["was disabled", { disabledAt: march(10) }, ended],
   ["is from the identity provider", { name: "ada@example.com" }, { isAssumed: true }],
-])("what a report says of a user who %s", async (_, change, difference) => {
+])("a report lists the right roles for a user who %s", async (_, change, difference) => {
   await addUser(change);
   expect(await report()).toEqual({ ...lasting, ...difference });
 });
@@ -59,7 +59,7 @@ it.each([
   ["is active", {}, {}],
   ["has expired", { expiresAt: march(10) }, ended],
   ["was revoked before it expired", { revokedAt: march(10), expiresAt: march(20) }, ended],
-])("what a report says of an API token that %s", async (_, change, difference) => {
+])("a report lists the right roles for an API token that %s", async (_, change, difference) => {
   const data = { ...holder, prefix: "sk", hash: "h", makerName: "ada", ...change };
   await fixture.db.prisma.apiToken.create({ data });
   expect(await report()).toEqual({ ...lasting, ...difference });
@@ -77,7 +77,7 @@ it.each([
     { ...provided, grants: [] },
     { isAssumed: true },
   ],
-])("what a report makes of an audit entry that %s", async (_, before, after, difference) => {
+])("a report derives the right roles from an audit entry that %s", async (_, before, after, difference) => {
   await addUser({ name: after.name });
   const change = { at: march(10), targetId: holder.id, changesJson: JSON.stringify({ before, after }) };
   expect(await report([change])).toEqual({ ...lasting, ...difference });

@@ -132,7 +132,7 @@ const others: Record<string, readonly string[]> = {
   "It replaces a token that Consul rejects.": ["restores.usePreviousToken"],
 };
 
-it("every operation that manages settings is shown to wait here, or has a reason not to", () => {
+it("every operation that manages settings has a test of its approval here, or a reason to need none", () => {
   const all = Object.values(snapkeep.runtime.operations);
   const managing = all.filter(
     ({ audit, permission, whileWaiting }) =>

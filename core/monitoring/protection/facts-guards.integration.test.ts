@@ -49,7 +49,7 @@ afterAll(() => fixture.close());
 const factOf = async (name: string) =>
   (await protection.factsOf([status]))[0]?.find((one) => one.name === name);
 
-it("a new cluster has five gaps, and a mark accepts only its own", async () => {
+it('a new cluster lacks all five safeguards, and "not needed" applies only to the marked one', async () => {
   const states = async () => (await protection.factsOf([status])).flat().map(({ state }) => state);
   expect(await states()).toEqual(Array(5).fill("gap"));
   const by = { byName: "ada", reason: "a lab" };
@@ -127,10 +127,10 @@ it("a failed delivery counts from its first attempt until a later one arrives", 
 
 it.each([
   ["in a bucket counts", { kind: "s3", bucket: "far" }, null, "good", "ok"],
-  ["that is damaged doesn't", { kind: "s3", bucket: "far" }, null, "damaged", "gap"],
-  ["in a destination on hold doesn't", { kind: "s3", bucket: "far" }, "missing", "good", "gap"],
-  ["in a folder of this host doesn't", { kind: "folder" }, null, "good", "gap"],
-] as const)("a copy %s", async (_, config, heldFor, state, expected) => {
+  ["that is damaged doesn't count", { kind: "s3", bucket: "far" }, null, "damaged", "gap"],
+  ["in a destination on hold doesn't count", { kind: "s3", bucket: "far" }, "missing", "good", "gap"],
+  ["in a folder of this host doesn't count", { kind: "folder" }, null, "good", "gap"],
+] as const)("as an off-host copy, a copy %s", async (_, config, heldFor, state, expected) => {
   await fixture.prisma.copy.deleteMany();
   await fixture.prisma.destination.deleteMany();
   const sealedConfig = drivers.encrypt("e", driverConfig.parse({ path: fixture.folder, ...config }));

@@ -51,7 +51,7 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     ["The latest scheduled run was missed"],
   ],
   [
-    "the copy is older than the objective and its margin",
+    "the copy is older than the RPO and its grace period",
     {},
     copied(1.2 * hourMs),
     ["The off-host copy is too old"],
@@ -64,7 +64,12 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
   ],
   ["a destination has no copy", {}, { latestOffHost: null }, ["No off-host copy"]],
   ["retention is disabled", { retention: retention({ enabled: false }) }, {}, ["Retention is off"]],
-  ["the proof is too old", {}, { nowMs: nowMs + 1, ...copied(0) }, ["No successful restore test in 35 days"]],
+  [
+    "the last successful restore or drill is too old",
+    {},
+    { nowMs: nowMs + 1, ...copied(0) },
+    ["No successful restore test in 35 days"],
+  ],
   [
     "the channel is disabled",
     { channels: [channel({ enabled: false })] },
@@ -97,7 +102,7 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     {},
     ["A channel can't send notifications"],
   ],
-])("the gaps are right if %s", (_, settings, now, titles) => {
+])("finds the missing safeguards if %s", (_, settings, now, titles) => {
   const facts = factsOf({ ...protection, ...settings }, { ...state, ...now }, {});
   expect(facts.filter((fact) => fact.state !== "ok").map(({ title }) => title)).toEqual(titles);
 });
@@ -108,7 +113,7 @@ it.each<[Partial<Protection>, string]>([
   [{ channels: [getting("n", ["size warning"])] }, "The channels only get other alerts"],
   [{ destinations: [destination({ enabled: false })] }, "All destinations are disabled"],
   [{ destinations: [destination({ id: "local" })] }, "All copies are on the Snapkeep host"],
-])("a gap that stays says why (%#)", (settings, reason) => {
+])("a safeguard that is set up but doesn't count says why (%#)", (settings, reason) => {
   const facts = factsOf({ ...protection, ...settings }, { ...state, latestOffHost: null }, {});
   expect(facts.map(({ detail }) => detail)).toContainEqual(expect.stringContaining(reason));
 });

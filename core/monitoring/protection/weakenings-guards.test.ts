@@ -40,7 +40,7 @@ it.each<[Row<typeof cluster>, string | null]>([
   expect(words({}, { clusters: [cluster(change)] })).toBe(text);
 });
 
-it("an objective that follows the schedule is judged by what it comes to", () => {
+it("an RPO that follows the schedule is compared by its resulting value", () => {
   const clusters = [cluster({ objectiveFollows: true })];
   const schedules = [schedule()];
   const raised = "raise the RPO from 1 hour to 90 minutes";
@@ -91,7 +91,7 @@ describe("a schedule", () => {
     ["falls back to the same", [{}, dc1], [{}], /^null$/],
     ["is removed", [{}], [], /^remove the schedule$/],
     ["is removed while it is disabled", [{ enabled: false }], [], /^null$/],
-  ])("that %s is judged by what applies", (_, before, after, text) => {
+  ])("that %s is compared by the runs that result", (_, before, after, text) => {
     expect(String(of(before, after))).toMatch(text);
   });
 
@@ -150,7 +150,7 @@ describe("retention", () => {
   });
 });
 
-describe("a destination", () => {
+describe("whether protection is weaker with a destination", () => {
   type Change = Row<typeof destination>;
   const rules = { ...noRules, daily: 7 };
   const lock = (days: number | "rules", isFinal = true) => ({ lock: { days, isFinal } });
@@ -239,7 +239,7 @@ describe("a destination", () => {
   });
 });
 
-describe("a channel", () => {
+describe("whether protection is weaker with a channel", () => {
   type Change = Row<typeof channel>;
   const fewer = "send fewer alerts to the channel ops";
   const heartbeat = { alerts: new Set<string>() };

@@ -23,6 +23,6 @@ it("spends 0.5% of the time on slow checks, and 18 seconds more for an open page
   expect(checks(2_000, true) - 90).toBeOneOf([9, 10]);
 });
 
-it("doesn't hold a busy host against a small datacenter", () => {
+it("doesn't check a small datacenter less often because the host is slow", () => {
   expect(checks(5_000, false, 1_000)).toBe(600);
 });

@@ -39,7 +39,7 @@ it.each<[string, Change, Change, boolean]>([
   ["it was sent, and they are worse", sent, { currentLevel: "warning" }, false],
   ["it was sent as critical, and only they are large", { ...sent, currentLevel: "critical" }, large, false],
   ["the folder of a critical loss loses a few more", large, { ...later, currentLevel: "small" }, false],
-])("whether missing records join a loss if %s", (_name, loss, next, joins) => {
+])("decides whether newly missing records join an existing loss if %s", (_name, loss, next, joins) => {
   expect(continues(lossOf(loss), lossOf(next))).toBe(joins);
 });
 
@@ -97,7 +97,7 @@ it.each([
   [0, "an HTTP listener takes over its port", gateway("tcp", 1, "a"), gateway("http", 1, "b")],
   [1, "a TCP listener is removed", gateway("tcp", 1, "a"), gateway("tcp", 2, "b")],
   [1, "an HTTP listener has another service", gateway("http", 1, "a"), gateway("http", 1, "b")],
-])("misses %i services if %s", (count, _name, before, now) => {
+])("reports %i services as missing if %s", (count, _name, before, now) => {
   const present = presentNames("config-entry", now);
   const items = itemsOf({ Kind: before.Kind, Entry: before });
   expect(items.filter(({ names }) => !names.some((name) => present.includes(name)))).toHaveLength(count);

@@ -92,18 +92,21 @@ it.each<[string, number, LossChange]>([
   ["is over", 0, { endedAt: at(0) }],
   ["has a later snapshot", 0, { snapshotAt: at(1) }],
   ["is of another cluster", 0, { clusterId: "c-other" }],
-])("beside a loss that %s, an old mark keeps the IDs of %i policies", async (_, count, change) => {
-  const store = createLossStore(fixture.db);
-  await addLoss({ ...lackingPolicies, level: "warning", missingInId: "s-2" });
-  await addLoss({ id: "m-2", snapshotAt: at(0), seenAt: at(9), ...change });
-  const loss = (await store.find("m-1")) ?? expect.unreachable();
-  await store.transaction((tx) =>
-    store.mark(loss, { markedBy: "ada", reason: "" }, fixture.services.clock, tx),
-  );
-  await store.forget(at(1));
-  expect((await store.recordsOf("m-2"))?.intendedAcls).toHaveLength(count);
-  expect(await fixture.prisma.loss.count({ where: { id: "m-1" } })).toBe(Math.min(count, 1));
-});
+])(
+  "beside a loss that %s, an old loss marked as intended keeps the IDs of %i policies",
+  async (_, count, change) => {
+    const store = createLossStore(fixture.db);
+    await addLoss({ ...lackingPolicies, level: "warning", missingInId: "s-2" });
+    await addLoss({ id: "m-2", snapshotAt: at(0), seenAt: at(9), ...change });
+    const loss = (await store.find("m-1")) ?? expect.unreachable();
+    await store.transaction((tx) =>
+      store.mark(loss, { markedBy: "ada", reason: "" }, fixture.services.clock, tx),
+    );
+    await store.forget(at(1));
+    expect((await store.recordsOf("m-2"))?.intendedAcls).toHaveLength(count);
+    expect(await fixture.prisma.loss.count({ where: { id: "m-1" } })).toBe(Math.min(count, 1));
+  },
+);
 
 it.each<[string, boolean, LossChange]>([
   ["is critical", true, {}],
@@ -123,14 +126,17 @@ it.each<[string, LossChange, Date | null]>([
   ["has ended", { endedAt: at(1) }, at(0)],
   ["was never sent", { alertedAt: null }, null],
   ["belongs to another alert", { id: "m-2" }, at(0)],
-])("postponing the three days of a loss that %s, while a search saves it", async (_, change, alertedAt) => {
-  await addLoss({ alertedAt: at(0), ...change });
-  const store = createLossStore(fixture.db);
-  const before = await store.followed(dc1);
-  await store.postpone("c-1/dc1/loss/m-1", at(5));
-  await store.save(
-    before,
-    before.map((loss) => ({ ...loss, grewAt: at(2) })),
-  );
-  expect(await fixture.prisma.loss.findMany()).toMatchObject([{ alertedAt }]);
-});
+])(
+  "a loss that %s has the right alert time if it is postponed while a search saves it",
+  async (_, change, alertedAt) => {
+    await addLoss({ alertedAt: at(0), ...change });
+    const store = createLossStore(fixture.db);
+    const before = await store.followed(dc1);
+    await store.postpone("c-1/dc1/loss/m-1", at(5));
+    await store.save(
+      before,
+      before.map((loss) => ({ ...loss, grewAt: at(2) })),
+    );
+    expect(await fixture.prisma.loss.findMany()).toMatchObject([{ alertedAt }]);
+  },
+);

@@ -45,27 +45,43 @@ it.each<[string, boolean, Change]>([
   ["is older than that", false, { age: 301 }],
   ["has an unknown age", false, { age: null }],
   ["was restored", false, { wasRestored: true }],
-  ["has only two forerunners", false, { lessons: lost("config/", 100, 100) }],
-  ["has two old forerunners among young ones", false, { lessons: lost("config/", 900, 5, 900, 5) }],
-  ["is in a folder that survives without a history", false, { surviving: ["config/", "config/shop/"] }],
-  ["goes with the folder that has the history", false, { surviving: [] }],
+  ["follows only two similar deletions", false, { lessons: lost("config/", 100, 100) }],
+  [
+    "follows two deletions of old records and two of young ones",
+    false,
+    { lessons: lost("config/", 900, 5, 900, 5) },
+  ],
+  [
+    "is in a surviving subfolder without earlier deletions",
+    false,
+    { surviving: ["config/", "config/shop/"] },
+  ],
+  ["is deleted with the whole folder that had the earlier deletions", false, { surviving: [] }],
   ["is of another type", false, { kind: "acl-role" }],
-  ["is of a type with such a history", true, { kind: "acl-role", lessons: lost("acl-role", 100, 100, 100) }],
+  [
+    "is of a type with three similar deletions",
+    true,
+    { kind: "acl-role", lessons: lost("acl-role", 100, 100, 100) },
+  ],
   ["is young", true, { lessons: [], isYoung: true }],
   ["is young because it was restored", false, { isYoung: true, wasRestored: true }],
   ["was restored, in a folder that keeps losing such keys", true, { ...expiring, name: "config/lease" }],
-  ["was restored, and goes with its own folder below that one", false, expiring],
+  ["was restored, and is deleted with its whole subfolder of such a folder", false, expiring],
   ["was replaced", true, { lessons: [], added: 6 }],
-  ["was replaced by fewer", false, { lessons: [], added: 5 }],
-  ["was replaced where only young keys go", false, { age: 301, added: 6 }],
+  ["was replaced by fewer keys", false, { lessons: [], added: 5 }],
+  ["was replaced in a folder that usually loses younger keys", false, { age: 301, added: 6 }],
   ["was replaced outside its first folder", false, { lessons: [], added: 6, surviving: [] }],
   ["was replaced, but isn't a key", false, { lessons: [], added: 6, kind: "acl-role" }],
   ["continues a cleanup of the past day", true, { lessons: cleanup }],
   ["follows an earlier cleanup", false, { lessons: cleanup.map((past) => ({ ...past, atMs: -dayMs - 1 })) }],
-  ["goes with three times as many as ever", true, { lessons: sized(1, 2, 1) }],
-  ["goes with more than that", false, { lessons: sized(1, 1, 1) }],
-  ["goes with more, half of them earlier in a cleanup", true, { lessons: sized(1, 1, 1), cleaned: 3 }],
-  ["goes with more than two deletions had", true, { lessons: sized(1, 1) }],
+  ["is in a deletion three times the size of the largest so far", true, { lessons: sized(1, 2, 1) }],
+  ["is in a deletion more than three times that size", false, { lessons: sized(1, 1, 1) }],
+  [
+    "is in such a large deletion, half of which was already excused as a cleanup",
+    true,
+    { lessons: sized(1, 1, 1), cleaned: 3 },
+  ],
+  ["is in such a large deletion, with only two earlier sizes to compare", true, { lessons: sized(1, 1) }],
 ])("a deleted record that %s is excused: %s", async (_, isExcused, change) => {
   expect(await judge(change)).toMatchObject({ isExcused });
 });
@@ -75,7 +91,7 @@ it.each<[string, number, Change]>([
   ["follow two", 0, { lessons: sized(2, 2) }],
   ["follow earlier ones", 0, { lessons: sized(2, 2, 2).map((past) => ({ ...past, atMs: -dayMs - 1 })) }],
   ["are too many, and stay so for the second look", 2, { lessons: sized(1, 1, 1), cleaned: 2 }],
-])("of keys that %s, %d are a cleanup", async (_, count, change) => {
+])("of deleted keys that %s, %d count as an ongoing cleanup", async (_, count, change) => {
   expect((await judge(change)).cleaned).toEqual({ "config/": count });
 });
 
@@ -87,14 +103,26 @@ const age = { "config/": 300 };
 const size = { "config/": 6 };
 
 it.each<[string, Change, Lesson]>([
-  ["its age to the nearest surviving folder", { added: 3 }, { ages: age, sizes: size }],
-  ["only for a day if less than half was added", { added: 2 }, { cleanupAges: age, sizes: size }],
-  ["by the gains of the month", { lessons: month(5, 4) }, { ages: age, sizes: size }],
-  ["by the losses of the month", { lessons: month(5, 5) }, { cleanupAges: age, sizes: size }],
-  ["no size if it is young", { added: 3, isYoung: true }, { ages: age }],
+  ["its age, under the nearest surviving folder", { added: 3 }, { ages: age, sizes: size }],
+  [
+    "an age for one day, if less than half as many keys were added",
+    { added: 2 },
+    { cleanupAges: age, sizes: size },
+  ],
+  [
+    "a lasting age, if the month's additions are half of its deletions",
+    { lessons: month(5, 4) },
+    { ages: age, sizes: size },
+  ],
+  [
+    "an age for one day, if the month's additions are less than half",
+    { lessons: month(5, 5) },
+    { cleanupAges: age, sizes: size },
+  ],
+  ["no size if the key is young", { added: 3, isYoung: true }, { ages: age }],
   ["nothing after a restore", { wasRestored: true }, {}],
-  ["only its size without an age", { age: null }, { sizes: size }],
-])("a deleted key teaches %s", async (_, change, expected) => {
+  ["only a size if the key's age is unknown", { age: null }, { sizes: size }],
+])("the lesson from a deleted key has %s", async (_, change, expected) => {
   const { ages, cleanupAges, sizes } = (await judge(change)).lesson;
   expect({ ages, cleanupAges, sizes }).toEqual({ ages: {}, cleanupAges: {}, sizes: {}, ...expected });
 });

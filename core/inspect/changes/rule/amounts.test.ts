@@ -14,20 +14,30 @@ const thrice = (text: string, count: number, change?: string) =>
   [1, 2, 3].map((hours) => summary(hours, text, count, change));
 
 it.each<[string, Summary[], string, number]>([
-  ["half as many, three times", thrice("a/b/c/", 10), "a/b/d/", 0],
-  ["less than half as many", thrice("a/b/", 9), "a/b/", 20],
+  ["three deletions of half as many", thrice("a/b/c/", 10), "a/b/d/", 0],
+  ["three deletions of less than half as many", thrice("a/b/", 9), "a/b/", 20],
   ["only twice", thrice("a/b/", 20).slice(1), "a/b/", 20],
-  ["once more than a week ago", [1, 2, 169].map((hours) => summary(hours, "a/b/", 20)), "a/b/", 20],
-  ["only itself and later ones", [0, -1, -2].map((hours) => summary(hours, "a/b/", 20)), "a/b/", 20],
-  ["a busy neighbour", thrice("vault/sys/", 900), "vault/logical/", 20],
-  ["three other builds", [1, 2, 3].map((at) => summary(at, `builds/${at}/`, 20)), "builds/4/", 0],
-  ["another first level", thrice("a/", 20), "b/", 20],
-  ["the same record type", thrice("acl-role", 10), "acl-role", 0],
-])("of 20 removed records after %s, the rule finds the right loss", (_, history, text, count) => {
+  [
+    "three deletions, one of them over a week ago",
+    [1, 2, 169].map((hours) => summary(hours, "a/b/", 20)),
+    "a/b/",
+    20,
+  ],
+  ["only this deletion and later ones", [0, -1, -2].map((hours) => summary(hours, "a/b/", 20)), "a/b/", 20],
+  ["frequent deletions in a neighbouring folder", thrice("vault/sys/", 900), "vault/logical/", 20],
+  [
+    "the deletions of three other builds",
+    [1, 2, 3].map((at) => summary(at, `builds/${at}/`, 20)),
+    "builds/4/",
+    0,
+  ],
+  ["deletions in another top-level folder", thrice("a/", 20), "b/", 20],
+  ["three deletions of the same record type", thrice("acl-role", 10), "acl-role", 0],
+])("decides whether deleting 20 records is unusual, given %s", (_, history, text, count) => {
   expect(createRoutine(history).lostIn(summary(0, text, 20)).count).toBe(count);
 });
 
-it("lets ten keys or one role lead, and judges additions apart from removals", () => {
+it("ten deleted keys or one role stand out, and writes are judged separately from deletions", () => {
   const { lostIn, writtenIn } = createRoutine(thrice("a/b/", 50, "added"));
   const leads = [summary(0, "a/b/", 9), summary(0, "a/b/", 10), summary(0, "acl-role", 1)].map(lostIn);
   expect(leads.map((one) => one.leads)).toEqual([false, true, true]);

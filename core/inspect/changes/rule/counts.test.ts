@@ -25,7 +25,7 @@ function lostWith(keys: number, history: Counted[], explanations: Explanation[] 
   return findLost({ keys, nodes: 20 }, referencesAt(now, history, explanations), percent);
 }
 
-describe("a large fall", () => {
+describe("a large loss", () => {
   const month = hourly(40, () => 100);
   it.each([
     ["less than half is left", 49, [{ name: "keys", usual: 100, left: 49 }]],
@@ -35,7 +35,7 @@ describe("a large fall", () => {
     expect(lostWith(keys, month)).toEqual(lost);
   });
 
-  it("needs ten records fewer", () => {
+  it("needs a drop of at least ten records", () => {
     const few = hourly(5, () => 10);
     expect(lostWith(1, few)).toEqual([]);
     expect(lostWith(0, few)).toHaveLength(1);
@@ -63,7 +63,7 @@ describe("a large fall", () => {
     ).toHaveLength(1);
   });
 
-  it("is also that nothing is left of a datacenter that has just grown", () => {
+  it("is found if a datacenter that has just grown loses all its keys", () => {
     const grown = hourly(5, (ago) => (ago > 1 ? 2 : 6_000));
     expect(lostWith(0, grown)).toEqual([{ name: "keys", usual: 6_000, left: 0 }]);
     expect(lostWith(5, grown)).toEqual([]);
@@ -82,7 +82,7 @@ describe("a large fall", () => {
     expect(lostWith(left, hourly(21, keysAt))).toEqual(usual === null ? [] : [{ name: "keys", usual, left }]);
   });
 
-  it("isn't that a fleet scales down for its first night", () => {
+  it("isn't reported if a fleet scales down in its first night", () => {
     const references = { usual: {}, recent: { nodes: 200, services: 800, acl: 50 } };
     const lost = findLost({ nodes: 12, services: 50, acl: 2 }, references, 50);
     expect(lost.map(({ name }) => name)).toEqual(["acl"]);
@@ -135,7 +135,7 @@ describe("a full snapshot", () => {
   });
 });
 
-it("counts that one snapshot of the month proves to be full are full by the whole month, too", () => {
+it("the shortcut that checks one snapshot only calls counts full if the whole month's check does", () => {
   const count = fc.integer({ min: 0, max: 12 });
   const counts = fc.dictionary(fc.constantFrom("keys", "nodes", "folder:a/"), count);
   const counted = fc.record({

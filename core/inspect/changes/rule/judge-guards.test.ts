@@ -85,17 +85,22 @@ it.each<[string, string | undefined, MadeDeleted[], Partial<Deletion>?, Falls?]>
   ["nine old keys", "small", many(9, old)],
   ["ten old keys", "warning", many(10, old)],
   ["nine old keys with a young one", "notice", [...many(9, old), young("config/shop/db")]],
-  ["ten old keys in the week after 1.1", undefined, many(10, old), { firstLessonAt: null }],
+  ["ten old keys in the week after an upgrade from 1.1", undefined, many(10, old), { firstLessonAt: null }],
   ["an old entry", "warning", [old("db", entry)]],
-  ["an old entry in the week after 1.1", "warning", [old("db", entry)], { firstLessonAt: null }],
+  [
+    "an old entry in the week after an upgrade from 1.1",
+    "warning",
+    [old("db", entry)],
+    { firstLessonAt: null },
+  ],
   [
     "a role that nothing links to",
     "small",
     [old("unused", { kind: "acl-role", record: { isNeeded: false } })],
   ],
   ["a young key in a watched folder", "critical", many(1, young), { watchedFolders: ["config/"] }],
-  ["young keys that were most of all", "critical", many(20, young), {}, fall(19)],
-  ["young keys that end a slow fall", "notice", many(20, young), {}, fall(20)],
+  ["young keys that were most of the datacenter's keys", "critical", many(20, young), {}, fall(19)],
+  ["young keys that are the last step of a gradual drop", "notice", many(20, young), {}, fall(20)],
 ])("the deletion of %s has the level %s", async (_, level, deleted, facts = {}, falls = noFalls) => {
   expect((await judge(deleted, facts, falls))?.currentLevel).toBe(level);
 });

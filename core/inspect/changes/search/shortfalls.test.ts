@@ -28,10 +28,15 @@ it.each([
   [5, 50, [{ count: 15, of: 20 }]],
   [5, 0, [{ count: 15, of: 20 }]],
   [5, 90, [{ count: 15, of: 20 }]],
-])("of 20 own instances and 50 of a peer, %d and %d are left", async (own, imported, expected) => {
-  const inventory = snapshotInventory(await indexWith(own, imported));
-  expect(await findShortfalls(await indexWith(20, 50), { inventory, primary: null })).toMatchObject(expected);
-});
+])(
+  "counts only own instances as missing, if %d of 20 own and %d of a peer's 50 are left",
+  async (own, imported, expected) => {
+    const inventory = snapshotInventory(await indexWith(own, imported));
+    expect(await findShortfalls(await indexWith(20, 50), { inventory, primary: null })).toMatchObject(
+      expected,
+    );
+  },
+);
 
 it.each([
   [5, 50, 70, "15 of 20 service instances"],
@@ -39,21 +44,24 @@ it.each([
   [5, 90, 70, "15 of 20 service instances"],
   [20, 0, 70, ""],
   [5, 50, 55, ""],
-])("with %d and %d left of usually %d, the large loss is %j", async (own, imported, usual, words) => {
-  const taken = { id: "", takenAt: new Date(0) };
-  const observation = {
-    base: { ...taken, index: await indexWith(20, 50), counts: { services: 70 } },
-    snapshot: { ...taken, index: await indexWith(own, imported) },
-    counts: { services: own + imported },
-    percent: 50,
-  };
-  expect(lostWords(await lostBesidePeers(observation, { services: usual }))).toBe(words);
-});
+])(
+  "with %d own and %d imported instances left of usually %d, the large loss is %j",
+  async (own, imported, usual, words) => {
+    const taken = { id: "", takenAt: new Date(0) };
+    const observation = {
+      base: { ...taken, index: await indexWith(20, 50), counts: { services: 70 } },
+      snapshot: { ...taken, index: await indexWith(own, imported) },
+      counts: { services: own + imported },
+      percent: 50,
+    };
+    expect(lostWords(await lostBesidePeers(observation, { services: usual }))).toBe(words);
+  },
+);
 
 it.each([
   ["includes peers, as in 1.1", {}, 0],
-  ["leaves them out", { isOwn: true } as const, 1],
-])("follows a shortfall that %s by the same count", async (_, marks, left) => {
+  ["leaves out peers", { isOwn: true } as const, 1],
+])("a stored shortfall that %s is counted again in the same way", async (_, marks, left) => {
   const shortfalls = [{ kind: "service" as const, count: 60, of: 70, names: [], ...marks }];
   const inventory = snapshotInventory(await indexWith(20, 50));
   expect((await stillMissing({ ...together([]), shortfalls }, inventory)).left.shortfalls).toHaveLength(left);

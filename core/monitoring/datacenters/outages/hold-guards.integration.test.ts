@@ -31,7 +31,11 @@ it.each<[string, Story, string[]]>([
   ["was dismissed", { ...ended, isDismissed: true }, []],
   ["had its snapshot restored", { ...ended, restoredId: "stale" }, []],
   ["had an equal snapshot restored", { ...ended, restoredId: "equal" }, []],
-  ["had that index of a later term restored", { ...ended, restoredId: "reused" }, ["stale"]],
+  [
+    "had a snapshot with the same index but a later term restored",
+    { ...ended, restoredId: "reused" },
+    ["stale"],
+  ],
   ["had an older snapshot restored", { ...ended, restoredId: "lower" }, ["stale"]],
   ["has a newer upload from its servers", { uploadIndex: 120, serverIds: ["old"] }, ["good", "upload"]],
   ["has a newer upload that may be from anywhere", { uploadIndex: 120 }, ["good", "stale"]],
