@@ -58,7 +58,7 @@ it.each<[string, RegExp, boolean, () => unknown]>([
   ["nothing is wrong", /^ok/, true, () => undefined],
   ["another one runs", /is already running/, true, prepare],
   ["Snapkeep stops", /^stopping/, true, () => drills.stop()],
-  ["its time has had a drill", /has already run/, false, takeSlot],
+  ["its scheduled time already had a drill", /has already run/, false, takeSlot],
   [
     "the archive is corrupt",
     /^archive_invalid/,

@@ -86,9 +86,12 @@ it.each([
   ["a later time", false, "daily", daysAgo(-1)],
   ["the current time", true, "daily", now],
   ["a time of another schedule", true, "other", daysAgo(-1)],
-])("after the clock was set back, %s stays taken: %s", async (_, isTaken, scheduleId, due) => {
-  const slot = slotName(scheduleId, due);
-  const { store } = await fixtureWith({ scheduleId, slot });
-  await store.beginAgainAt("daily", now);
-  expect(await store.isTaken(slot)).toBe(isTaken);
-});
+])(
+  "after the clock was set back, %s still counts as already run: %s",
+  async (_, isTaken, scheduleId, due) => {
+    const slot = slotName(scheduleId, due);
+    const { store } = await fixtureWith({ scheduleId, slot });
+    await store.beginAgainAt("daily", now);
+    expect(await store.isTaken(slot)).toBe(isTaken);
+  },
+);

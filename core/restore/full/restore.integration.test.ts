@@ -123,8 +123,8 @@ describe("a restore that works", () => {
   });
 });
 
-describe("refused before anything is sent or written down", () => {
-  it("the wrong name, no reason, a missing snapshot or cluster", async () => {
+describe("a restore is refused before anything is sent or stored", () => {
+  it("for a wrong name, no reason, or a missing snapshot or cluster", async () => {
     const stored = async () => (await fixture.snapkeep().execute("restores.list", {})).rows.length;
     const before = await stored();
     const input = await fixture.input();
@@ -144,7 +144,7 @@ describe("refused before anything is sent or written down", () => {
     expect(fixture.putRequests()).toEqual([]);
   });
 
-  it("a user without the permission, with an audit entry", async () => {
+  it("for a user without the permission, with an audit entry", async () => {
     const { snapshotId } = fixture;
     const input = { snapshotId, clusterId, datacenter: "dc1", confirmDatacenter: "dc1", reason: "a test" };
     const bob = { ...userWith("operator"), name: "bob" };
@@ -161,7 +161,7 @@ describe("nothing is replaced", () => {
     expect(await fixture.markIn("untouched")).toBe("after the snapshot");
   });
 
-  it("by a token without rights: refused, in Consul's words", async () => {
+  it("if the token lacks the permission to restore", async () => {
     const blocked = await fixture.preflight({ token: readerToken });
     expect(blocked.lines[0]).toMatchObject({
       name: "token",
@@ -177,14 +177,14 @@ describe("nothing is replaced", () => {
     expect(await fixture.auditOf(row)).toEqual(["restore.run intent", "restore.run failed"]);
   });
 
-  it("in an unknown datacenter, which blocks", async () => {
+  it("in an unknown datacenter, which is a blocker", async () => {
     // The label has the cluster's name once an earlier test has added a second cluster.
     expect(await refusal(fixture.restore({ datacenter: "dc9" }))).toMatch(
       /^conflict: Blockers can't be overridden: (default\/)?dc9 is unreachable\.$/,
     );
   });
 
-  it("by a proxy that refuses the size: found out by comparing, since it could have passed it on before", async () => {
+  it("if a proxy refuses the archive's size, which two comparisons confirm", async () => {
     await fixture.proxy.use(
       { kind: "answer-at-once", status: 413, text: "Request Entity Too Large" },
       { method: "PUT" },
@@ -284,7 +284,7 @@ describe("without a safety snapshot", () => {
 });
 
 describe("where a safety snapshot can be taken", () => {
-  it("none continues without one, for any reason; neither does a rollback", async () => {
+  it("neither a restore nor a rollback can skip it, even with a reason", async () => {
     const withoutSafetyReason = "There is no time for that.";
     // A successful safety snapshot ends the exception after a failed one.
     await fixture.restore();
@@ -303,7 +303,7 @@ describe("where a safety snapshot can be taken", () => {
 });
 
 describe("the rollback", () => {
-  it("restores the state before, by identity, as one act", async () => {
+  it("restores the previous data in one action, and can itself be rolled back", async () => {
     await fixture.mark("before-the-restore");
     const first = await fixture.restore({ reason: "by mistake" });
     expect(await fixture.markIn("before-the-restore")).toBeNull();
@@ -342,7 +342,7 @@ describe("the rollback", () => {
   });
 });
 
-describe("the watch", () => {
+describe("monitoring after a restore", () => {
   it("continues after success, finds everything as before, and can be ended once by a user", async () => {
     const id = await fixture.begin();
     const row = await fixture.ended(id);
@@ -366,7 +366,7 @@ describe("the watch", () => {
     );
   });
 
-  it("keeps when the datacenter had no leader", async () => {
+  it("records the times when the datacenter had no leader", async () => {
     const { id } = await fixture.restore();
     expect((await fixture.read(id)).outages).toEqual([]);
     await fixture.proxy.use(

@@ -149,7 +149,7 @@ describe("what a restore still needs", () => {
   const source = { snapshotId: "s-safety", safetySnapshotId: null };
   it.each<[string, Row, string | null]>([
     ["the snapshot of a request stays pinned", { ...source, state: "waiting" }, "is the source"],
-    ["that of a declined request doesn't", { ...source, state: "declined" }, null],
+    ["the snapshot of a declined request doesn't stay pinned", { ...source, state: "declined" }, null],
     ["the safety snapshot stays pinned during the monitoring", watched(), "is the safety snapshot"],
     [
       "it stays for a day after an unknown outcome",

@@ -29,7 +29,7 @@ it.each([
   ["without an ID", listed({ ID: "" }), member(), 0],
   ["that is external", listed({ Node: "billing" }), member(), 0],
   ["whose member has failed", listed(), member({ isAlive: false }), 0],
-])("a node %s", (_, node, live, count) => {
+])("decides whether to repair a node %s", (_, node, live, count) => {
   expect(staleAmong([node], [live], [])).toHaveLength(count);
 });
 

@@ -6,6 +6,6 @@ it.each([
   ["2.1.0-dev", "2.1.0"],
   ["1.21.4+ent", "1.21.4"],
   ["1.21.4-rc1+ent", "1.21.4"],
-])("a program %s is a server of %s", (program, server) => {
+])("a Consul binary of version %s appears in the catalog as %s", (program, server) => {
   expect(catalogVersion(program)).toBe(server);
 });

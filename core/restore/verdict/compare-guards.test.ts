@@ -18,7 +18,7 @@ function compare(found: TestRecord[], sides: Partial<Sides> = {}, options: Parti
   );
 }
 
-describe("a key that isn't in the snapshot", () => {
+describe("the result of a restore, if a key that isn't in the snapshot", () => {
   it.each([
     ["is newer than the target was", 21, 20, 10, false, "snapshot"],
     ["may be left from the target", 20, 20, 10, true, "neither"],
@@ -97,7 +97,7 @@ describe("two archives that match equally well", () => {
   });
 });
 
-describe("a missing ACL token", () => {
+describe("the result of a restore, if a missing ACL token", () => {
   const expiring = (record: TestRecord) => sideOf([record, aclToken], 999);
   it.each<[string, TestRecord, Partial<Sides>, Partial<CompareOptions>, string]>([
     ["has expired", restored, { sent: expiring(restored), before: null }, {}, "snapshot"],

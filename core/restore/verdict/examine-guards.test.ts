@@ -103,8 +103,20 @@ describe("a second comparison", () => {
       [65_000],
     ],
     ["leaves no verdict if it fails", [previous, "not_found"], lost, "not_found", [5_000]],
-    ["gets the time of the pause back", [previous, 10 * minuteMs - 1, previous], lost, "safety", [5_000]],
-    ["gets no more time than that", [previous, 10 * minuteMs, previous], lost, "consul_unreachable", [5_000]],
+    [
+      "has its time limit extended by the pause before it",
+      [previous, 10 * minuteMs - 1, previous],
+      lost,
+      "safety",
+      [5_000],
+    ],
+    [
+      "has its time limit extended by no more than that pause",
+      [previous, 10 * minuteMs, previous],
+      lost,
+      "consul_unreachable",
+      [5_000],
+    ],
     ["isn't needed after a 200", [previous, restored], {}, "safety", []],
     ["isn't needed if the snapshot is there", [restored, previous], lost, "snapshot", []],
     ["doesn't follow a first one that failed", ["not_found", previous], lost, "not_found", []],
@@ -186,7 +198,7 @@ describe("a running comparison", () => {
 
   it.each<[string, number, Examined["readPrimary"], string]>([
     ["excuses a token that expires within a minute", minuteMs - 1, async () => null, "snapshot"],
-    ["misses a token that expires later", minuteMs, async () => null, "neither"],
+    ["reports a missing token that expires later", minuteMs, async () => null, "neither"],
     [
       "excuses a replicated token",
       minuteMs,
@@ -194,7 +206,7 @@ describe("a running comparison", () => {
       "snapshot",
     ],
     [
-      "misses it if the primary datacenter is unknown",
+      "reports a missing replicated token if the primary datacenter is unknown",
       minuteMs,
       () => Promise.reject(new AppError({ code: "consul_unreachable", userMessage: "No response." })),
       "neither",

@@ -11,7 +11,7 @@ const prove = (verdict: RestoreVerdict, report = {}, restored: Partial<Restored>
 const newer = { writtenSince: 2 };
 
 describe("a datacenter that matches the snapshot, with additional newer records", () => {
-  it("proves nothing without an answer and without a safety snapshot", () => {
+  it("doesn't prove a restore without Consul's response and without a safety snapshot", () => {
     expect(prove("snapshot", newer)).toEqual({
       end: "unproven",
       text: "Consul's response was lost. dc1 has the restored data and 2 more records. Without a safety snapshot, it is unknown whether the restore replaced any data. Check the datacenter before you do anything else.",
@@ -19,10 +19,10 @@ describe("a datacenter that matches the snapshot, with additional newer records"
   });
 
   it.each([
-    ["with an answer", newer, { consulStatus: 200 }],
-    ["with a safety snapshot that is further away", newer, { hasSafety: true }],
-    ["where nothing looks newer", {}, {}],
-  ])("is the snapshot %s", (_name, report, restored) => {
+    ["if Consul responded with 200", newer, { consulStatus: 200 }],
+    ["if the safety snapshot matches less well", newer, { hasSafety: true }],
+    ["if no record looks newer", {}, {}],
+  ])("counts as restored %s", (_name, report, restored) => {
     expect(prove("snapshot", report, restored).end).toBe("restored");
   });
 });

@@ -82,16 +82,16 @@ it.each<[string, More, string]>([
     { explanations: [{ untilMs: ago(1), removed: { keys: 90 }, least: { keys: 100 } }] },
     "complete 2",
   ],
-])("chooses the snapshot before a deletion, or not, if %s", (_, more, chosen) => {
+])("decides whether to choose the snapshot before a deletion if %s", (_, more, chosen) => {
   expect(choose({ 0: 20, 1: 70, 2: 100, 3: 100 }, more)).toBe(chosen);
 });
 
 it.each<[string, number, number, string]>([
   ["Snapkeep has restored them", 100, 30, "complete 99"],
-  ["it has restored a few others meanwhile", 100, 29, "latest"],
-  ["it has restored others before they fell", 169, 60, "latest"],
-  ["it has restored others after they rose", 98, 60, "latest"],
-])("keys that came back three times are missed, or not, if %s", (_, hours, keys, chosen) => {
+  ["Snapkeep has restored a few other keys meanwhile", 100, 29, "latest"],
+  ["Snapkeep has restored other keys before the count fell", 169, 60, "latest"],
+  ["Snapkeep has restored other keys after the count rose", 98, 60, "latest"],
+])("decides whether keys that came back three times count as missing if %s", (_, hours, keys, chosen) => {
   const history = { 0: 40, 99: 100, 168: 40, 267: 100, 336: 40, 435: 100, 504: 40 };
   expect(choose(history, { refills: [{ atMs: ago(hours), counts: { keys } }] })).toBe(chosen);
 });

@@ -13,6 +13,6 @@ it("warns if the snapshot has less than half of the current records, and lists t
   });
 });
 
-it("says nothing of a snapshot that has most of it, or more", () => {
+it("doesn't warn if the snapshot has most of the current records, or more", () => {
   expect(fewerLine("dc1", { snapshot: { keys: 700, nodes: 90, config: 0 }, live }, 50)).toBeNull();
 });

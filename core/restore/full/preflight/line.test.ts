@@ -7,26 +7,26 @@ const unhealthy = (title: string, extent: number) =>
 const accepted = unhealthy("1 of 5 servers unhealthy", -1);
 
 describe("a warning right before a restore", () => {
-  it("is known if the same one was accepted, even if its numbers changed", () => {
+  it("counts as accepted if the same one was, even if its numbers changed", () => {
     expect(wasAccepted(unhealthy("1 of 4 servers unhealthy", -1), [accepted])).toBe(true);
   });
-  it("is known where it was worse, and new where it is more than was ticked", () => {
+  it("counts as accepted if a worse one was, but not if it has become worse", () => {
     const worse = unhealthy("2 of 5 servers unhealthy", 0);
     expect(wasAccepted(accepted, [worse])).toBe(true);
     expect(wasAccepted(worse, [accepted])).toBe(false);
   });
-  it("is new for another reason under the same name, and under another name for the same reason", () => {
+  it("isn't accepted if its check or its reason differs", () => {
     const notKnown = warning("servers", accepted.title, { reason: "unknown", ...words });
     expect(wasAccepted(notKnown, [accepted])).toBe(false);
     expect(wasAccepted(accepted, [notKnown])).toBe(false);
     const other = warning("version", accepted.title, { reason: "unhealthy", extent: -1, ...words });
     expect(wasAccepted(accepted, [other])).toBe(false);
   });
-  it("is new where that line passed or blocked", () => {
+  it("isn't accepted if that check passed or was a blocker in the preflight", () => {
     expect(wasAccepted(accepted, [{ ...accepted, result: "pass" }])).toBe(false);
     expect(wasAccepted(accepted, [{ ...accepted, result: "block" }])).toBe(false);
   });
-  it("is compared by its title with a row from before there were reasons", () => {
+  it("is compared by its title if the stored preflight has no reasons", () => {
     const { reason: _, extent: __, ...old } = accepted;
     const [stored = accepted] = checkResult.array().parse([old]);
     expect(stored.reason).toBeNull();

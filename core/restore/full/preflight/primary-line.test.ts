@@ -9,11 +9,14 @@ it.each([
   ["it isn't known how many differ", primary, null, "warning", "differs"],
   ["replication is failing", { ...primary, isReplicating: false }, 3, "warning", "failing"],
   ["replication is failing and nothing differs", { ...primary, isReplicating: false }, 0, "pass", null],
-] as const)("where %s", (_name, from, differing, result, reason) => {
-  expect(primaryLine("dc2", from, differing)).toMatchObject({ name: "primary", result, reason });
-});
+] as const)(
+  "decides whether to warn about replicated records if %s",
+  (_name, from, differing, result, reason) => {
+    expect(primaryLine("dc2", from, differing)).toMatchObject({ name: "primary", result, reason });
+  },
+);
 
-it("speaks of no tokens where the primary datacenter sends none", () => {
+it("doesn't mention tokens if the primary datacenter doesn't replicate them", () => {
   expect(primaryLine("dc2", { ...primary, acls: "none" }, 1)).toMatchObject({
     title: "Config entries belong to dc1",
     detail: expect.not.stringContaining("tokens"),

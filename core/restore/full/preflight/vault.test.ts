@@ -14,7 +14,7 @@ async function look(keys: readonly string[], budgetMs: number, wanted = signal) 
 }
 
 describe("Vault's storage in a snapshot", () => {
-  it("is found under its usual paths however many keys come before, and without time to look at them", async () => {
+  it("is found under its usual paths, even without time to scan the other keys", async () => {
     for (const path of ["vault/", "vault-prod/"]) {
       const found = await look([...many, `${path}core/seal-config`, `${path}logical/x`], 0);
       expect(found).toEqual({ path, isWhole: true });
@@ -29,7 +29,7 @@ describe("Vault's storage in a snapshot", () => {
     expect(await look([...many, "core/seal-config"], 60_000)).toEqual({ path: "", isWhole: true });
   });
 
-  it("that was not looked for to the end is a warning, and never silence", async () => {
+  it("gets a warning if the search for it ran out of time", async () => {
     const found = await look([...many, `${late}core/seal-config`], 0);
     expect(found).toEqual({ path: null, isWhole: false });
     expect(vaultLines(found, 20_001, null)).toMatchObject([

@@ -50,8 +50,8 @@ describe("unknown versions", () => {
   });
 });
 
-describe("what is known to end badly", () => {
-  it("blocks in both directions", async () => {
+describe("records that the target is known not to load", () => {
+  it("block both an upgrade and a downgrade", async () => {
     expect((await look({ from: "1.3.1", into: "1.15.0", types: [0, 4] })).version?.result).toBe("block");
     expect((await look({ from: "1.3.1", into: "1.14.7", types: [0, 4] })).version?.result).toBe("warning");
     const certificate = { from: "1.19.2", kinds: ["file-system-certificate"] };
@@ -85,7 +85,7 @@ describe("a downgrade", () => {
 });
 
 describe("an upgrade over 1.15", () => {
-  it("says how many tokens have nothing but rules of before 1.4", async () => {
+  it("counts the tokens that lose their permissions because they only have rules from before 1.4", async () => {
     const records = [
       otherRecord("acl-token", "old", { AccessorID: "old", Rules: 'key "" { policy = "read" }' }),
       otherRecord("acl-token", "both", { AccessorID: "both", Type: "management", Policies: [{ ID: "1" }] }),

@@ -64,7 +64,7 @@ it.each([
 it.each([
   ["itself", "r-1", 0],
   ["another restore", "r-2", 1],
-])("counts whether a running restore keeps %s from saving the token", async (_, savingId, others) => {
+])("decides whether a running restore keeps %s from saving the token", async (_, savingId, others) => {
   const { clusterId } = await fixture.prisma.restore.create({
     data: restoreRow("r-1", { state: "running" }),
   });

@@ -14,7 +14,7 @@ const seen = (change: Partial<RestoreSample> = {}): RestoreSample => ({
   ...change,
 });
 
-describe("a watch", () => {
+describe("monitoring after a restore", () => {
   it("reports only a decrease of the raft index", () => {
     expect(indexLine(1_284_466, seen())).toBe("the raft index dropped from 1,284,466 to 1,284,405");
     expect(indexLine(1_284_405, seen())).toBeNull();

@@ -31,7 +31,7 @@ describe("after a lost response", () => {
     expect(settleTogether(two, [at(9), "absent"])).toEqual([done(0), { kind: "moved" }]);
   });
 
-  it("one key alone proves nothing", () => {
+  it("a single key with the right value doesn't prove that Snapkeep wrote it", () => {
     expect(settleTogether([change(1)], [at(9)])).toEqual([done(0)]);
     expect(settleTogether(two, [at(9), "hidden"])).toEqual([done(0), { kind: "hidden" }]);
   });

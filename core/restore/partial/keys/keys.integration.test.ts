@@ -293,7 +293,7 @@ describe("plan, apply, undo", () => {
   });
 });
 
-it("loses no write of another writer, who changes keys while they are recovered", async () => {
+it("loses no write of another client that changes keys during the restore", async () => {
   const name = (at: number) => `many/${String(at).padStart(4, "0")}`;
   const all = Array.from({ length: 1_000 }, (_, at) => ({ key: name(at), value: `snapshot ${at}` }));
   await writeKeys(fixture.target, all);
@@ -341,7 +341,7 @@ it("loses no write of another writer, who changes keys while they are recovered"
   for (const [key, value] of written) expect(after.get(key)?.value.toString(), key).toBe(value);
 });
 
-describe("refused", () => {
+describe("a token that Consul refuses", () => {
   it("a plan with an unknown token, or one without write permission", async () => {
     const wrong = await fixture.plan([{ prefix: "app" }], "11111111-2222-3333-4444-555555555555");
     expect(wrong).toMatchObject({ state: "failed", canApply: false });

@@ -4,7 +4,7 @@ import { isPathKey, isTransactionKey, shorterPrefix, toKeyPath, toListPath } fro
 
 const bytes = (text: string) => Buffer.from(text);
 
-it("knows which keys a path can carry", () => {
+it("knows which key names can be sent in a URL path", () => {
   for (const key of ["a", "a/", "a/b c", "ü", ".a/b.", "a/...", "%2F"])
     expect(isPathKey(bytes(key)), key).toBe(true);
   for (const key of ["", "/", "/a", "a//b", "a//", "a/../b", "./a", "a/."])
@@ -18,7 +18,7 @@ it("encodes each byte for a path", () => {
   expect(toKeyPath(Buffer.from([0x61, 0x2f, 0xff, 0]))).toBe("/v1/kv/a/%FF%00");
 });
 
-it("lists above a prefix that no path can carry", () => {
+it("lists the parent folder if a prefix can't be sent in a URL path", () => {
   const paths: [string, string][] = [
     ["", "/v1/kv/"],
     ["a/b", "/v1/kv/a/b"],

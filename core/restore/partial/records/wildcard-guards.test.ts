@@ -33,9 +33,12 @@ it.each<[string, restored: string, live: string[], older: string[], overridden: 
   ["a deny that takes precedence", "web * allow", ["* db deny"], [], []],
   ["a deny behind an allow", "web db allow", ["* db allow", "web * deny"], [], []],
   ["a deny behind a more exact one", "* db allow", ["web db deny", "web * deny"], [], []],
-])("a restored intention beside %s", (_, restored, live, older, overridden) => {
-  const denies = parse(restored).flatMap((intention) =>
-    newerDenies(intention, live.flatMap(parse), older.flatMap(parse)),
-  );
-  expect(denies.map(({ name }) => name)).toEqual(overridden);
-});
+])(
+  "finds which newer denies a restored intention overrides, given %s",
+  (_, restored, live, older, overridden) => {
+    const denies = parse(restored).flatMap((intention) =>
+      newerDenies(intention, live.flatMap(parse), older.flatMap(parse)),
+    );
+    expect(denies.map(({ name }) => name)).toEqual(overridden);
+  },
+);

@@ -169,7 +169,7 @@ describe.each([
       "conflict",
     ],
     [
-      "isn't undone if a crash hides its writer",
+      "isn't undone if it is unknown after a crash who wrote it",
       "old",
       [write("restored"), crashIn("apply"), undo],
       "restored",
