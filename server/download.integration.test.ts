@@ -199,7 +199,7 @@ describe("a ticket", () => {
     expect(answer.status).toBe(403);
   });
 
-  it("is nothing without a session", async () => {
+  it("is refused without a session, and stays valid", async () => {
     const url = await ticketFor(small.id);
     const answer = await get(url, { cookie: null });
     expect(answer.status).toBe(401);
@@ -262,7 +262,7 @@ describe("a download that broke off", () => {
     expect(details.slice(1)).toEqual(["ok 100 B", `ok resumed: ${restText}`]);
   });
 
-  it("can't be had whole again, nor by another way than from a later byte on", async () => {
+  it("can only be resumed from a later byte, not started again with the same link", async () => {
     const url = await ticketFor(small.id);
     expect((await get(url)).status).toBe(200);
     const other = { "If-Range": `"${"0".repeat(64)}"` };

@@ -9,7 +9,7 @@ const renamed = (pieces: string[]): string => {
 };
 
 describe("style attributes", () => {
-  it("leave under a name of the same length", () => {
+  it("are renamed to cssom, which has the same length", () => {
     const page = '<div style="--a:1"><p class="x" style="color:red">a style="b"</p></div>';
     expect(renamed([page])).toBe('<div cssom="--a:1"><p class="x" cssom="color:red">a cssom="b"</p></div>');
   });
@@ -19,7 +19,7 @@ describe("style attributes", () => {
     expect(renamed([page])).toBe(page);
   });
 
-  it("are found wherever the pieces are cut", () => {
+  it("are found wherever the HTML is split into chunks", () => {
     const word = fc.constantFrom(' style="', " style", 'style="', " ", "é", "<b>", ' style="x" style="');
     fc.assert(
       fc.property(fc.array(word), fc.array(fc.nat(60)), (words, cuts) => {

@@ -159,7 +159,7 @@ describe("an archive that doesn't verify", () => {
     },
   );
 
-  it("is refused in the words that Consul itself has for it", async () => {
+  it("is refused with Consul's own error text", async () => {
     const wanted = [
       "a text instead of an archive",
       "cut in the middle",
@@ -192,7 +192,7 @@ describe("an archive that doesn't verify", () => {
   });
 });
 
-describe("a body that isn't as long as was said", () => {
+describe("an upload's body", () => {
   async function send(body: Buffer, contentLength: number | null, announced: number) {
     const { url, snapshotId } = await begin({ bytes: announced });
     const answer = await exchangeRaw(`${server.origin}${url}`, {
@@ -206,19 +206,19 @@ describe("a body that isn't as long as was said", () => {
     return { id: snapshotId, answer };
   }
 
-  it("but shorter, though a whole archive, is refused", async () => {
+  it("that is shorter than announced is refused, even if it is a complete archive", async () => {
     const { id, answer } = await send(fromConsul, fromConsul.length, fromConsul.length + 1);
     expect(answer.status).toBe(400);
     await expectNothingLeft(id, /announced|bytes/);
   });
 
-  it("but longer is refused without being read to its end", async () => {
+  it("that is longer than announced is refused without being read to its end", async () => {
     const { id, answer } = await send(fromConsul, fromConsul.length, 100);
     expect(answer.status).toBe(400);
     await expectNothingLeft(id, /announced|bytes/);
   });
 
-  it("in chunks without a length is taken when it has the announced length", async () => {
+  it("in chunks without a length is accepted if it has the announced length", async () => {
     const { id, answer } = await send(fromConsul, null, fromConsul.length);
     expect(answer.status).toBe(201);
     expect(await snapkeep.snapshotRow(id)).toMatchObject({ state: "verified" });
@@ -229,7 +229,7 @@ describe("a body that isn't as long as was said", () => {
     await expectNothingLeft(id, /announced|bytes/);
   });
 
-  it("and empty can't even begin", async () => {
+  it("that is announced as empty is refused before the upload begins", async () => {
     await expect(begin({ bytes: 0 })).rejects.toMatchObject({
       code: "invalid_input",
       userMessage: "The file is empty",
@@ -302,7 +302,7 @@ it("an upload can take longer than the idle timeout while its bytes keep arrivin
   expect(await status).toBe(201);
 });
 
-describe("an upload that doesn't come to its end", () => {
+describe("an upload that is interrupted", () => {
   const halfBytes = () => fromConsul.subarray(0, fromConsul.length >> 1);
 
   it("because the browser went away leaves nothing, and the log says how far it came", async () => {

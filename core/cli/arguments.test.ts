@@ -11,7 +11,7 @@ const flags = {
 } as const;
 
 describe("arguments", () => {
-  it("are flags in any place, and names; `-` is a name and `--` ends the flags", () => {
+  it("can mix flags and names in any order; `-` is a name, and `--` ends the flags", () => {
     const { values, positionals } = parseArguments(
       ["a", "--format=json", "-", "--type", "kv", "--type", "node", "--reveal", "--", "--b"],
       flags,
@@ -62,7 +62,7 @@ describe("a kind of record", () => {
     expect(parseKind("type", name)).toBe(kind);
   });
 
-  it.each(["secrets", "", "s", "constructor", "__proto__"])("%j is none", (name) => {
+  it.each(["secrets", "", "s", "constructor", "__proto__"])("%j is rejected", (name) => {
     expect(() => parseKind("type", name)).toThrow(UsageError);
   });
 });

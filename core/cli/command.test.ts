@@ -52,7 +52,7 @@ describe("snapkeep", slow, () => {
     expect(errors.match(/(?<=^ {2}").*(?="$)/gm)).toEqual(refused);
   });
 
-  it("answers wrong use with 2, a sentence and no stack", async () => {
+  it("exits with 2 on a usage error, with an explanation and no stack trace", async () => {
     const wrong: [string[], string][] = [
       [[], "snapkeep inspects and restores"],
       [["lsit"], "Unknown command lsit. Did you mean snapkeep list?"],
@@ -171,7 +171,7 @@ describe("snapkeep verify", slow, () => {
     expect(out).toContain("good.snap: verified");
   });
 
-  it("finds a snapshot of the store by its id, where the environment says", async () => {
+  it("finds a snapshot by its ID in the configured data folder", async () => {
     mkdirSync(`${fixture.folder}/data/archives`, { recursive: true });
     mkdirSync(`${fixture.folder}/.snapkeep/archives`, { recursive: true });
     await fixture.write("data/archives/s-7f3k2m9qa0b1.snap", good);
@@ -229,7 +229,7 @@ describe("snapkeep inspect", slow, () => {
     });
   });
 
-  it("gives no half JSON of a broken archive", async () => {
+  it("prints no partial JSON for a broken archive", async () => {
     const { code, out, errors } = await fixture.runHere(["inspect", "cut.snap", "--format", "json"]);
     expect({ code, out }).toEqual({ code: 1, out: "" });
     expect(errors).toContain("GZIP_TRUNCATED");

@@ -118,7 +118,7 @@ describe("snapkeep diff", slow, () => {
     expect(lines.at(-1)).toMatchObject({ outcome: "compared", archives: { a: { ok: true } } });
   });
 
-  it("keeps to a kind or a prefix, and its exit code with it", async () => {
+  it("limits its output and its exit code to a record type or a prefix", async () => {
     const tokens = await fixture.runHere([
       "diff",
       "a.snap",
@@ -136,7 +136,7 @@ describe("snapkeep diff", slow, () => {
     });
   });
 
-  it("lists nothing of an archive that is not good, from a file or a pipe", async () => {
+  it("lists no differences if an archive is invalid, from a file or a pipe", async () => {
     for (const format of ["pretty", "json"]) {
       const { code, out, errors } = await fixture.runHere(["diff", "a.snap", "cut.snap", "--format", format]);
       expect(code).toBe(1);
@@ -287,7 +287,7 @@ describe("snapkeep browse", slow, () => {
     });
   });
 
-  it("uses the index beside an archive, and no other one's", async () => {
+  it("uses the index beside an archive, unless it is damaged or belongs to another archive", async () => {
     const archive = writeArchive({ records: recordsA });
     const index = await makeIndex(archive);
     await fixture.write("kept.snap", archive);

@@ -29,7 +29,7 @@ describe("a file that its own Consul can't load again", { timeout: 60_000 }, () 
     },
   );
 
-  it("is none for a version that can", async () => {
+  it("isn't reported if its Consul version can load it", async () => {
     expect((await run(["verify", "new.snap"])).out).not.toContain("Warning");
     const { out } = await run(["verify", "--format", "json", "old.snap", "new.snap"]);
     const told = out

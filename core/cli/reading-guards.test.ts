@@ -26,7 +26,7 @@ it.each([
   "diff a.snap a.snap --in older",
   "browse a.snap --in older",
   "drill a.snap --in older",
-])("%s judges no archive, because the user may mean another one", async (line) => {
+])("%s is refused, because the flag only works with latest", async (line) => {
   expect(await run(line, Buffer.alloc(0))).toMatchObject({
     code: 2,
     out: "",

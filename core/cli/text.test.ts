@@ -91,7 +91,7 @@ describe("JSON", () => {
     expect(JSON.parse(texts.join(""))).toEqual({ head: "x", items, tail: null });
   });
 
-  it("needs neither head nor tail", async () => {
+  it("is valid without fields before or after its list", async () => {
     const { texts, write } = collector();
     await createJsonList(write, {}, "items").end({});
     expect(JSON.parse(texts.join(""))).toEqual({ items: [] });
@@ -99,7 +99,7 @@ describe("JSON", () => {
 });
 
 describe("held output", () => {
-  it("shows only the output after the dropped part", async () => {
+  it("prints only what was written after the last drop", async () => {
     const { texts, write } = collector();
     const held = createHeldOutput({ write: (piece) => write(String(piece)), flush: async () => undefined });
     await held.write("wrong");
@@ -111,7 +111,7 @@ describe("held output", () => {
     expect(held.drop()).toBe(false);
   });
 
-  it("goes out when there is too much of it", async () => {
+  it("is printed early when it reaches its size limit", async () => {
     const { texts, write } = collector();
     const out = { write: (piece: string | Uint8Array) => write(String(piece)), flush: async () => undefined };
     const held = createHeldOutput(out, 10);
@@ -145,7 +145,7 @@ describe("output", () => {
 });
 
 describe("the progress bar", () => {
-  it("is not there where there is no terminal", () => {
+  it("prints nothing without a terminal", () => {
     const { texts, write } = collector();
     let now = 0;
     const progress = createProgress({ write }, () => now);
@@ -155,7 +155,7 @@ describe("the progress bar", () => {
     expect(texts).toEqual([]);
   });
 
-  it("shows a part of the whole, within the terminal, and goes away", () => {
+  it("shows the percentage, fits the terminal's width, and is cleared at the end", () => {
     const { texts, write } = collector();
     let now = 0;
     const progress = createProgress({ isTTY: true, columns: 60, write }, () => now);

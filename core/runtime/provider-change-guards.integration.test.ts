@@ -10,7 +10,7 @@ const starts = [
   ["another provider", "http://127.0.0.1:1/second", false],
 ] as const;
 
-it("the statement that the provider enforces two factors ends with that provider", async () => {
+it("trusting the provider to enforce two factors ends when the provider changes", async () => {
   let snapkeep = await startRuntime({ consulAddress: "" });
   onTestFinished(() => snapkeep.remove());
   const stated = { ...recommendedPolicy, providerEnforcesTwoFactor: true };

@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import { compare, formatSeconds, median, toFigure, toTable } from "./statistics.mjs";
 
 describe("median", () => {
-  it("is the one in the middle, or between the two there, of numbers in any order", () => {
+  it("is the middle number, or the mean of the middle two, for any order", () => {
     expect(median([30, 10, 20])).toBe(20);
     expect(median([40, 10, 20, 30])).toBe(25);
   });
 
-  it("is no number when there was no run", () => {
+  it("is NaN without any run", () => {
     expect(median([])).toBeNaN();
   });
 });
@@ -28,7 +28,7 @@ describe("toFigure", () => {
 });
 
 describe("the output", () => {
-  it("says the range only of several runs", () => {
+  it("shows a range only if there are several runs", () => {
     expect(formatSeconds([1_500])).toBe("1.50 s");
     expect(formatSeconds([1_500, 1_000, 2_000])).toBe("1.50 s (1.00-2.00)");
   });

@@ -58,7 +58,7 @@ describe("a failed installation", () => {
     expect(explainInstallFailure("gyp ERR! Could not find any Python", [])).toContain("missing: python3.");
   });
 
-  it("names the network, the disk, or the rights", () => {
+  it("names the network, the disk or the permissions as the cause", () => {
     expect(explainInstallFailure("npm error code ENOTFOUND", [])).toContain("does not reach its registry");
     expect(explainInstallFailure("npm error code ENOSPC", [])).toContain("disk is full");
     expect(explainInstallFailure("npm error code EACCES", [])).toContain("may not write");

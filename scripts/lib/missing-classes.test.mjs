@@ -14,7 +14,7 @@ it.each([
   ['<p className={tone === "bad" ? "red" : "row"} />', ["red"]],
   [`<p className={\`\${css.there} c-\${tone} gone\`} />`, ["gone"]],
   ["// css.gone", []],
-])("%s lacks %j", (line, missing) => {
+])("in %s, the undefined classes are %j", (line, missing) => {
   const source = `import css from "./a.module.css";\n${line}`;
   expect(findMissingClasses(source, () => new Set(["there"]), new Set(["row"]))).toEqual(missing);
 });

@@ -71,7 +71,7 @@ describe("the line splitter", () => {
   });
 });
 
-describe("a test room", () => {
+describe("the environment of a test run", () => {
   it("removes the developer's Consul and Snapkeep settings, except for the binary", () => {
     const shell = { CONSUL_HTTP_TOKEN: "t", SNAPKEEP_SECRET: "s", CONSUL_BIN: "/consul", PATH: "/bin" };
     const names = Object.keys(withoutOwnSettings(shell));

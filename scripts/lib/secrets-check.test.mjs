@@ -23,7 +23,7 @@ it("finds a secret in plain text, in JSON and in an address, and reports its pla
   expect(JSON.stringify(found)).not.toContain("word");
 });
 
-it("finds nothing where nothing is, and doesn't pass when there is nothing to look at", () => {
+it("finds no secret in a clean log, and fails if there are no files to check", () => {
   const secrets = readSecrets([write("2.secrets", `${JSON.stringify("a long secret")}\n`)]);
   expect(findSecrets(secrets, [write("2.log", "quiet\n")])).toEqual([]);
   const empty = mkdtempSync(path.join(tmpdir(), "snapkeep-evidence-"));

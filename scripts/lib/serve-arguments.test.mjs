@@ -6,7 +6,7 @@ it.each([
   [["--port=8080", "--host=::1"], { SNAPKEEP_PORT: "8080", SNAPKEEP_HOST: "::1" }],
   [["--port", " 8080 "], { SNAPKEEP_PORT: "8080" }],
   [[], {}],
-])("serve %j listens there", (args, env) => {
+])("serve %j sets the host and port that it names", (args, env) => {
   expect(readServeArguments(args)).toEqual({ env, unknown: [] });
 });
 

@@ -100,7 +100,7 @@ describe("the counts of a test run", () => {
     expect(judged.failures[0].text).toContain("Unhandled rejection");
   });
 
-  it("adds steps up to the last line", () => {
+  it("adds up the results of all steps for the last line", () => {
     const total = addResults([passedOnce(), failedOnce("types", "x"), passedOnce()]);
     expect(totalLine(total)).toBe("2 passed, 1 failed");
   });

@@ -140,7 +140,7 @@ it.each([
   ["backup DATA --at 2026-01-01", "only work with --restore and a destination"],
   ["backup --restore DATA/a.tar --at 2026-01-01", "only work with --restore and a destination"],
   ["backup --restore DATA/a.tar --installation 1f2e3d4c", "only work with --restore and a destination"],
-])("%s does nothing, because the user means something else", async (line, words) => {
+])("%s is a usage error, and writes nothing", async (line, words) => {
   const empty = folderWith({});
   const args = line.split(" ").map((word) => word.replace("DATA", empty));
   expect(await runInProcess(empty, args)).toMatchObject({ code: 2, errors: expect.stringContaining(words) });

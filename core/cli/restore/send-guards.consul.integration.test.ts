@@ -159,28 +159,31 @@ it.each<[number, string, Situation, object]>([
 it.each([
   ["the agent", true],
   ["Autopilot", false],
-])("restore refuses a crashing file if only %s tells the servers' version", async (_, Server) => {
-  const self = await consul.call<{ Config: { Version: string } }>("GET", "/v1/agent/self");
-  const agent = { ...self, Config: { ...self.Config, Server } };
-  // The real Autopilot only knows the servers after some seconds.
-  const leader = {
-    ID: "1",
-    Name: "a",
-    Address: "",
-    Version: self.Config.Version,
-    Healthy: true,
-    Leader: true,
-    Voter: true,
-  };
-  const health = { Healthy: true, FailureTolerance: 0, Servers: Server ? [] : [leader] };
-  const result = await restore({
-    files: { "a.snap": writeArchive({ records: [{ type: 2, value: { Key: "a", Session: "no UUID" } }] }) },
-    // Without the guard, the wrong name ends the command with 2, and the shared server stays alive.
-    confirm: "dc2",
-    responses: [
-      [/agent\/self/, agent],
-      [/autopilot\/health/, health],
-    ],
-  });
-  expect(result).toMatchObject({ code: 1, isSent: false, errors: expect.stringContaining("crash") });
-});
+])(
+  "restore refuses an archive that would crash Consul, even if only %s reports the version",
+  async (_, Server) => {
+    const self = await consul.call<{ Config: { Version: string } }>("GET", "/v1/agent/self");
+    const agent = { ...self, Config: { ...self.Config, Server } };
+    // The real Autopilot only knows the servers after some seconds.
+    const leader = {
+      ID: "1",
+      Name: "a",
+      Address: "",
+      Version: self.Config.Version,
+      Healthy: true,
+      Leader: true,
+      Voter: true,
+    };
+    const health = { Healthy: true, FailureTolerance: 0, Servers: Server ? [] : [leader] };
+    const result = await restore({
+      files: { "a.snap": writeArchive({ records: [{ type: 2, value: { Key: "a", Session: "no UUID" } }] }) },
+      // Without the guard, the wrong name ends the command with 2, and the shared server stays alive.
+      confirm: "dc2",
+      responses: [
+        [/agent\/self/, agent],
+        [/autopilot\/health/, health],
+      ],
+    });
+    expect(result).toMatchObject({ code: 1, isSent: false, errors: expect.stringContaining("crash") });
+  },
+);

@@ -224,7 +224,7 @@ it.each<[string, string[], boolean, RegExp]>([
   ["complete", [], false, /Use an ID.*\n +latest: .*\n +complete: s-0/],
   ["none", [], true, /Warning: .*\n +latest: .*\n +complete: s-0/],
   ["none", ["--strict", "--accept", "age"], false, /Use an ID/],
-])("if the server's pick is %s, restore latest %j goes on: %s", async (pick, flags, goesOn, words) => {
+])("if the server recommends %s, restore latest %j continues: %s", async (pick, flags, goesOn, words) => {
   // The command ends at this address, after it has chosen and verified its archive.
   vi.stubEnv("CONSUL_HTTP_ADDR", "ftp://no address");
   await serveDatacenters(true);

@@ -50,13 +50,17 @@ describe("service install", () => {
       ["create the user", `create ${environmentFile}`, `create ${unitFile}`, "reload", "enable", "start"],
     ],
     ["a second run does nothing", {}, []],
-    ["an unedited unit follows the program", { program: nvm }, ["update", "reload", "restart"]],
+    ["an unedited unit is updated for the program", { program: nvm }, ["update", "reload", "restart"]],
     ["an edited unit stays", { program: nvm, unitText: `${installed.unitText}Nice=5\n` }, []],
     ["a unit that was copied manually stays", { unitText: samples.unit }, []],
     ["a stopped service is started", { unit: stopped }, ["start"]],
-    ["a disabled service isn't", { unit: { ...stopped, isEnabled: false } }, []],
+    ["a disabled service isn't started", { unit: { ...stopped, isEnabled: false } }, []],
     ["a new folder is allowed", uses("/srv/copies2"), ["allow /srv/copies2", "reload", "restart"]],
-    ["allowed folders aren't again", uses("/srv/copies/x", "/mnt/a b", "/home/ada/c d"), []],
+    [
+      "folders that are already allowed aren't added again",
+      uses("/srv/copies/x", "/mnt/a b", "/home/ada/c d"),
+      [],
+    ],
     ["a folder's name adds no line to the unit", uses("/srv/x\nNice=5"), []],
   ])("%s", (_, host, texts) => {
     const { first, steps } = planInstall({ ...installed, ...host }, true);

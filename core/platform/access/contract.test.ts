@@ -54,7 +54,7 @@ const grant = (role: string, clusterId: string | null = null, datacenter: string
 const scope = (clusterId: string | null, datacenter: string | null = null) => ({ clusterId, datacenter });
 
 describe("permissions of roles", () => {
-  it("is pinned for every permission there is", () => {
+  it("are all listed in this test's table", () => {
     expect(Object.keys(table).sort()).toEqual([...permissions].sort());
   });
 
@@ -78,7 +78,7 @@ describe("permissions of roles", () => {
     expect(evaluate({ grants: [grant("administrator")] }, unknown).allowed).toBe(false);
   });
 
-  it("a refusal names every role that may", () => {
+  it("a refusal names every role that has the permission", () => {
     expect(evaluate({ grants: [grant("viewer")] }, "restore.run")).toEqual({
       allowed: false,
       reason: "Requires the restorer or administrator role",
@@ -94,20 +94,20 @@ describe("permissions of roles", () => {
   });
 });
 
-describe("where a role reaches", () => {
+describe("a role's scope", () => {
   const inA = { grants: [grant("operator", "c-a"), grant("viewer", "c-b", "dc2")] };
 
   it.each([
     ["its cluster", scope("c-a"), true],
     ["a datacenter of it", scope("c-a", "dc1"), true],
     ["another cluster", scope("c-b"), false],
-    ["the datacenter of the other that it may only look at", scope("c-b", "dc2"), false],
+    ["another cluster's datacenter where the user is only a viewer", scope("c-b", "dc2"), false],
     ["what belongs to no cluster", everywhere, false],
   ])("taking a snapshot of %s is %j: %s", (_words, where, allowed) => {
     expect(evaluate(inA, "snapshot.take", [where]).allowed).toBe(allowed);
   });
 
-  it("for one datacenter is not for its cluster, but its cluster's name is seen", () => {
+  it("of one datacenter lets the user see its cluster, but not manage it", () => {
     const grants = [grant("administrator", "c-b", "dc2")];
     expect(evaluate({ grants }, "cluster.manage", [scope("c-b", "dc2")]).allowed).toBe(true);
     expect(evaluate({ grants }, "cluster.manage", [scope("c-b")])).toEqual({
@@ -122,7 +122,7 @@ describe("where a role reaches", () => {
     ).toEqual([true, true, false, false]);
   });
 
-  it("has to cover each scope that an act touches", () => {
+  it("has to cover every datacenter that an action affects", () => {
     const grants = [grant("restorer", "c-a")];
     expect(evaluate({ grants }, "restore.run", [scope("c-a", "dc1"), scope("c-b", "dc1")]).allowed).toBe(
       false,
@@ -135,7 +135,7 @@ describe("where a role reaches", () => {
     ).toBe(true);
   });
 
-  it("for lists is everywhere, or the scopes of the grants with the permission", () => {
+  it("limits lists to the clusters and datacenters where the user has the permission", () => {
     expect(reachOf({ grants: [grant("viewer")] }, "snapshot.read")).toBeNull();
     expect(reachOf(inA, "snapshot.read")).toEqual([scope("c-a"), scope("c-b", "dc2")]);
     expect(reachOf(inA, "snapshot.take")).toEqual([scope("c-a")]);
@@ -143,7 +143,7 @@ describe("where a role reaches", () => {
   });
 });
 
-describe("a token's rights", () => {
+describe("a token's permissions", () => {
   it("are the ones that both the token and its creator have", () => {
     const rights = {
       grants: [grant("operator")],
@@ -172,18 +172,21 @@ describe("a token's rights", () => {
   });
 });
 
-it("the strongest role is the name tag", () => {
+it("the strongest of several roles is found, and unknown roles don't count", () => {
   expect(strongestRole([grant("viewer"), grant("restorer", "c-a")])).toBe("restorer");
   expect(strongestRole([grant("root")])).toBe("none");
 });
 
 describe("an account's name and password", () => {
-  it.each(["ab", "a1._-x", "0x", "a".repeat(40), " trimmed "])("%j may be a name", (name) => {
+  it.each(["ab", "a1._-x", "0x", "a".repeat(40), " trimmed "])("%j is a valid name", (name) => {
     expect(usernameSchema.safeParse(name).success).toBe(true);
   });
-  it.each(["", "a", "Admin", "a".repeat(41), ".a", "a b", "ä1", "a/b", "a@b"])("%j may not", (name) => {
-    expect(usernameSchema.safeParse(name).success).toBe(false);
-  });
+  it.each(["", "a", "Admin", "a".repeat(41), ".a", "a b", "ä1", "a/b", "a@b"])(
+    "%j is an invalid name",
+    (name) => {
+      expect(usernameSchema.safeParse(name).success).toBe(false);
+    },
+  );
   it("a password has 12 to 128 characters", () => {
     const lengths = [11, 12, 128, 129].map((length) => passwordSchema.safeParse("x".repeat(length)).success);
     expect(lengths).toEqual([false, true, true, false]);

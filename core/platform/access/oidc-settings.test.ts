@@ -66,7 +66,7 @@ describe("the identity provider's settings", () => {
 });
 
 describe("the profile from the identity provider", () => {
-  it("gives groups as a list, as one text, and from deeper down; anything else is none", () => {
+  it("has groups as a list or a string, also in a nested claim, and other values are ignored", () => {
     expect(groupsIn({ groups: ["a", 1, null, "b"] }, "groups")).toEqual(["a", "b"]);
     expect(groupsIn({ groups: "a" }, "groups")).toEqual(["a"]);
     expect(groupsIn({ realm_access: { roles: ["a"] } }, "realm_access.roles")).toEqual(["a"]);

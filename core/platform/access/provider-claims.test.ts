@@ -5,14 +5,14 @@ describe("an allowed e-mail domain", () => {
   const allows = (email: unknown, verified: unknown = true, trustEmail = false) =>
     isAllowedDomain({ email, email_verified: verified }, { allowedDomains: ["example.com"], trustEmail });
 
-  it("is that of a verified address", () => {
+  it("matches a verified address", () => {
     expect(allows("ada@example.com")).toBe(true);
     expect(allows("ada@EXAMPLE.com", "true")).toBe(true);
     expect(allows("ada@example.com", false)).toBe(false);
     expect(allows("ada@example.com", 1)).toBe(false);
   });
 
-  it("is that of an address of which nothing is said, by an administrator's word alone", () => {
+  it("matches an address without email_verified only if trustEmail is set", () => {
     const silent = (trustEmail: boolean, email = "ada@example.com") =>
       isAllowedDomain({ email }, { allowedDomains: ["example.com"], trustEmail });
     expect([silent(false), silent(true), silent(true, "ada@evil.example")]).toEqual([false, true, false]);
@@ -31,7 +31,7 @@ describe("an allowed e-mail domain", () => {
     "example.com",
     ["ada@example.com"],
     null,
-  ])("isn't that of %j", (email) => {
+  ])("doesn't match %j", (email) => {
     expect(allows(email)).toBe(false);
   });
 });

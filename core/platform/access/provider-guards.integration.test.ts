@@ -45,13 +45,16 @@ it.each([
   ["never names a time", 9_000, {}, null],
   ["has named one before, but not now", 0, {}, issuer],
   ["has replaced one that named a time", 9_000, {}, "https://old.example"],
-])("a repeated sign-in at a provider that %s counts from %i", async (_, provedMs, claims, earlierIssuer) => {
-  const { store } = fixture.access.own;
-  await fixture.db.prisma.setting.deleteMany();
-  if (earlierIssuer !== null)
-    await provedAtOf({ auth_time: 1 }, { issuer: earlierIssuer, again: true }, store, 1_000);
-  expect(await provedAtOf(claims, { issuer, again: true }, store, 9_000)).toEqual(new Date(provedMs));
-});
+])(
+  "a repeated sign-in at a provider that %s is dated at %i ms",
+  async (_, provedMs, claims, earlierIssuer) => {
+    const { store } = fixture.access.own;
+    await fixture.db.prisma.setting.deleteMany();
+    if (earlierIssuer !== null)
+      await provedAtOf({ auth_time: 1 }, { issuer: earlierIssuer, again: true }, store, 1_000);
+    expect(await provedAtOf(claims, { issuer, again: true }, store, 9_000)).toEqual(new Date(provedMs));
+  },
+);
 
 it("a sign-in without a time proves nothing if the provider could reuse its session", async () => {
   const asked = { issuer: "https://silent.example", again: false };

@@ -35,7 +35,7 @@ it.each([
   ["the sign-in is exactly as old as allowed", { sinceProofMs: 15 * 60_000 }, null],
   ["the sign-in is older", { sinceProofMs: 15 * 60_000 + 1 }, "recent"],
   ["the clock was set back by a day", { sinceProofMs: -86_400_000 }, "recent"],
-])("what a session lacks if %s", (_, change, lack) => {
+])("finds which requirement of the sign-in policy a session fails if %s", (_, change, lack) => {
   expect(lackOf(recommendedPolicy, { ...fine, ...change })).toBe(lack);
   expect(lackOf(off, { ...fine, ...change })).toBeNull();
 });
@@ -45,7 +45,7 @@ it.each([
   ["two-factor", ["unauthenticated", "unauthenticated", "unauthenticated", "runs"]],
   ["recent", ["runs", "confirmation_required", "confirmation_required", "runs"]],
 ] as const)(
-  "a session that lacks %s: ordinary, sensitive, enrolling and confirming operations",
+  "a session that fails the requirement %s can only run the operations that allow that",
   (lacks, wanted) => {
     const names = { userId: "u", name: "ada", role: "none", sessionId: "s", signedInWith: "password" };
     const caller: UserCaller = { kind: "person", ...names, grants: [], lacks };
@@ -84,14 +84,20 @@ const stated = { ...recommendedPolicy, providerEnforcesTwoFactor: true };
 
 it.each<[string, object, SignInPolicy, SignInPolicy, boolean]>([
   ["a restorer of the provider", {}, off, recommendedPolicy, true],
-  ["a restorer when the statement is withdrawn", {}, stated, recommendedPolicy, true],
-  ["a restorer with the statement", {}, off, stated, false],
-  ["a restorer who needed the report before", {}, recommendedPolicy, recommendedPolicy, false],
+  [
+    "a restorer once the provider is no longer trusted to enforce two factors",
+    {},
+    stated,
+    recommendedPolicy,
+    true,
+  ],
+  ["a restorer while the provider is trusted to enforce two factors", {}, off, stated, false],
+  ["a restorer who already needed two factors", {}, recommendedPolicy, recommendedPolicy, false],
   ["a viewer", { grantsJson: toGrantsJson(inOneDatacenter("viewer")) }, off, recommendedPolicy, false],
   ["a user without roles", { grantsJson: "[]" }, off, { ...off, twoFactor: "everyone" }, false],
   ["a local user", { accounts: [{ providerId: "credential" }] }, off, recommendedPolicy, false],
   ["a disabled user", { disabledAt: new Date(0) }, off, recommendedPolicy, false],
-])("whether a new policy can lock out %s", (_, change, before, after, can) => {
+])("decides whether a new policy can lock out %s", (_, change, before, after, can) => {
   const user = {
     accounts: [{ providerId: "oidc" }],
     disabledAt: null,

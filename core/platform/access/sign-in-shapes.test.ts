@@ -25,7 +25,7 @@ describe("the page to go on to after a sign-in", () => {
     undefined,
     null,
     ["/snapshots"],
-  ])("%j leads nowhere but to the start page", (text) => {
+  ])("%j is replaced by the start page", (text) => {
     expect(nextPath(text)).toBe("/");
   });
 });
@@ -55,7 +55,7 @@ describe("the first account", () => {
   it.each(["", " ", "Setup token: "])("needs one: %j", (setupToken) => {
     expect(setupInput.safeParse({ setupToken, username: "ada", password }).success).toBe(false);
   });
-  it("and every later one have a name without capitals, as the sign-in expects it", () => {
+  it("gets its name in lower case, like all later accounts", () => {
     expect(setupInput.parse({ setupToken: "t", username: " Ada ", password }).username).toBe("ada");
     const grants = [{ role: "viewer" as const }];
     expect(createUserInput.parse({ name: "Night-Shift", grants }).name).toBe("night-shift");

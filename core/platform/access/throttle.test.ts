@@ -36,14 +36,14 @@ describe("failed sign-ins", () => {
     expect(verdict("bob", "10.0.0.1")).toBe("allowed");
   });
 
-  it("stop an account after twenty from all addresses together, except where it is known", () => {
+  it("lock an account after twenty attempts from any addresses, except for its known addresses", () => {
     const { verdict, fail } = setUp();
     for (let i = 0; i < 20; i += 1) fail("ada", `10.0.0.${i}`, 1);
     expect(verdict("ada", "10.9.9.9")).toMatch(/^rate_limited/);
     expect(verdict("ada", "10.9.9.9", true)).toBe("allowed");
   });
 
-  it("stop a known address after five like any other", () => {
+  it("lock a known address after five attempts, like any other", () => {
     const { verdict, fail } = setUp();
     fail("ada", "10.0.0.1", 5);
     expect(verdict("ada", "10.0.0.1", true)).toMatch(/^rate_limited/);
@@ -63,7 +63,7 @@ describe("failed sign-ins", () => {
     expect(verdict("ada", "2001:db8:0:8::1")).toBe("allowed");
   });
 
-  it("say how long it still lasts, and are forgotten after five minutes", () => {
+  it("say how long the lock lasts, and are forgotten after five minutes", () => {
     const { verdict, fail, pass } = setUp();
     fail("ada", "a", 5);
     pass(4 * minute);
@@ -91,7 +91,7 @@ describe("failed sign-ins", () => {
     expect(verdict("ada", "a")).toMatch(/^rate_limited/);
   });
 
-  it("are forgiven there by a good sign-in, and neither for the address nor for guesses from elsewhere", () => {
+  it("still count for the address, and for other addresses, after a successful sign-in", () => {
     const { throttle, verdict, fail } = setUp();
     for (let i = 0; i < 16; i += 1) fail(`user${i}`, "a", 1);
     for (let i = 0; i < 17; i += 1) fail("ada", `elsewhere${i}`, 1);

@@ -211,10 +211,10 @@ describe("the list", () => {
   });
 
   it.each([
-    ["own for its user", ada, ada, true],
-    ["own for its user's token", ada, tokenOf("ada"), true],
-    ["foreign for another user", ada, bob, false],
-    ["foreign if neither has a user", tokenOf(null), tokenOf(null), false],
+    ["the viewer's own for its requester", ada, ada, true],
+    ["the viewer's own for the requester's token", ada, tokenOf("ada"), true],
+    ["someone else's for another user", ada, bob, false],
+    ["someone else's if neither token has a creator", tokenOf(null), tokenOf(null), false],
   ])("marks a request as %s", async (_, requester, viewer, isOwn) => {
     await change(requester);
     expect((await approvals.list(null, viewer)).waiting).toMatchObject([{ isOwn }]);

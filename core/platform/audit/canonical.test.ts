@@ -18,7 +18,7 @@ describe("the canonical form", () => {
 });
 
 describe("the hash and the seals", () => {
-  it("can be made again with nothing but SHA-256, HMAC and this sentence", () => {
+  it("can be recomputed with plain SHA-256 and HMAC", () => {
     const canonical = '["snapkeep-audit-1",1,"ключ"]';
     const hash = createHash("sha256").update(`${firstPreviousHash}\n${canonical}`, "utf8").digest("hex");
     expect(chainHash(firstPreviousHash, canonical)).toBe(hash);

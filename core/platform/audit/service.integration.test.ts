@@ -197,7 +197,7 @@ describe("the first start after the upgrade", () => {
     expect(fixture.logged).toEqual([]);
   });
 
-  it("never chains rows beside ones that are chained, and starts all the same", async () => {
+  it("adds no hashes if only some rows lack them, and reports a broken chain instead of failing", async () => {
     for (let i = 0; i < 5; i += 1) await fixture.audit.write(actOf(), "ok");
     await unchain(`"entry" > 2`);
     await fixture.audit.prepare();
@@ -206,7 +206,7 @@ describe("the first start after the upgrade", () => {
   });
 });
 
-describe("open acts", () => {
+describe("unfinished actions", () => {
   it("are intents without an outcome, oldest first, with the data for their outcome entry", async () => {
     await fixture.audit.write(actOf({ correlationId: "x-a", reason: "why" }), "intent");
     await fixture.audit.write(actOf({ correlationId: "x-b" }), "intent");
@@ -222,7 +222,7 @@ describe("open acts", () => {
     });
   });
 
-  it("stay open over restarts, and are not looked for again below the oldest", async () => {
+  it("are still found after a restart, and the next search starts at the oldest one", async () => {
     await fixture.audit.write(actOf({ correlationId: "x-a" }), "intent");
     await fixture.audit.write(actOf({ correlationId: "x-a" }), "ok");
     expect(await fixture.audit.openIntents()).toEqual([]);

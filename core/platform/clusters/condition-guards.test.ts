@@ -3,14 +3,9 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { conditionOf } from "./names.ts";
 
 it.each<[string, string, Partial<Parameters<typeof conditionOf>[0]>, number | null]>([
-  ["recoverable", "its snapshot is within the margin of the objective", {}, 66 * minuteMs - 1],
+  ["recoverable", "its snapshot is within the RPO's grace period", {}, 66 * minuteMs - 1],
   ["overdue", "its snapshot is older", {}, 66 * minuteMs + 1],
-  [
-    "overdue",
-    "a long objective is missed by more than 90 minutes",
-    { objectiveMinutes: 1_440 },
-    1_531 * minuteMs,
-  ],
+  ["overdue", "a long RPO is missed by more than 90 minutes", { objectiveMinutes: 1_440 }, 1_531 * minuteMs],
   ["none", "it has no good snapshot", {}, null],
   ["no_leader", "it has no leader", { state: "no_leader" }, 0],
   ["unreachable", "no server responds", { state: "unreachable" }, 0],

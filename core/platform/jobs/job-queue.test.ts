@@ -36,7 +36,7 @@ it("a limited number of jobs work at once, however long they take, and the other
   expect(queue.isFree("e")).toBe(true);
 });
 
-it("the rank at the time of the choice decides", async () => {
+it("waiting jobs start by their current rank, not the rank that they were added with", async () => {
   const { events, add } = open(1);
   let rank = 0;
   add("a", works(1));
@@ -58,7 +58,7 @@ it("a job without a response lets the next one start, and continues within the l
   expect(events).toEqual(["slow", "b", "b ended", "slow ended", "c"]);
 });
 
-it("a silent system gets no more jobs than the limit, and its other jobs block nobody", async () => {
+it("a system that doesn't respond gets no more jobs than the limit, and doesn't block other systems", async () => {
   const { queue, events, add } = open(2);
   for (const name of ["a", "b", "c"]) add(name, waits(100), { system: "silent" });
   add("other", works(1));

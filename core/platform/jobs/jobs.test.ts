@@ -47,7 +47,7 @@ const untilAborted = (job: Job<Progress>) =>
   });
 
 describe("a job", () => {
-  it("is known with its progress until its end is written", async () => {
+  it("can be looked up with its progress until its result is written", async () => {
     const { jobs, written } = openFixture();
     const job = jobs.start("d-1", { progress: { phase: "starting" }, run: (job) => job.end(end("passed")) });
     expect(jobs.get("d-1")?.progress.phase).toBe("starting");
@@ -63,7 +63,7 @@ describe("a job", () => {
     expect(written).toEqual(["ok: passed"]);
   });
 
-  it("still writes its end after a cancel", async () => {
+  it("still writes its result after it is cancelled", async () => {
     const { jobs, written, fixture } = openFixture();
     fixture.refusals = 1;
     const run = async (job: Job<Progress>) => {
@@ -77,7 +77,7 @@ describe("a job", () => {
     expect(written).toEqual(["ok: cancelled"]);
   });
 
-  it("that breaks off is taken up until that works", async () => {
+  it("that throws is resumed until it succeeds", async () => {
     const { jobs, written } = openFixture();
     let tries = 0;
     const job = jobs.start("d-1", {
@@ -130,7 +130,7 @@ describe("a stop", () => {
     expect(written).toHaveLength(2);
   });
 
-  it("leaves time to those that may finish, and ends them when it is over", async () => {
+  it("gives a grace period to jobs that may finish, and aborts them after it", async () => {
     const { jobs, written } = openFixture({ mayFinish: ({ phase }) => phase === "sending" });
     const finishes = async (job: Job<Progress>) => {
       await new Promise((resolve) => setTimeout(resolve, 20));

@@ -89,10 +89,13 @@ it.each<[string, (r: Fixture) => Caller, { creates: boolean; sees: boolean }]>([
     (r) => ({ ...tokenOf(r.ada), grants: [everywhere("viewer")] }),
     { creates: false, sees: false },
   ],
-])("whether %s can see an operator's token, and create one", async (_, callerIn, { creates, sees }) => {
-  const r = await openFixture();
-  const caller = callerIn(r);
-  expect(await r.tokens.list(caller)).toHaveLength(sees ? 1 : 0);
-  expect(await refusal(r.tokens.get(r.token.id, caller))).toMatch(sees ? /^ok$/ : /^not_found/);
-  expect(await refusal(r.create(caller))).toMatch(creates ? /^ok$/ : /^forbidden/);
-});
+])(
+  "decides whether %s can see an operator's token, and create one",
+  async (_, callerIn, { creates, sees }) => {
+    const r = await openFixture();
+    const caller = callerIn(r);
+    expect(await r.tokens.list(caller)).toHaveLength(sees ? 1 : 0);
+    expect(await refusal(r.tokens.get(r.token.id, caller))).toMatch(sees ? /^ok$/ : /^not_found/);
+    expect(await refusal(r.create(caller))).toMatch(creates ? /^ok$/ : /^forbidden/);
+  },
+);

@@ -60,7 +60,7 @@ const proof = {
 
 it.each<[string, boolean, Partial<typeof proof>, Partial<typeof proof>?]>([
   ["both destinations prove it", true, {}],
-  ["a moment of 30 days is missing", false, { afterMs: 30 * dayMs - 1 }],
+  ["the 30 days aren't quite over", false, { afterMs: 30 * dayMs - 1 }],
   ["one is disabled", false, { enabled: false }],
   ["its marker wasn't read", false, { isFresh: false }],
   ["it wasn't listed", false, { isListed: false }],

@@ -4,7 +4,7 @@ import { createRefusalRows } from "./refusal-rows.ts";
 const now = { ms: 0 };
 const rowsOf = () => createRefusalRows({ nowMs: () => 0, monotonicMs: () => now.ms });
 
-describe("refusals of who is not signed in", () => {
+describe("refused requests without a sign-in", () => {
   it("are recorded a hundred times per network; the last entry says that more follow, and counting restarts after five minutes", () => {
     const rows = rowsOf();
     const all = Array.from({ length: 150 }, (_, at) => rows.words(`2001:db8::${at}`, "Wrong."));
@@ -16,7 +16,7 @@ describe("refusals of who is not signed in", () => {
     expect(rows.words("2001:db8::1", "Wrong.")).toBe("Wrong.");
   });
 
-  it("of an address stay counted while many others come by", () => {
+  it("stay counted for an address while 10,000 other addresses are refused", () => {
     const rows = rowsOf();
     for (let count = 0; count < 100; count += 1) rows.words("10.0.0.1", "Wrong.");
     for (let count = 0; count < 10_000; count += 1) rows.words(`10.1.${count >> 8}.${count & 255}`, "Wrong.");

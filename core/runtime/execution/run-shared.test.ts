@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { ActContext } from "#core/engine/db/index.ts";
 import { runShared } from "./run-shared.ts";
 
-it("only equal calls of one caller share a run, never one that has begun, and a failed run stops no other", async () => {
+it("only a caller's equal calls share a run, never one in progress, and a failed run doesn't affect others", async () => {
   let runs = 0;
   async function run(): Promise<number> {
     runs += 1;

@@ -87,7 +87,7 @@ describe("a container of Azure", () => {
   });
 });
 
-it("destinations that the documented example leaves empty become nothing", () => {
+it("destinations that the documented example leaves empty are skipped", () => {
   const { settings, lines } = read({
     aws_storage: { s3_region: "", s3_bucket: "", s3_key_prefix: "consul-snapshot" },
     azure_blob_storage: { account_name: "", account_key: "", container_name: "" },
@@ -115,11 +115,11 @@ describe("an interval", () => {
     ["24h", "0 0 * * *"],
     ["72h", "0 0 * * *"],
     ["10s", "* * * * *"],
-  ])("of %s is never rarer: %s", (interval, cron) => {
+  ])("of %s becomes a schedule that runs at least as often, up to once a minute: %s", (interval, cron) => {
     expect(read({ snapshot: { interval } }).settings.schedules[0]?.cron).toBe(cron);
   });
 
-  it("that can't be read is named", () => {
+  it("that is invalid is quoted in the error", () => {
     expect(() => read({ snapshot: { interval: "hourly" } })).toThrow(
       /interval must be a duration .*, not "hourly"/,
     );
@@ -191,7 +191,7 @@ it("numbers and booleans can be in quotes", () => {
   expect(settings.schedules).toMatchObject([{ mode: "stale" }]);
 });
 
-it("keys that are good only with a session token don't get into a destination", () => {
+it("temporary AWS keys with a session token aren't copied into a destination", () => {
   const keys = { access_key_id: "ASIA", secret_access_key: "s", session_token: "t" };
   const { settings, lines } = read({ aws_storage: { s3_bucket: "acme", ...keys } });
   expect(settings.destinations).toMatchObject([{ config: { accessKeyId: "", secretAccessKey: "" } }]);

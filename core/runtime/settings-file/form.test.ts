@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => removeTempFolder(folder));
 
-it("a secret is read from its file, and a CA file stays the path that it is", () => {
+it("a secret is read from its file, but a CA file is kept as a path", () => {
   const secret = path.join(folder, "slack");
   writeFileSync(secret, "https://hooks.example.com/x\n");
   const file = path.join(folder, "settings.json");
@@ -62,6 +62,6 @@ it.each([
   expect(doubtsOf(text)).toEqual([doubt]);
 });
 
-it("HCL is named as what it is", () => {
+it("an HCL file is refused with an error that says it is HCL", () => {
   expect(() => doubtsOf('# nightly\nsnapshot_agent {\n  token = "hunter2"\n}')).toThrow(/: it is HCL, /);
 });
