@@ -116,7 +116,7 @@ it("lists every setting, and no other", () => {
 
 it.each([
   ["snapshots.md", `${maxStaleMsDefault / 1_000} seconds by default`],
-  ["after-an-accident.md", `For ${valuesKeptDays} days, *Undo…*`],
+  ["partial-restores.md", `For ${valuesKeptDays} days, *Undo…*`],
 ])("%s has the number of the code: %s", (page, words) => {
   expect(readPage(page).replaceAll("\n", " ")).toContain(words);
 });

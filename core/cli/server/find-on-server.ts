@@ -68,7 +68,9 @@ export async function findIdToRestore(
   const { name, lastGood, toRestore, newerStale } = await readDatacenter(flags);
   if (newerStale) {
     const { id, takenAt, isComplete } = newerStale;
-    const advice = isComplete ? "To restore it instead, use its ID." : "It lacks a large part of the data.";
+    const advice = isComplete
+      ? "To restore it instead, use its ID."
+      : "It is depleted: much of the earlier data is missing.";
     await complain(
       io,
       `A stale snapshot has newer data: ${visible(id)}, from ${formatTime(takenAt)}. ${advice}`,

@@ -69,7 +69,7 @@ export type OutageOffer = z.infer<typeof outageOffer>;
 const newerStale = z.object({
   id: z.string(),
   takenAt: z.string(),
-  /** false: it lacks a large part of the data, so Snapkeep doesn't preselect it. */
+  /** false: it is depleted, so Snapkeep doesn't preselect it. */
   isComplete: z.boolean(),
 });
 export type NewerStale = z.infer<typeof newerStale>;

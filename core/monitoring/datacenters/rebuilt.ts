@@ -34,7 +34,7 @@ export function newerStaleText(all: Pick<Situation, "newerStale" | "nowMs">): st
   const snapshot = `The stale snapshot from ${time(all.newerStale.takenAt, all)}`;
   return all.newerStale.isComplete
     ? `${snapshot} has the most recent data, so it is preselected.`
-    : `${snapshot} is newer, but lacks a large part of the data, so it isn't preselected.`;
+    : `${snapshot} is newer, but depleted: much of the earlier data is missing, so it isn't preselected.`;
 }
 
 /** Opens the form of a restore, which first asks how to reach the servers. null: there is nothing to restore. */

@@ -7,7 +7,7 @@ type Verdict = DatacenterRow["verdict"];
 
 /**
  * A loss knows the last snapshot with its own records, which may lack those of an earlier accident. So if the latest
- * snapshot lacks a large part, a verdict's full restore uses the complete one, or asks.
+ * snapshot is depleted, a verdict's full restore uses the complete one, or asks.
  */
 export function withSnapshotToRestore(verdict: Verdict, all: Situation): Verdict {
   const { toRestore, health } = all;

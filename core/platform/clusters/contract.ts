@@ -126,7 +126,7 @@ export type ConnectionReport = z.infer<typeof connectionReport>;
 export const testConnectionInput = clusterInput.extend({ id: z.string().max(200).optional() });
 export type TestConnectionInput = z.input<typeof testConnectionInput>;
 
-/** A large part of a datacenter's records was removed, and no user has confirmed that this was intended. */
+/** A large loss that no user has marked as intended. */
 export const removalFacts = z.object({
   id: z.string(),
   /** "1,204 of 1,204 keys": never their names. */

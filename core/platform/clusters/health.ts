@@ -18,7 +18,7 @@ const firstLookMs = 1_500;
 export type HealthMonitor = ReturnType<typeof createHealthMonitor>;
 
 export type HealthDeps = HealthRoundDeps & {
-  /** The datacenters that lost a large part of their records. */
+  /** The datacenters with a large loss. */
   largeLosses: () => Promise<readonly (Datacenter & { removal: RemovalFacts })[]>;
   /** Adds what the schedules mean for the objectives of these datacenters. */
   withObjectives: (all: DatacenterHealth[], clusters: readonly ClusterView[]) => Promise<DatacenterHealth[]>;

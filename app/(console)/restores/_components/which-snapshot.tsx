@@ -76,7 +76,7 @@ function StaleNote({ stale, isChosen, href }: StaleProps) {
     >
       It is from {pointInTime(stale.takenAt, times)}, and has writes that came after the last good snapshot
       before the outage.
-      {!stale.isComplete && " However, it lacks a large part of the earlier data."}
+      {!stale.isComplete && " However, it is depleted: much of the earlier data is missing."}
     </Note>
   );
 }
