@@ -44,7 +44,7 @@ function anchorsOf(file: string): Set<string> {
   );
 }
 
-it("leads to pages and headings that exist", () => {
+it("links to pages and headings that exist", () => {
   const broken = pages.flatMap((page) =>
     [...withoutCode(read(page)).matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)]
       .filter(([, link = "", anchor]) => {
@@ -117,7 +117,7 @@ it("lists every setting, and no other", () => {
 it.each([
   ["snapshots.md", `${maxStaleMsDefault / 1_000} seconds by default`],
   ["partial-restores.md", `For ${valuesKeptDays} days, *Undo…*`],
-])("%s has the number of the code: %s", (page, words) => {
+])("%s has the same figure as the code: %s", (page, words) => {
   expect(readPage(page).replaceAll("\n", " ")).toContain(words);
 });
 

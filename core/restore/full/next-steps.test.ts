@@ -63,7 +63,7 @@ describe("steps after a restore", () => {
     expect(titlesOf({ ...restored, state: "unknown" }, [warned("token")])).toEqual([update, agents]);
   });
 
-  it("are there exactly where data was, or may have been, replaced", () => {
+  it("are only listed if data was, or may have been, replaced", () => {
     for (const state of restoreStates) {
       const isTold = state === "succeeded" || state === "unknown";
       const steps = nextStepsOf({ ...restored, state }, [warned("vault")]);
