@@ -149,6 +149,8 @@ export function outagesOf(samples: readonly RestoreSample[]): RestoreDetail["out
 function watchOf(row: RestoreRecord, samples: readonly RestoreSample[]): RestoreDetail["watch"] {
   const last = samples.at(-1);
   if (row.state !== "succeeded" || last === undefined) return null;
+  // The first sample is from before the restore.
+  if (row.phase === "done" && last.at < (iso(row.finishedAt) ?? "")) return null;
   if (last.problem !== null) return "unsettled";
   if (last.serversTotal === null) return null;
   const firstIndex = samples.find(({ raftIndex }) => raftIndex !== null)?.raftIndex ?? 0;

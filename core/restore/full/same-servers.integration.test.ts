@@ -5,6 +5,8 @@ import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
+import { waitFor } from "#testing/wait-for.ts";
 import { otherServersText } from "./names.ts";
 
 // The proxy is staging's address. Like a name in Consul's DNS, it can lead to production after a restore.
@@ -97,6 +99,37 @@ it("a snapshot of other servers proves no restore, although it has the restored 
   leadTo(staging);
   await snapkeep.execute("restores.checkAgain", { id });
   expect(await words.ended(id)).toMatchObject({ state: "succeeded" });
+});
+
+it("the monitoring ends without a sample of other servers", async () => {
+  const { id } = await words.restore();
+  // The next sample is five seconds away.
+  await waitFor(
+    "a line of the monitoring",
+    async () => (await words.read(id)).log.find(({ text }) => text.includes("checks passing")) ?? null,
+  );
+  leadTo(production);
+  await expect.poll(() => words.read(id)).toMatchObject({ phase: "done" });
+  const { steps, leaderChanges } = await words.read(id);
+  expect(steps.at(-1)?.text).toContain(otherServersText);
+  expect(leaderChanges).toBe(0);
+});
+
+it("only the servers of a restore can end its open repairs", async () => {
+  const { id } = await words.restore();
+  leadTo(production);
+  await expect.poll(() => words.read(id)).toMatchObject({ phase: "done" });
+  const open = { staleNodes: 1, unsyncedNodes: 0, isTokenRejected: true };
+  const update = `UPDATE "Restore" SET "openRepairsJson" = ? WHERE "id" = ?`;
+  await askRecords(snapkeep.dataFolder, update, JSON.stringify(open), id);
+  // Even a refused repair ends with the check that also runs in the background.
+  const repair = () => snapkeep.execute("restores.repairNodes", { id, reason: "a test" });
+  await refusal(repair());
+  expect((await words.read(id)).openRepairs).toMatchObject(open);
+
+  leadTo(staging);
+  await repair();
+  expect((await words.read(id)).openRepairs).toBeNull();
 });
 
 it("the preflight warns if the servers of another connected cluster answer", async () => {

@@ -13,7 +13,7 @@ import type { RestoreRecord } from "./store.ts";
 type Deps = { snapshots: SnapshotService; clusters: ClusterService };
 
 /** The servers that a restore is meant for. A rollback is meant for those of the safety snapshot that it restores. */
-export const serversOfRestore = (snapshots: SnapshotService, row: RestoreRecord): Promise<ServerIds> =>
+const serversOfRestore = (snapshots: SnapshotService, row: RestoreRecord): Promise<ServerIds> =>
   serversOfSnapshot(snapshots, row.returnOf === null ? row.safetySnapshotId : row.snapshotId);
 
 /** @throws AppError `conflict` if these are known not to be the servers of the restore. */
@@ -25,12 +25,22 @@ export async function assertSameServers(
   if (areOtherServers(await serversOfRestore(snapshots, row), serverIds)) throw conflict(otherServersText);
 }
 
-/** The same for the servers that answer now. */
-export async function assertSameServersAnswer(
+/** Whether the servers that answer now are known not to be those of the restore. */
+export async function doOtherServersAnswer(
   { snapshots, clusters }: Deps,
   row: RestoreRecord,
   token: string | undefined,
-): Promise<void> {
+): Promise<boolean> {
   const client = await clusters.client(row.clusterId ?? "");
-  await assertSameServers(snapshots, row, await readServerIds({ client, datacenter: row.datacenter, token }));
+  const serverIds = await readServerIds({ client, datacenter: row.datacenter, token });
+  return areOtherServers(await serversOfRestore(snapshots, row), serverIds);
+}
+
+/** @throws AppError `conflict` if other servers answer now. */
+export async function assertSameServersAnswer(
+  deps: Deps,
+  row: RestoreRecord,
+  token: string | undefined,
+): Promise<void> {
+  if (await doOtherServersAnswer(deps, row, token)) throw conflict(otherServersText);
 }

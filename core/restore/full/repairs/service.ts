@@ -19,7 +19,7 @@ import {
 } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { readArchived } from "../preflight/new-servers-lines.ts";
-import { assertSameServersAnswer } from "../same-servers.ts";
+import { assertSameServersAnswer, doOtherServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";
 import { readPreviousToken } from "./previous-token.ts";
@@ -58,8 +58,8 @@ export function createRepairs(deps: RepairsDeps) {
   }
 
   /**
-   * Asks Consul which repairs are still needed. If a request fails, that part keeps its stored value. The stored value is
-   * only read in that case, so that a complete result can replace a value that is unreadable.
+   * Asks Consul which repairs are still needed. If a request fails, that part keeps its stored value, and all parts do
+   * if other servers answer. The stored value is only read then, so that a complete result can replace an unreadable one.
    */
   async function findOpen(row: RestoreRecord, token: string | undefined): Promise<OpenRepairs> {
     const replaced = await replacedOf(row);
@@ -81,6 +81,8 @@ export function createRepairs(deps: RepairsDeps) {
     const read = (used: string | undefined) =>
       findStaleNodes({ ...saved, token: used }, replaced).catch(nullIfExpected);
     const nodes = (await read(working)) ?? (token === working ? null : await read(token));
+    for (const used of new Set([working, token]))
+      if (await doOtherServersAnswer(deps, row, used)) return last();
     if (nodes === null) return { ...last(), isTokenRejected };
     const stranded = areStillStranded(nodes.members, clock.nowMs() - row.startedAt.getTime())
       ? (await store.linesOf(row)).flatMap((line) => line.stranded ?? [])

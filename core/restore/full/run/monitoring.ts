@@ -1,11 +1,10 @@
-import { areOtherServers } from "#core/kernel/consul-servers.ts";
-import { conflict, isAppError } from "#core/kernel/errors.ts";
-import { readHealth } from "#core/platform/clusters/index.ts";
+import { readLeader } from "#core/engine/consul/index.ts";
+import { conflict, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import type { RestoreSample } from "../contract.ts";
 import { otherServersText } from "../names.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { duration } from "../preflight/line.ts";
-import { serversOfRestore } from "../same-servers.ts";
+import { doOtherServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { type CheckCounter, createCheckCounter } from "./check-counter.ts";
 import type { RestoreProgress, Restoring, RunDeps } from "./deps.ts";
@@ -17,9 +16,15 @@ type Look = (row: RestoreRecord, token: string | undefined, count: CheckCounter)
 export function createMonitoring(deps: RunDeps, recordSample: Look) {
   const { store, clusters, clock, log } = deps;
 
-  async function hasOtherServers(row: RestoreRecord, token: string | undefined): Promise<boolean> {
-    const { serverIds } = await readHealth(await clusters.client(row.clusterId ?? ""), row.datacenter, token);
-    return areOtherServers(await serversOfRestore(deps.snapshots, row), serverIds);
+  /** Why the cluster no longer leads to the restored datacenter, or null. */
+  async function whyOutOfReach(row: RestoreRecord, token: string | undefined): Promise<string | null> {
+    if (row.clusterId !== null && !(await clusters.exists(row.clusterId)))
+      return "The cluster was removed from Snapkeep.";
+    if (await isOtherConsul(clusters, row)) return `${otherConsulText}.`;
+    // Without a leader, Consul holds the request for its servers back, and the outage would be recorded late.
+    const client = await clusters.client(row.clusterId ?? "");
+    const leader = await readLeader(client, row.datacenter).catch(nullIfExpected);
+    return leader !== null && (await doOtherServersAnswer(deps, row, token)) ? otherServersText : null;
   }
 
   return async function watchOn({ row, job, secrets, steps }: Restoring): Promise<void> {
@@ -31,10 +36,11 @@ export function createMonitoring(deps: RunDeps, recordSample: Look) {
     const count = createCheckCounter(clock);
     const last = await watch({
       look: async () => {
-        if (row.clusterId !== null && !(await clusters.exists(row.clusterId)))
-          watching.abort(conflict("The cluster was removed from Snapkeep."));
-        if (await isOtherConsul(clusters, row)) watching.abort(conflict(`${otherConsulText}.`));
-        if (await hasOtherServers(row, secrets.tokenAfter)) watching.abort(conflict(otherServersText));
+        const reason = await whyOutOfReach(row, secrets.tokenAfter);
+        if (reason !== null) {
+          watching.abort(conflict(reason));
+          return null;
+        }
         const sample = await recordSample(row, secrets.tokenAfter, count);
         if (sample.problem === null) await deps.repairs.check(row.id, secrets.tokenAfter);
         return sample;

@@ -48,8 +48,8 @@ export async function sample(
 }
 
 export type WatchOptions = {
-  /** Checks the datacenter and saves the result. */
-  look: () => Promise<RestoreSample>;
+  /** Checks the datacenter and saves the result. null ends the monitoring. */
+  look: () => Promise<RestoreSample | null>;
   /** An error of Snapkeep itself says nothing about the datacenter, and the next check may succeed. */
   onFailure: (error: unknown) => void;
   log: (text: string) => Promise<void>;
@@ -69,7 +69,8 @@ export async function watch(options: WatchOptions): Promise<RestoreSample | null
   let index: number | null = null;
   while (clock.monotonicMs() < untilMs && !signal.aborted) {
     try {
-      const now: RestoreSample = await options.look();
+      const now: RestoreSample | null = await options.look();
+      if (now === null) break;
       for (const line of [changeLine(before, now), indexLine(index, now)])
         if (line !== null) await options.log(line);
       before = now;
