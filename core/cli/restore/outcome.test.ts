@@ -42,3 +42,9 @@ it.each([
   const examination = { snapshot: identityReport({}), safety: null, tokenAt: 0, isMissingOnNewLeader: true };
   expect(fromCheck("dc1", sent, { ...examination, verdict: "safety" }, true).outcome).toBe(outcome);
 });
+
+it("says that the servers may differ although the second comparison has failed", () => {
+  const sent = { state: "unknown", text: "No response.", consulStatus: null, isAllSent: true } as const;
+  const failure = { problem: "No leader", code: "consul_no_leader", isMissingOnNewLeader: true } as const;
+  expect(fromCheck("dc1", sent, failure, true).text).toContain("the servers may have different data");
+});

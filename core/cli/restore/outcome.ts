@@ -68,8 +68,14 @@ export function fromCheck(
   examination: ExaminationResult | Unexamined,
   hasSafety: boolean,
 ): OutcomeWords {
+  const mayServersDiffer = isAllSent && examination.isMissingOnNewLeader === true;
   if ("problem" in examination) {
-    const text = unexaminedText(examination, { datacenter, isAnswered: state === "succeeded", before });
+    const text = unexaminedText(examination, {
+      datacenter,
+      isAnswered: state === "succeeded",
+      before,
+      mayServersDiffer,
+    });
     return { outcome: "unproven", text, verdict: null, report: null };
   }
   const { end, text } = proofOf(examination, {
@@ -77,7 +83,7 @@ export function fromCheck(
     consulStatus,
     cutBy: cutBy ?? null,
     hasSafety,
-    mayServersDiffer: isAllSent && examination.isMissingOnNewLeader === true,
+    mayServersDiffer,
   });
   return { outcome: end, text, verdict: examination.verdict, report: examination.snapshot };
 }

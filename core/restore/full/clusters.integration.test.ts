@@ -1,8 +1,8 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
-import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.ts";
+import { type ConsulCluster, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { seedBytes } from "#testing/data/seed-bytes.ts";
@@ -172,7 +172,8 @@ describe("if the leader is killed, the result matches the data of the other serv
     expect(row.state).toBe(isReplaced ? "succeeded" : "unknown");
   });
 
-  it("unknown, also after comparing again, where it dies after the whole archive was sent", async () => {
+  /** The proxy holds the archive back until `held` is released. */
+  async function killAfterLastByte() {
     const held = await proxy.hold({ afterBytes: 1 }, put);
     const id = await restore(clusterId);
     await held.reached;
@@ -181,6 +182,11 @@ describe("if the leader is killed, the result matches the data of the other serv
       async () => (await snapkeep.execute("restores.get", { id })).phase === "applying" || null,
     );
     await leader.kill();
+    return { id, held };
+  }
+
+  it("unknown, also after comparing again, where it dies after the whole archive was sent", async () => {
+    const { id, held } = await killAfterLastByte();
     held.release();
     const doubted = {
       state: "unknown",
@@ -191,5 +197,23 @@ describe("if the leader is killed, the result matches the data of the other serv
     expect(await ended(id)).toMatchObject(doubted);
     await snapkeep.execute("restores.checkAgain", { id });
     expect(await ended(id)).toMatchObject(doubted);
+  });
+
+  it("unknown, with servers that may differ, where the second comparison then fails", async () => {
+    const other = await startConsulServer({ dev: true });
+    onTestFinished(() => other.stop());
+    const { id, held } = await killAfterLastByte();
+    await waitFor("a new leader", () => readKey(target.target(follower), "before", "consistent="));
+    const firstLook = await proxy.hold("answer", { method: "GET", path: "/v1/snapshot" });
+    held.release();
+    await firstLook.reached;
+    proxy.retarget(other.server.httpAddress);
+    firstLook.release();
+    expect(await ended(id)).toMatchObject({
+      state: "unknown",
+      verdict: null,
+      mayServersDiffer: true,
+      outcomeText: expect.stringMatching(/could not be compared.* may have different data/),
+    });
   });
 });

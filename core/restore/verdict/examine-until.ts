@@ -9,7 +9,12 @@ const limitEveryMs = 250;
 const lasting: ReadonlySet<ErrorCode> = new Set(["not_found", "archive_invalid", "conflict"]);
 
 /** Why the datacenter could not be compared. */
-export type Unexamined = { problem: string; code: ErrorCode };
+export type Unexamined = {
+  problem: string;
+  code: ErrorCode;
+  /** The comparison before the failed one saw a new leader without the restored data. */
+  isMissingOnNewLeader?: boolean;
+};
 
 export type RetryLimits = {
   nowMs: () => number;

@@ -50,6 +50,8 @@ export type ExamineDeps = {
   clock: Clock;
   signal: AbortSignal;
   say: (text: string) => Promise<void>;
+  /** Gets a result that still needs a second comparison, to save what that one may no longer see. */
+  onFirstResult?: (examination: Examination) => Promise<void>;
   sleep?: Timer["sleep"];
 };
 
@@ -83,15 +85,15 @@ export async function examine(
     });
   const first = await look();
   if ("problem" in first || question.isAnswered || first.verdict === "snapshot") return first;
+  await deps.onFirstResult?.(first);
   // Consul may have received the whole archive and still be reading it. It would then replace the data a moment later.
   const settleMs = applyMayTakeMs(question.settleMs, question.stateBytes);
   const seconds = Math.round(settleMs / 1_000);
   await say(`The datacenter currently has ${dataWords[first.verdict]}. Checking again in ${seconds} s…`);
   await pause(settleMs, signal, sleep);
   const second = await look(settleMs);
-  if (!first.isMissingOnNewLeader) return second;
   // The previous leader may be back by now. Its data says nothing about the other servers.
-  return "problem" in second ? second : { ...second, isMissingOnNewLeader: true };
+  return first.isMissingOnNewLeader ? { ...second, isMissingOnNewLeader: true } : second;
 }
 
 /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */

@@ -96,12 +96,16 @@ function matchText(report: IdentityReport): string {
 /** Nothing is proven: the target could not be compared. */
 export function unexaminedText(
   { problem, code }: Unexamined,
-  { datacenter, isAnswered, before }: { datacenter: string; isAnswered: boolean; before: string },
+  restored: Pick<Restored, "datacenter" | "mayServersDiffer"> & { isAnswered: boolean; before: string },
 ): string {
+  const { datacenter, isAnswered, before, mayServersDiffer } = restored;
   const opening = isAnswered ? "Consul responded with 200, but" : before;
   const denied =
     code === "consul_denied"
       ? " To verify the result, use a token from the snapshot: the current token isn't in it or can't take snapshots."
       : "";
-  return `${opening} ${datacenter} could not be compared with the snapshot: ${sentence(problem)}${denied}`;
+  const doubt = mayServersDiffer
+    ? " Earlier, a new leader didn't have the restored data, so the servers may have different data. A second restore makes the servers agree."
+    : "";
+  return `${opening} ${datacenter} could not be compared with the snapshot: ${sentence(problem)}${denied}${doubt}`;
 }

@@ -4,6 +4,7 @@ import { nullIfExpected } from "#core/kernel/errors.ts";
 
 import {
   dataWords,
+  type Examination,
   type ExaminationResult,
   type Examined,
   examine,
@@ -17,6 +18,7 @@ import { toRow } from "../rows.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
 import type { Restoring, RunDeps, Secrets } from "./deps.ts";
+import { withDoubts } from "./doubts.ts";
 import { endRestore } from "./end.ts";
 import { readLateImpact } from "./late-impact.ts";
 import { createMonitoring } from "./monitoring.ts";
@@ -98,9 +100,10 @@ export function createConclusion(deps: RunDeps) {
     const words = "Comparing a new snapshot with the restored one";
     const { result, outcome } = await steps.run("compared", words, async (setText) => {
       const { signal } = job;
+      const onFirstResult = (examination: Examination) => saveDoubt(restoring, examination);
       // The stored snapshots are read while Consul writes the new one.
       const [result, lateImpact, counted] = await allEnded([
-        examine(question, { clock, signal, say: steps.log }),
+        examine(question, { clock, signal, say: steps.log, onFirstResult }),
         readLateImpact(deps, row, job.progress.safetyOutline),
         countRemoved(deps, restoring),
       ]);
@@ -141,6 +144,12 @@ export function createConclusion(deps: RunDeps) {
   async function stateBytesOf(row: RestoreRecord): Promise<number> {
     const snapshot = await snapshots.get(row.snapshotId).catch(nullIfExpected);
     return snapshot?.stateBytes ?? Number(row.bytesTotal);
+  }
+
+  /** Saved at once, because the second comparison can fail, and Snapkeep can stop before it. */
+  async function saveDoubt({ row, job }: Restoring, examination: Examination): Promise<void> {
+    if (mayServersDiffer(row, examination))
+      await job.write(() => store.update(row.id, withDoubts(row, { mayServersDiffer: true })));
   }
 
   async function saveComparison(

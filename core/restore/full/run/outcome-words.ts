@@ -14,12 +14,9 @@ import type { PreflightName } from "../contract.ts";
 import { hasMetOtherServers, preflightNames } from "../names.ts";
 import { moment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
+import { doubtsOf } from "./doubts.ts";
 
 const storedAccepted = storedJson("the accepted warnings of a restore", z.array(z.enum(preflightNames)));
-const storedDoubt = storedJson(
-  "the comparison after a restore",
-  z.object({ mayServersDiffer: z.boolean().optional() }),
-);
 
 export const auditOutcome: Record<Outcome["state"], "ok" | "failed" | "unknown"> = {
   succeeded: "ok",
@@ -37,9 +34,15 @@ export function notCompared(row: RestoreRecord, failure: Unexamined): Outcome {
   const { datacenter, consulStatus, finishedAt, outcomeText } = row;
   // For a repeated comparison, the text starts again, so that it doesn't grow each time.
   const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
-  const text = unexaminedText(failure, { datacenter, isAnswered: consulStatus === 200, before });
+  const isDoubted = mayServersDiffer(row, failure);
+  const text = unexaminedText(failure, {
+    datacenter,
+    isAnswered: consulStatus === 200,
+    before,
+    mayServersDiffer: isDoubted,
+  });
   const next =
-    failure.code === "consul_denied" || hasMetOtherServers(text)
+    isDoubted || failure.code === "consul_denied" || hasMetOtherServers(text)
       ? ""
       : " Compare again as soon as Consul responds.";
   return { state: "unknown", text: `${text}${next}`, consulStatus };
@@ -75,8 +78,8 @@ export function isProvenBefore(row: RestoreRecord): boolean {
  * Whether only some servers may have the restored data. A comparison only sees the leader, so no later one can end this
  * doubt. An election after the proof that nothing was replaced doesn't raise it.
  */
-export function mayServersDiffer(row: RestoreRecord, examination?: Examination): boolean {
-  if (storedDoubt.readOr(row.verdictJson, {}).mayServersDiffer) return true;
+export function mayServersDiffer(row: RestoreRecord, examination?: Examination | Unexamined): boolean {
+  if (doubtsOf(row).mayServersDiffer) return true;
   if (!examination?.isMissingOnNewLeader || row.consulStatus === 200) return false;
   return row.bytesSent >= row.bytesTotal && !isProvenBefore(row);
 }
