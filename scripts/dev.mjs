@@ -1,9 +1,12 @@
 // npm run dev: runs the server from its sources. A change in core/ or server/ restarts it. Next.js applies changes in
-// app/ without a restart.
+// app/ without a restart. Without a Consul or data of the contributor's own, it has those of the demo.
 import { ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
-import { inRepo } from "./lib/paths.mjs";
+import { runDemo } from "./lib/demo-run.mjs";
+import { devArguments, devEnvironment, whyNoDemo } from "./lib/dev-server.mjs";
+import { inRepo, repoRoot } from "./lib/paths.mjs";
 import { isPortFree, wantedAddress } from "./lib/port.mjs";
 import { endOnSignals, runNode, stopAll } from "./lib/run.mjs";
+import { say } from "./lib/say.mjs";
 import { runMain, Trouble } from "./lib/trouble.mjs";
 
 async function checkPort() {
@@ -14,18 +17,25 @@ async function checkPort() {
   );
 }
 
-function runServer() {
-  const watcher = inRepo("node_modules/tsx/dist/cli.mjs");
-  return runNode([watcher, "watch", "--clear-screen=false", "server/main.ts"], {
-    show: true,
-    env: { NODE_ENV: "development", SNAPKEEP_DEV: "1", NEXT_TELEMETRY_DISABLED: "1" },
-  });
+async function runServer() {
+  await checkPort();
+  endOnSignals(stopAll, { code: 0 });
+  process.exitCode = (await runNode(devArguments, { show: true, env: devEnvironment })).code ?? 1;
 }
 
 await runMain(async () => {
   await ensurePackages();
   await ensureGenerated();
-  await checkPort();
-  endOnSignals(stopAll, { code: 0 });
-  process.exitCode = (await runServer()).code ?? 1;
+  const reason = whyNoDemo(process.env, repoRoot);
+  if (reason !== null) {
+    say(`Starting without the demo, because ${reason}.`);
+    return runServer();
+  }
+  await runDemo(process.argv.slice(2), {
+    command: "npm run dev",
+    reloads: true,
+    // The lines about each minute's snapshot would push the password off the screen.
+    env: { SNAPKEEP_LOG_LEVEL: process.env.SNAPKEEP_LOG_LEVEL || "warn" },
+    consulArguments: ["--import", "tsx", inRepo("scripts/lib/demo-consul.ts")],
+  });
 });

@@ -1,5 +1,5 @@
-// The demo, for `npm run demo` and `snapkeep demo`: starts a temporary Consul and Snapkeep, and takes first snapshots.
-// Ctrl-C ends both.
+// The demo, for `npm run demo`, `npm run dev` and `snapkeep demo`: starts a temporary Consul and Snapkeep, and takes first
+// snapshots. Ctrl-C ends both.
 // --once            ends after the first snapshots
 // --port, --host    as for `snapkeep serve`
 // CONSUL_HTTP_ADDR  uses that server (and the other CONSUL_* variables) instead of starting one
@@ -22,7 +22,9 @@ import { Trouble } from "./trouble.mjs";
 /**
  * @typedef {object} Programs what differs between a checkout and a package
  * @property {string} command how the user starts the demo
- * @property {string} server the server's program
+ * @property {string} [server] the server's program
+ * @property {boolean} [reloads] runs the server from its sources instead
+ * @property {Record<string, string>} [env] more variables for the server
  * @property {string[]} consulArguments Node's arguments for demo-consul.ts
  * @property {() => Promise<unknown>} [build]
  * @property {(demoFolder: string) => string} [consulCache] the folder for a downloaded Consul
@@ -216,7 +218,8 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
       host,
       port,
       program: programs.server,
-      env: { ...consul.env, SNAPKEEP_DATA: dataFolder },
+      reloads: programs.reloads,
+      env: { ...consul.env, ...programs.env, SNAPKEEP_DATA: dataFolder },
     }),
   );
   const url = `http://${host}:${port}`;

@@ -1,7 +1,9 @@
 import { createConnection } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { devArguments, devEnvironment } from "./dev-server.mjs";
 import { inRepo } from "./paths.mjs";
 import { start } from "./run.mjs";
+import { say } from "./say.mjs";
 import { serverEnvironment, serverFlags } from "./server-flags.mjs";
 import { lastLines } from "./text.mjs";
 import { Trouble } from "./trouble.mjs";
@@ -21,7 +23,8 @@ function canConnect(port, host) {
 /**
  * Starts the program of `npm start`, and waits until it listens and has printed its setup token. `preload`: modules to
  * run inside it first. `through`: a command that starts it. `isSetUp`: it has a user, so it prints no token.
- * @param {{ host: string, port: number, env: Record<string, string | undefined>, preload?: string[], program?: string, through?: string[], isSetUp?: boolean }} options
+ * `reloads`: runs the sources instead, as `npm run dev` does, and shows their output.
+ * @param {{ host: string, port: number, env: Record<string, string | undefined>, preload?: string[], program?: string, through?: string[], isSetUp?: boolean, reloads?: boolean }} options
  */
 export async function startSnapkeep({
   host,
@@ -31,6 +34,7 @@ export async function startSnapkeep({
   program = inRepo("dist/main.mjs"),
   through = [],
   isSetUp = false,
+  reloads = false,
 }) {
   /** @type {string | null} */
   let setupToken = null;
@@ -38,18 +42,21 @@ export async function startSnapkeep({
     "--import",
     file,
   ]);
-  const [command, ...args] = [...through, process.execPath, ...serverFlags, ...imports, program];
+  const nodeArguments = reloads ? [...imports, ...devArguments] : [...serverFlags, ...imports, program];
+  const [command, ...args] = [...through, process.execPath, ...nodeArguments];
   const server = start(command, args, {
     ipc: true,
     env: {
-      ...serverEnvironment,
+      ...(reloads ? {} : serverEnvironment),
       ...env,
-      NODE_ENV: "production",
+      ...(reloads ? devEnvironment : { NODE_ENV: "production" }),
       SNAPKEEP_HOST: host,
       SNAPKEEP_PORT: String(port),
     },
     onLine: (line) => {
       setupToken ??= /Setup token: (\S+)/.exec(line)?.[1] ?? null;
+      // The demo does the setup itself.
+      if (reloads && !/^Setup (?:link|token): |isn't set up yet/.test(line)) say(line);
     },
   });
   /** @type {{ output: string }[]} */
