@@ -2,7 +2,7 @@ import { z } from "zod";
 import {
   type ConsulClient,
   parseAs,
-  raftAddressOf,
+  readGossipMembers,
   type ServerStatus,
   statusTimeoutMs,
 } from "#core/engine/consul/index.ts";
@@ -12,15 +12,7 @@ import { peersOf, type Quorum, type RaftServer } from "./quorum.ts";
 const raftConfiguration = z.object({
   Servers: z.array(z.object({ ID: z.string(), Node: z.string(), Address: z.string(), Voter: z.boolean() })),
 });
-const member = z.object({
-  Name: z.string(),
-  Addr: z.string(),
-  Status: z.number(),
-  Tags: z.object({ role: z.literal("consul"), dc: z.string(), id: z.string(), port: z.string() }),
-});
 type ServerMember = { id: string; name: string; address: string; isAlive: boolean };
-/** Serf's statuses. */
-const [alive, failed] = [1, 4];
 
 /** Asks every address of the cluster, and then the server with the longest log about the others. */
 export async function readQuorum(client: ConsulClient, datacenter: string, nowMs: number): Promise<Quorum> {
@@ -55,17 +47,9 @@ async function readServerMembers(
   address: string,
   datacenter: string,
 ): Promise<ServerMember[]> {
-  const path = "/v1/agent/members";
-  const keepOfItem = (item: unknown) => member.safeParse(item).data;
-  const json = await client.getJson(path, { address, timeoutMs: statusTimeoutMs, keepOfItem });
-  return parseAs(z.array(member), json, path)
-    .filter(({ Status, Tags }) => Tags.dc === datacenter && [alive, failed].includes(Status))
-    .map((server) => ({
-      id: server.Tags.id,
-      name: server.Name,
-      address: raftAddressOf(server),
-      isAlive: server.Status === alive,
-    }));
+  const query = { address, timeoutMs: statusTimeoutMs, onlyServers: true };
+  const servers = await readGossipMembers(client, datacenter, query);
+  return servers.map(({ id, name, raftAddress, isAlive }) => ({ id, name, address: raftAddress, isAlive }));
 }
 
 /** A restarted server only lists raft addresses. If nothing says which of them has responded, they are of no use. */

@@ -1,49 +1,28 @@
 import { z } from "zod";
-import { type ConsulClient, parseAs, readList } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  type GossipMember,
+  parseAs,
+  readGossipMembers,
+  readList,
+} from "#core/engine/consul/index.ts";
 
 /** A datacenter, and the token to use there. undefined is the token of the connection. */
 export type Where = { client: ConsulClient; datacenter: string; token: string | undefined };
 export type LiveNode = { name: string; id: string; address: string };
-/** `segment` is a network segment of Consul Enterprise. An agent only knows the members of its own. */
-export type Member = LiveNode & { isAlive: boolean; isServer: boolean; segment: string };
+export type Member = Omit<GossipMember, "raftAddress" | "build">;
 
 export const inDatacenter = ({ datacenter }: Where): string => `dc=${encodeURIComponent(datacenter)}`;
 const texts = z.record(z.string(), z.string()).nullish();
 
 const fromLeader = (where: Where, path: string): string => `${path}?${inDatacenter(where)}&consistent`;
 
-const memberTags = z
-  .object({ dc: z.string(), id: z.string(), role: z.string(), segment: z.string() })
-  .partial();
-const member = z.object({
-  Name: z.string(),
-  Addr: z.string(),
-  Status: z.number(),
-  Tags: memberTags.nullish(),
-});
-/** Serf's statuses. The leader removes members that have left from the catalog. */
-const [alive, failed] = [1, 4];
-
 /**
- * The live and failed members. An agent only knows those of its own datacenter, and silently leaves out those that the token can't
- * read. @returns null if no address of the cluster names any.
+ * The live and failed members. An agent only knows those of its own datacenter.
+ * @returns null if no address of the cluster names any.
  */
 export async function readMembers({ client, datacenter, token }: Where): Promise<Member[] | null> {
-  const path = "/v1/agent/members";
-  const membersIn = (json: unknown): Member[] =>
-    parseAs(z.array(member), json, path)
-      .filter(({ Status, Tags }) => [alive, failed].includes(Status) && Tags?.dc === datacenter)
-      .map(({ Name, Addr, Status, Tags }) => ({
-        name: Name,
-        id: Tags?.id ?? "",
-        address: Addr,
-        isAlive: Status === alive,
-        isServer: Tags?.role === "consul",
-        segment: Tags?.segment ?? "",
-      }));
-  const isPoor = (json: unknown): boolean => membersIn(json).length === 0;
-  const keepOfItem = (item: unknown) => parseAs(member, item, path);
-  const members = membersIn(await client.getJson(path, { token, isPoor, keepOfItem }));
+  const members = await readGossipMembers(client, datacenter, { token, triesAllAddresses: true });
   return members.length === 0 ? null : members;
 }
 

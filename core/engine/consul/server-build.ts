@@ -1,14 +1,11 @@
-import { z } from "zod";
-import { parseAs, readAgentSelf, statusTimeoutMs } from "#core/engine/consul/index.ts";
 import { isEnterprise, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import type { Where } from "#core/restore/new-servers/index.ts";
+import type { ConsulClient } from "./client.ts";
+import { readAgentSelf } from "./facts.ts";
+import { readGossipMembers } from "./members.ts";
+import { statusTimeoutMs } from "./server-status.ts";
 
-const alive = 1;
-const liveServer = z.object({
-  Status: z.literal(alive),
-  Tags: z.object({ role: z.literal("consul"), dc: z.string(), build: z.string() }),
-});
+type Where = { client: ConsulClient; datacenter: string; token?: string | undefined };
 
 /**
  * The version of a datacenter's servers with their edition, such as `1.21.4+ent`. Autopilot and the catalog leave the
@@ -18,8 +15,8 @@ const liveServer = z.object({
  */
 export async function readServerBuild(where: Where): Promise<string | null> {
   const sources = [
-    () => readMemberBuilds(where, "/v1/agent/members"),
-    () => readMemberBuilds(where, "/v1/agent/members?wan=1"),
+    () => readMemberBuilds(where, "lan"),
+    () => readMemberBuilds(where, "wan"),
     () => readOwnBuild(where),
   ];
   for (const read of sources) {
@@ -31,11 +28,13 @@ export async function readServerBuild(where: Where): Promise<string | null> {
   return null;
 }
 
-async function readMemberBuilds({ client, datacenter, token }: Where, path: string): Promise<string[]> {
-  const keepOfItem = (member: unknown) => liveServer.safeParse(member).data;
-  const json = await client.getJson(path, { token, timeoutMs: statusTimeoutMs, keepOfItem });
-  const servers = parseAs(z.array(liveServer), json, path);
-  return servers.filter(({ Tags }) => Tags.dc === datacenter).map(({ Tags }) => Tags.build);
+async function readMemberBuilds(
+  { client, datacenter, token }: Where,
+  pool: "lan" | "wan",
+): Promise<string[]> {
+  const query = { pool, token, timeoutMs: statusTimeoutMs, onlyServers: true };
+  const servers = await readGossipMembers(client, datacenter, query);
+  return servers.filter(({ isAlive }) => isAlive).map(({ build }) => build);
 }
 
 async function readOwnBuild({ client, datacenter, token }: Where): Promise<string[]> {

@@ -27,8 +27,8 @@ it.each([
   const { proxy, connection } = await consul.behindProxy();
   const dc = connection.datacenter;
   const text = JSON.stringify([
-    { Status: 1, Tags: { role: "consul", dc, build: "1.21.4+ent:59b8b905" } },
-    { Status, Tags: { role, dc, build: "1.9.0:a417fe51" } },
+    { Name: "a", Addr: "127.0.0.1", Status: 1, Tags: { role: "consul", dc, build: "1.21.4+ent:59b8b905" } },
+    { Name: "b", Addr: "127.0.0.1", Status, Tags: { role, dc, build: "1.9.0:a417fe51" } },
   ]);
   await proxy.use({ kind: "answer-at-once", status: 200, text }, { path: /agent\/members/ });
   expect(await readServerBuild(connection)).toBe(build);
