@@ -12,8 +12,11 @@ import { leadingLoss, recentLosses, type Situation } from "./situation.ts";
 
 type Words = Pick<LiveState, "tone" | "title" | "detail">;
 
-/** The first row of the timeline: what Consul has now, and its health. */
-export function nowOf(all: Situation): LiveState {
+/**
+ * The first row of the timeline: what Consul has now, and its health.
+ * @param serverBuild names the edition, which the version in `health` never does. null: unknown.
+ */
+export function nowOf(all: Situation, serverBuild: string | null = null): LiveState {
   const { health, quorum, live } = all;
   const recent = recentLosses(all).length;
   const losses = { recent, older: live.losses.length - recent };
@@ -28,7 +31,7 @@ export function nowOf(all: Situation): LiveState {
   }
   if (health.state !== "no_leader") {
     const words = checkWords(all);
-    const limit = isEnterprise(health.consulVersion)
+    const limit = isEnterprise(serverBuild)
       ? "Snapkeep checks the default namespace for losses, but no other namespaces or partitions."
       : "";
     return {

@@ -197,3 +197,13 @@ describe("the page of a datacenter", () => {
     await expect(snapkeep().execute("datacenters.pick", own, caller)).rejects.toMatchObject(notFound);
   });
 });
+
+it("says that other namespaces aren't checked if the servers' build tags name Consul Enterprise", async () => {
+  const members = JSON.stringify(await callConsul(fixture.target, "GET", "/v1/agent/members"));
+  const text = members.replace(/"build":"[\d.]+/g, "$&+ent");
+  await fixture.proxy.use({ kind: "answer-at-once", status: 200, text }, { path: "/v1/agent/members" });
+  await fixture.startAgain();
+  await expect
+    .poll(async () => (await snapkeep().execute("datacenters.check", dc)).now.detail)
+    .toContain("no other namespaces");
+});

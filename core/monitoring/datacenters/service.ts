@@ -9,6 +9,7 @@ import { createKeyTimeline } from "./key-timeline.ts";
 import { nowOf } from "./now.ts";
 import { createPick } from "./pick.ts";
 import { connectAndRestore, rebuildOf } from "./rebuilt.ts";
+import { createServerBuilds } from "./server-builds.ts";
 import { leadingLoss } from "./situation.ts";
 import { createSituations, type FullSituation, type SituationDeps } from "./situations.ts";
 import { withSnapshotToRestore } from "./snapshot-to-restore.ts";
@@ -18,6 +19,7 @@ import { verdictOf } from "./verdict.ts";
 
 export type DatacenterService = ReturnType<typeof createDatacenterService>;
 type Deps = SituationDeps &
+  Parameters<typeof createServerBuilds>[0] &
   Parameters<typeof createTimeline>[0] &
   Parameters<typeof createKeyTimeline>[0] &
   Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch"> };
@@ -29,19 +31,21 @@ function rowOf(situation: FullSituation): DatacenterRow {
   return { clusterId, clusterName, datacenter, verdict, facts, health, lastGood };
 }
 
-function pageOf(situation: FullSituation): DatacenterPage {
+function pageOf(situation: FullSituation, serverBuild: string | null): DatacenterPage {
   const { live, toRestore, newerStale = null, offer = null } = situation;
   const loss = leadingLoss(live);
   const isLossLater = loss?.isRestorable && loss.snapshot.takenAt > (offer?.takenAt ?? "");
   const needed = rebuildOf(situation)?.snapshot ?? (isLossLater ? loss.snapshot : offer);
   const pickedId = needed?.snapshotId ?? (toRestore && suggestedOf(toRestore).id);
   const steps = stepsOf(situation, connectAndRestore(situation));
-  return { ...rowOf(situation), now: nowOf(situation), steps, pickedId, toRestore, newerStale, offer };
+  const now = nowOf(situation, serverBuild);
+  return { ...rowOf(situation), now, steps, pickedId, toRestore, newerStale, offer };
 }
 
 /** The verdicts of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */
 export function createDatacenterService(deps: Deps) {
   const situations = createSituations(deps);
+  const builds = createServerBuilds(deps);
   const [timeline, keyTimeline, pick] = [createTimeline(deps), createKeyTimeline(deps), createPick(deps)];
 
   return {
@@ -52,11 +56,13 @@ export function createDatacenterService(deps: Deps) {
       const kinds = new Map(all.map((situation) => [keyOf(situation.health), verdictOf(situation).kind]));
       return (dc) => kinds.get(keyOf(dc)) ?? "unknown";
     },
-    get: async (viewer: Rights | null, dc: Datacenter) => pageOf(await situations.of(viewer, dc)),
+    get: async (viewer: Rights | null, dc: Datacenter) =>
+      pageOf(await situations.of(viewer, dc), builds.of(dc)),
     /** Speeds up the live check, and asks the servers if there is no leader. */
     async check(viewer: Rights | null, dc: Datacenter): Promise<DatacenterPage> {
       await situations.askServers(dc);
-      const page = pageOf(await situations.of(viewer, dc));
+      const page = pageOf(await situations.of(viewer, dc), builds.of(dc));
+      if (page.health.state === "ok") builds.refresh(dc);
       deps.losses.watch(dc);
       return page;
     },

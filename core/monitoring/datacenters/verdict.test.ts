@@ -218,9 +218,7 @@ it("stays green with a notice, and adds its sentence and its button", () => {
 });
 
 it("says only on Consul Enterprise that other namespaces aren't checked", () => {
-  const details = ["1.21.3", "1.21.3+ent"].map(
-    (consulVersion) => nowOf(withHealth({ consulVersion })).detail,
-  );
+  const details = ["1.21.3", "1.21.3+ent"].map((build) => nowOf(fine, build).detail);
   expect(details).toEqual(["", expect.stringContaining("other namespaces")]);
 });
 
