@@ -6,6 +6,7 @@ import { type Env, readEnv, unknownVariables } from "#core/kernel/env.ts";
 import { isPathSetting } from "#core/kernel/setting-text.ts";
 import { UsageError } from "../exit.ts";
 import { visible } from "../visible-text.ts";
+import { earlierDataCommands } from "./earlier-data.ts";
 import type { Variables } from "./environment-file.ts";
 import { foldersInUse } from "./installation.ts";
 import { environmentFile, type Host, serviceUser, stateFolder } from "./plan.ts";
@@ -123,11 +124,12 @@ function assertNoEarlierData({ SNAPKEEP_DATA: target }: Env): void {
   ];
   const earlierFolder = candidates.find(hasInstallation);
   if (earlierFolder === undefined) return;
+  const { keep, setAside } = earlierDataCommands(earlierFolder, target);
   throw new UsageError(
     [
       `${visible(earlierFolder)} has the data of a Snapkeep without a service. Stop that Snapkeep, choose one of these, and run this command again:`,
-      `  to keep the data:  sudo mv -T '${visible(earlierFolder)}' '${visible(target)}'`,
-      `  to start empty:    sudo mv -T '${visible(earlierFolder)}' '${visible(earlierFolder)}.old'`,
+      `  to keep the data:  ${visible(keep)}`,
+      `  to start empty:    ${visible(setAside)}`,
     ].join("\n"),
   );
 }
