@@ -4,7 +4,7 @@ import { type RestoreFacts, readRestoreFacts } from "#core/engine/archive/identi
 import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
-import { hasMetOtherServers } from "#core/restore/full/names.ts";
+import { namesOtherServers } from "#core/restore/full/names.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { joinSteps } from "#core/restore/verdict/index.ts";
 import { type ArchiveFile, asBuffers, assertFree, unreadable } from "../archive-file.ts";
@@ -169,7 +169,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
     warnings: warningsIn(before.lines),
     nodes: nodeCheck?.nodes ?? null,
     // The command for a rollback would reach the other servers, too.
-    nextSteps: hasMetOtherServers(outcome.text)
+    nextSteps: namesOtherServers(outcome.text)
       ? []
       : nextSteps(
           { outcome: outcome.outcome, safetyFile },

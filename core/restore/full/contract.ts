@@ -267,6 +267,8 @@ export const restoreDetail = restoreRow.extend({
   againstSafety: identityView.nullable(),
   /** The leader changed after the whole archive was sent, so only some servers may have its data. */
   mayServersDiffer: z.boolean(),
+  /** It ended because the cluster's address led to other servers. Any further restore would go there, too. */
+  hasMetOtherServers: z.boolean(),
   /** Counted from the safety snapshot after a success. null: unknown. */
   removed: removedRecords.nullable(),
   checkedAt: z.string().nullable(),

@@ -133,10 +133,10 @@ export const removedUnknownText = "It is unknown which records were removed.";
 export const otherServersText =
   "The cluster's address now leads to other servers than before the restore. Check the address before you do anything else.";
 
-/** Whether a restore has ended with that refusal. Any further restore would go to those other servers, too. */
-export const hasMetOtherServers = (outcomeText: string | null): boolean =>
-  outcomeText?.includes(otherServersText) === true;
+/** Only for a text that this process has just written. A stored restore has `hasMetOtherServers`. */
+export const namesOtherServers = (text: string): boolean => text.includes(otherServersText);
 
+/** Released versions have stored this title without a reason, so `isWithoutAcls` must keep recognizing it. */
 export const aclsDisabledTitle = "ACLs are disabled in the target";
 
 /** Whether a preflight has found that its target has no ACLs. */

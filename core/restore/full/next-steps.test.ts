@@ -11,7 +11,7 @@ const restored = {
   origin: null,
   returnOf: null,
   isRolledBack: false,
-  outcomeText: null,
+  hasMetOtherServers: false,
 } as const;
 const warned = (name: PreflightName, reason = "") =>
   warning(name, "", { reason, detail: "", todo: "", accept: "" });

@@ -1,6 +1,6 @@
 import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
-import { hasMetOtherServers, isWithoutAcls } from "./names.ts";
+import { isWithoutAcls } from "./names.ts";
 import { deletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
 import type { CheckResult } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/origin-line.ts";
@@ -10,7 +10,7 @@ import { workloadSteps } from "./preflight/workloads-line.ts";
 
 type Ended = Pick<
   RestoreDetail,
-  "state" | "verdict" | "openRepairs" | "origin" | "returnOf" | "isRolledBack" | "outcomeText"
+  "state" | "verdict" | "openRepairs" | "origin" | "returnOf" | "isRolledBack" | "hasMetOtherServers"
 >;
 
 /**
@@ -19,14 +19,14 @@ type Ended = Pick<
  * @param lines the checks of its preflight, also those whose warnings the caller didn't have to accept.
  */
 export function nextStepsOf(
-  { state, verdict, openRepairs, origin, returnOf, isRolledBack, outcomeText }: Ended,
+  { state, verdict, openRepairs, origin, returnOf, isRolledBack, hasMetOtherServers }: Ended,
   lines: readonly CheckResult[],
   workloads?: WorkloadImpact,
 ): RestoreDetail["nextSteps"] {
   if (state !== "succeeded" && state !== "unknown") return [];
   if (verdict === "safety" || isRolledBack) return [];
   // The commands of the steps could reach the other servers, too.
-  if (hasMetOtherServers(outcomeText)) return [];
+  if (hasMetOtherServers) return [];
   const warnings = lines.filter(({ result }) => result === "warning");
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");

@@ -22,6 +22,7 @@ import { withDeletedTokens } from "./preflight/late-impact.ts";
 import { type CheckResult, unacceptedWarnings } from "./preflight/line.ts";
 import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
+import { doubtsOf } from "./run/doubts.ts";
 import { lateImpactOf } from "./run/late-impact.ts";
 import { acceptedOf, mayServersDiffer } from "./run/outcome-words.ts";
 import { removedOf } from "./run/removed.ts";
@@ -82,6 +83,7 @@ export function toDetail(
 ): RestoreDetail {
   const shown = toRow(row, live, parts);
   const findings = findingsOf(row);
+  const { hasMetOtherServers = false } = doubtsOf(row);
   const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
   const { workloads, deletedTokens } = lateImpactOf(row, parts.lines);
   const whyNoReturn = whyNoRollback(row, parts.safety, parts);
@@ -102,6 +104,7 @@ export function toDetail(
     againstSnapshot: findings.snapshot,
     againstSafety: findings.safety,
     mayServersDiffer: mayServersDiffer(row),
+    hasMetOtherServers,
     removed: removedOf(row),
     checkedAt: iso(row.checkedAt),
     samples,
@@ -109,7 +112,7 @@ export function toDetail(
     outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
     watch: watchOf(row, samples),
     nextSteps: nextStepsOf(
-      { ...shown, openRepairs: parts.openRepairs },
+      { ...shown, hasMetOtherServers, openRepairs: parts.openRepairs },
       withDeletedTokens(parts.undoneLines ?? parts.lines, deletedTokens),
       workloads,
     ),

@@ -64,6 +64,7 @@ it("rollbacks and repairs never reach other servers", async () => {
   const refused = {
     state: "failed",
     bytesSent: 0,
+    hasMetOtherServers: true,
     outcomeText: `${otherServersText} Nothing was sent to Consul.`,
   };
   leadTo(production);
@@ -95,10 +96,16 @@ it("a snapshot of other servers proves no restore, although it has the restored 
     nextSteps: [],
     outcomeText: expect.stringContaining(otherServersText),
   });
+  await askRecords(
+    snapkeep.dataFolder,
+    `UPDATE "Restore" SET "outcomeText" = 'Reworded.' WHERE "id" = ?`,
+    id,
+  );
+  expect(await words.read(id)).toMatchObject({ hasMetOtherServers: true, nextSteps: [] });
 
   leadTo(staging);
   await snapkeep.execute("restores.checkAgain", { id });
-  expect(await words.ended(id)).toMatchObject({ state: "succeeded" });
+  expect(await words.ended(id)).toMatchObject({ state: "succeeded", hasMetOtherServers: false });
 });
 
 it("the monitoring ends without a sample of other servers", async () => {

@@ -6,7 +6,6 @@ import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { hasMetOtherServers } from "#core/restore/full/names.ts";
 import { labelOutcome } from "../_lib/stored-text.ts";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
 import { verdictWords } from "../_lib/verdict-words.ts";
@@ -46,7 +45,7 @@ function Actions({ row }: { row: RestoreDetail }) {
         Open the rollback
       </Button>
     );
-  if (hasMetOtherServers(row.outcomeText))
+  if (row.hasMetOtherServers)
     return (
       <>
         <Button variant="primary" component={Link} href="/clusters">

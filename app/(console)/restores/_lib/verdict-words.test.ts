@@ -28,7 +28,7 @@ const base: VerdictFacts = {
   datacenter: "dc1",
   origin: null,
   isRolledBack: false,
-  outcomeText: null,
+  hasMetOtherServers: false,
   snapshotTakenAt: "2026-07-23T00:02:11Z",
   cancellable: false,
   bytesSent: 0,

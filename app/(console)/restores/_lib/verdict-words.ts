@@ -9,7 +9,6 @@ import type { Times } from "#app/_ui/text/times.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { hasMetOtherServers } from "#core/restore/full/names.ts";
 import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
 
 export type VerdictFacts = Pick<
@@ -32,7 +31,7 @@ export type VerdictFacts = Pick<
   | "returnOf"
   | "isRolledBack"
   | "origin"
-  | "outcomeText"
+  | "hasMetOtherServers"
   | "openRepairs"
   | "samples"
   | "canCheckAgain"
@@ -275,15 +274,15 @@ function unknownWords(row: VerdictFacts, times: Times): Sentences {
   const back =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
   const unknownTitle = `It is unknown whether ${dc} was ${wordsOf(row).done}`;
+  if (row.hasMetOtherServers)
+    return {
+      title: unknownTitle,
+      meaning: `Snapkeep no longer reaches the servers that received the archive. Assume that their data was replaced.`,
+    };
   if (row.mayServersDiffer)
     return {
       title: `The servers of ${dc} may have different data`,
       meaning: `The previous leader may have kept the restored data, so each election can change what applications read. A comparison only sees the current leader. Start all servers, then ${back}.`,
-    };
-  if (hasMetOtherServers(row.outcomeText))
-    return {
-      title: unknownTitle,
-      meaning: `Snapkeep no longer reaches the servers that received the archive. Assume that their data was replaced.`,
     };
   switch (row.verdict) {
     case null:

@@ -28,7 +28,7 @@ const stepsAfter = (lines: CheckResult[]) =>
       origin: null,
       returnOf: null,
       isRolledBack: false,
-      outcomeText: null,
+      hasMetOtherServers: false,
     },
     lines,
   )

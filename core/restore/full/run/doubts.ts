@@ -4,7 +4,10 @@ import { z } from "zod";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { RestoreRecord } from "../store.ts";
 
-const doubts = z.object({ mayServersDiffer: z.boolean().optional() });
+const doubts = z.object({
+  mayServersDiffer: z.boolean().optional(),
+  hasMetOtherServers: z.boolean().optional(),
+});
 const stored = storedJson("the comparison after a restore", doubts.loose());
 
 type Doubts = z.infer<typeof doubts>;

@@ -3,9 +3,11 @@ import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { originWithin, storedLabelOf } from "#core/restore/origin/index.ts";
 import { sourceName } from "#core/restore/origin/names.ts";
+import { namesOtherServers } from "../names.ts";
 import { unacceptedWarnings, warningText } from "../preflight/line.ts";
 import { originOfRestore } from "../stored-origin.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
+import { doubtsOf, withDoubts } from "./doubts.ts";
 import { acceptedOf, auditOutcome, isProvenBefore } from "./outcome-words.ts";
 
 type Deps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
@@ -37,6 +39,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   const saveEnd = createSaveEnd(deps);
   await job.write(async () => {
     const text = `${await sourceText(deps, row)}${outcome.text}${await unacceptedText(deps, row)}`;
+    const doubts = await changedDoubts(deps, row.id, ended.outcomeText);
     const before = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
     progress.phase = phase;
@@ -45,7 +48,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
       outcome: auditOutcome[outcome.state],
       text,
       row: async (tx) => {
-        await deps.store.update(row.id, ended, tx);
+        await deps.store.update(row.id, { ...ended, ...doubts }, tx);
         if (outcome.state === "succeeded")
           await deps.snapshots.setRestored(row.snapshotId, row.id, finishedAt, tx);
       },
@@ -57,6 +60,15 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   });
   progress.isEnded = true;
   deps.log.info({ restoreId: row.id, state: outcome.state, status: outcome.consulStatus }, "restore ended");
+}
+
+/** Stores the reason beside a new outcome's text, so that later versions can reword that text. */
+async function changedDoubts({ store }: Deps, id: string, outcomeText: string | undefined) {
+  const row = await store.find(id);
+  if (row === null || outcomeText === undefined) return {};
+  const hasMetOtherServers = namesOtherServers(outcomeText);
+  const isChanged = hasMetOtherServers !== (doubtsOf(row).hasMetOtherServers ?? false);
+  return isChanged ? withDoubts(row, { hasMetOtherServers }) : {};
 }
 
 /** Names the source for the audit log. Empty if that is the target. */

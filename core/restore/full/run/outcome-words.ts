@@ -11,7 +11,7 @@ import {
   unexaminedText,
 } from "#core/restore/verdict/index.ts";
 import type { PreflightName } from "../contract.ts";
-import { hasMetOtherServers, preflightNames } from "../names.ts";
+import { namesOtherServers, preflightNames } from "../names.ts";
 import { moment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
 import { doubtsOf } from "./doubts.ts";
@@ -42,7 +42,7 @@ export function notCompared(row: RestoreRecord, failure: Unexamined): Outcome {
     mayServersDiffer: isDoubted,
   });
   const next =
-    isDoubted || failure.code === "consul_denied" || hasMetOtherServers(text)
+    isDoubted || failure.code === "consul_denied" || namesOtherServers(text)
       ? ""
       : " Compare again as soon as Consul responds.";
   return { state: "unknown", text: `${text}${next}`, consulStatus };
