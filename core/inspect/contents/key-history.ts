@@ -9,9 +9,9 @@ const stepsMax = 200;
 /** How many indexes are opened at once: enough to use the disk fully. */
 const openedAtOnce = 32;
 /** If a folder shrank longer ago, its keys don't count as missing: a restore would start from a very old snapshot. */
-const missingWithinMs = 30 * 24 * 3_600_000;
+export const missingWithinMs = 30 * 24 * 3_600_000;
 /** How many snapshots before a change of the folder are compared with the latest one. */
-const comparedMax = 50;
+export const comparedSnapshotsMax = 50;
 
 /** A snapshot to search, with a function that opens its index or returns null. */
 export type Looked = { id: string; takenAt: Date; open: () => Promise<ContentsIndex | null> };
@@ -85,7 +85,7 @@ async function lossOf(
   const changes = steps.filter(({ change }) => change === "changed" || change === "removed");
   const earlier = changes
     .flatMap(({ takenAt, before }) => (before !== null && Date.parse(takenAt) >= sinceMs ? [before] : []))
-    .slice(0, comparedMax)
+    .slice(0, comparedSnapshotsMax)
     .map((source) => ({
       source,
       keyPaths: [{ ...toKeyName(Buffer.from(name)), isFolder: true }],

@@ -1,6 +1,6 @@
 import { findLastHolders, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import { type ContentsIndex, keyBytesOfId } from "#core/engine/archive/contents-index/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { comparedSnapshotsMax, missingWithinMs } from "#core/inspect/contents/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { FoundKey } from "../contract.ts";
 import { type Good, type IndexAccess, openIndexOf, toHeldBy } from "../earlier-snapshots.ts";
@@ -8,11 +8,10 @@ import type { ChangeStore } from "../store.ts";
 import { hasMatch, matchesIn } from "./matches.ts";
 import { batchSnapshots, type Older, olderThan } from "./older-snapshots.ts";
 
-// These only limit the count of a folder's missing keys, and `isMissingWhole` says so. They never hide a result.
-/** Otherwise, last year's cleanup would outweigh yesterday's accident. */
-const missingWithinMs = 30 * dayMs;
-const comparedSnapshotsMax = 50;
-/** A tenth of a second. */
+/**
+ * A tenth of a second. Like the two limits of a key's history, it only limits the count of a folder's missing keys, and
+ * `isMissingWhole` says so. They never hide a result.
+ */
 const comparedKeysMax = 150_000;
 
 export type DatacenterSearch = ReturnType<typeof createDatacenterSearch>;
