@@ -7,6 +7,8 @@ const config = {
   compress: false,
   // No page uses next/image, so its endpoint would only be something to attack.
   images: { unoptimized: true },
+  // `npm run dev` would print each request, and the arguments of each action, including passwords and tokens.
+  logging: { incomingRequests: false, serverFunctions: false },
   typescript: { ignoreBuildErrors: true },
   // These pages have moved, and links to them stand in tickets and chats. Next hands the query on.
   redirects: async () => [

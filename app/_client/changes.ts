@@ -80,6 +80,8 @@ export function followChanges(client: QueryClient): () => void {
 
 /** Keeps the stream open until the page closes. */
 function keepStreamOpen(broadcast: (message: string | null) => void, stop: AbortSignal): Promise<void> {
+  // The lock can be granted after the stop, as when React runs an effect twice in development.
+  if (stop.aborted) return Promise.resolve();
   return new Promise((resolve) => {
     let source: EventSource;
     let again: ReturnType<typeof setTimeout>;
