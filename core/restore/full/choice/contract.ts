@@ -14,7 +14,7 @@ export const snapshotChoice = z.object({
   pick: z.enum(["latest", "complete", "none"]),
   /** The latest good snapshot, or a later copy that was found in a destination. */
   latest: offeredSnapshot,
-  /** The newest snapshot with what the latest one lacks. null: that lacks no large part. */
+  /** The newest snapshot with what the latest one lacks. null: the latest one isn't depleted. */
   complete: offeredSnapshot.nullable(),
   /** A sentence about what the latest one lacks, or empty. */
   reason: z.string(),

@@ -1,7 +1,7 @@
 import { type Counted, fewerLeast, isFull, isLargeFall } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 
-/** A large part of a record type that the latest snapshot lacks. `forMs`: since the first snapshot without it. */
+/** A record type that is depleted in the latest snapshot. `forMs`: since the first depleted snapshot. */
 export type Lack = { name: string; usual: number; left: number; forMs: number };
 
 type Point = { atMs: number; count: number };
@@ -16,7 +16,7 @@ export const burstMs = dayMs;
 const rhythmPeaks = 3;
 
 /**
- * Finds the record types of which the first snapshot lacks a large part.
+ * Finds the record types that are depleted in the first snapshot.
  * @param history newest first
  * @param refills what Snapkeep has restored
  * @param sinceMs records that were already gone at this time aren't missed any more
