@@ -96,7 +96,7 @@ const denied = { ...fine, denial: "ACL not found" };
 const checked = (state: Situation["live"]["check"]["state"]) =>
   live({ check: { ...fine.live.check, state } });
 
-it("is the first one that applies, and only the last is green", () => {
+it("the status shows the most serious problem, and is only green without any", () => {
   const worse: ((all: Situation) => Situation)[] = [
     (all) => all,
     () => checked("failed"),
@@ -171,9 +171,12 @@ it.each<[string, Loss[], string, number, number]>([
   ["new and old losses", [small, small, old], "60 keys are missing", 2, 1],
   ["only an old loss", [old], "No new losses in three days", 0, 1],
   ["an old critical loss", [{ ...old, severity: "critical", leads: true }], "30 keys are missing", 1, 0],
-])("Now is about the last three days, with %s", (_, losses, title, recent, older) => {
-  expect(nowOf(live({ losses }))).toMatchObject({ title, losses: { recent, older } });
-});
+])(
+  'the timeline\'s "Now" row counts recent and older losses separately, with %s',
+  (_, losses, title, recent, older) => {
+    expect(nowOf(live({ losses }))).toMatchObject({ title, losses: { recent, older } });
+  },
+);
 
 it("doesn't rule out new losses while the check fails", () => {
   expect(nowOf(live({ losses: [old] }, checked("failed")))).toMatchObject({
@@ -237,7 +240,7 @@ it("names a rejected ACL token, and is never green with one", () => {
   ]);
 });
 
-it("writes the objective as its form does", () => {
+it('shows the RPO as "24 h", like the form', () => {
   const { sentence } = verdictOf({ ...fine, health: { ...fine.health, objectiveMinutes: 24 * 60 } });
   expect(sentence).toContain("RPO: 24 h.");
 });
@@ -304,11 +307,14 @@ it.each([
   ["latest", "snapshot=s-3"],
   ["complete", "snapshot=s-2"],
   ["none", "cluster=c-1&datacenter=dc1"],
-] as const)("if the pick is %s, new servers get %s, whatever an open loss names", (pick, query) => {
-  const toRestore = { pick, latest: offered("s-3"), complete: offered("s-2"), reason: "" };
-  const { actions } = verdictOf(live({ large }, { ...rejected, toRestore }));
-  expect(actions[0]).toMatchObject({ href: `/restores/new?${query}&servers=new` });
-});
+] as const)(
+  "if the recommended snapshot is %s, the link for new servers has %s, despite an open loss",
+  (pick, query) => {
+    const toRestore = { pick, latest: offered("s-3"), complete: offered("s-2"), reason: "" };
+    const { actions } = verdictOf(live({ large }, { ...rejected, toRestore }));
+    expect(actions[0]).toMatchObject({ href: `/restores/new?${query}&servers=new` });
+  },
+);
 
 it("offers empty new servers the latest snapshot of the old ones, not that of an earlier loss", () => {
   const toRestore = onlyLatest({ id: "s-2", takenAt: at("03:00") });
@@ -353,7 +359,7 @@ it.each([
   ["latest", { snapshotId: large.snapshot?.snapshotId }],
   ["complete", { snapshotId: "s-0" }],
   ["none", { kind: "link", href: expect.not.stringContaining("snapshot=") }],
-] as const)("the full restore of a loss follows the pick %s", (pick, action) => {
+] as const)('"Restore everything…" for a loss uses the recommended snapshot: %s', (pick, action) => {
   const complete = pick === "latest" ? null : offered("s-0");
   const all = { ...live({ large }), toRestore: { pick, latest: offered("s-3"), complete, reason: "" } };
   const { actions, sentence } = withSnapshotToRestore(verdictOf(all), all);
@@ -393,11 +399,17 @@ it.each<[string, Partial<Situation["health"]>, string]>([
   ["Consul's answers are understood", {}, "good"],
   ["an answer isn't understood", { unclearAnswer: "Something new" }, "bad"],
   ["all servers are new", { newServersSince: at("03:10") }, "bad"],
-])("with a leader and the open alert of an outage, if %s", (_, health, tone) => {
-  const outage = { ...alert("unreachable", "critical", "dc1 in prod was unreachable."), since: at("03:00") };
-  const situation = { ...checked("off"), health: { ...fine.health, ...health }, alerts: [outage] };
-  expect(verdictOf(situation).tone).toBe(tone);
-});
+])(
+  "decides whether an outage's open alert keeps the status red once there is a leader, if %s",
+  (_, health, tone) => {
+    const outage = {
+      ...alert("unreachable", "critical", "dc1 in prod was unreachable."),
+      since: at("03:00"),
+    };
+    const situation = { ...checked("off"), health: { ...fine.health, ...health }, alerts: [outage] };
+    expect(verdictOf(situation).tone).toBe(tone);
+  },
+);
 
 it("leads to a restore with an unknown outcome if Consul rejects the token", () => {
   const action = { kind: "link", label: "View", href: "/restores/r-1" } as const;

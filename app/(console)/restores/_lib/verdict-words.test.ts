@@ -202,7 +202,7 @@ const table: [Partial<VerdictFacts>, string][] = [
 ];
 
 describe("the verdict of a restore", () => {
-  it.each(table)("%o is said exactly", (change, words) => {
+  it.each(table)("has the expected text for %o", (change, words) => {
     expect(say(change)).toBe(words);
   });
   it("has a row in this table for every state", () => {
@@ -241,7 +241,7 @@ describe("the verdict of a restore", () => {
   it.each([
     ["before", "03:00", "dc1 was restored to 00:02:11 UTC"],
     ["after", "03:19", "dc1 was unreachable"],
-  ])("with an alert from %s the restore, at %s, is headed: %s", (_, time, title) => {
+  ])("with an alert that began %s the restore, at %s, has the title: %s", (_, time, title) => {
     const watched = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
     const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
     const alert = { ...dc, title: "dc1 in prod was unreachable.", since: `2026-07-23T${time}:00Z` };
@@ -262,7 +262,7 @@ describe("a restore in a row and in the top bar", () => {
     expect(green).toEqual(["succeeded"]);
     expect(new Set(restoreStates.map((state) => restoreState(state).word)).size).toBe(restoreStates.length);
   });
-  it("counts down the watch, and stops at its end", () => {
+  it("counts down the monitoring time, and shows nothing after its end", () => {
     expect(timeLeft("2026-07-23T03:28:20Z", now)).toBe("8 min left");
     expect(timeLeft("2026-07-23T03:20:42Z", now)).toBe("42 s left");
     expect(timeLeft("2026-07-23T03:19:00Z", now)).toBe("");
@@ -277,7 +277,7 @@ describe("a restore in a row and in the top bar", () => {
     expect(jobWords({ ...row, phase: "comparing" }, now, 100)).toBe("Verifying dc1");
     expect(jobWords({ ...row, state: "interrupted" }, now, null)).toBe("Verifying dc1");
   });
-  it("is in its third stage while it runs and in its fourth once it is checked", () => {
+  it("is in the third stage while it sends, and in the fourth from the comparison on", () => {
     expect(stageOf({ state: "waiting", phase: "waiting" })).toBe(1);
     expect(stageOf({ state: "running", phase: "sending" })).toBe(2);
     expect(stageOf({ state: "running", phase: "comparing" })).toBe(3);
