@@ -5,6 +5,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { startPostgresqlServer } from "../../testing/postgresql-server.mjs";
 import { appFolder } from "../build.mjs";
 import { freePort } from "../lib/port.mjs";
+import { serverEnvironment, serverFlags } from "../lib/server-flags.mjs";
 import { Trouble } from "../lib/trouble.mjs";
 import { toRow } from "./statistics.mjs";
 
@@ -20,9 +21,10 @@ async function openPair({ folder, environment, programs }) {
   const start = async () => {
     const port = await freePort();
     const address = `http://127.0.0.1:${port}`;
-    const child = spawn(process.execPath, ["--max-semi-space-size=1", path.join(appFolder(), "main.mjs")], {
+    const child = spawn(process.execPath, [...serverFlags, path.join(appFolder(), "main.mjs")], {
       stdio: "ignore",
       env: {
+        ...serverEnvironment,
         ...process.env,
         ...environment,
         NODE_ENV: "production",
