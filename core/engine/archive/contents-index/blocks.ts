@@ -1,4 +1,5 @@
 import { crc32, deflateRawSync, inflateRawSync } from "node:zlib";
+import { freeBuffer } from "#core/kernel/free-buffer.ts";
 import type { ByteReader } from "./byte-reader.ts";
 import type { ByteWriter } from "./byte-writer.ts";
 import { ContentsIndexError, damaged } from "./errors.ts";
@@ -79,7 +80,19 @@ export function inflateExactly(stored: Uint8Array, rawBytes: number, windowBits 
     throw damaged("compressed bytes can't be read", error);
   }
   if (raw.length !== rawBytes) throw damaged(`${raw.length} bytes came out where ${rawBytes} were announced`);
-  return raw;
+  return moveOutOfChunk(raw, chunkSize);
+}
+
+/**
+ * Copies zlib's output, and frees the chunk that it was written to. On Node 24, a finished zlib call holds on to its chunk
+ * until the next full garbage collection, so all blocks of an index would pile up. The copy is collected much sooner.
+ */
+function moveOutOfChunk(output: Buffer, chunkSize: number): Buffer {
+  // A small chunk is a part of Node's shared pool, and the output of several chunks is a copy already.
+  if (output.buffer.byteLength !== chunkSize) return output;
+  const copy = Buffer.from(output);
+  freeBuffer(new Uint8Array(output.buffer));
+  return copy;
 }
 
 /** Blocks mostly follow each other, so only the gap between them is written, which is usually 0. */
