@@ -34,6 +34,15 @@ const repeatedOnPostgresql = [
   "core/backup/snapshots/delete",
 ].map((name) => `${name}.integration.test.ts`);
 
+/** CI repeats these with a second Node, which loads the other SQLite driver. */
+const onBothDrivers = [
+  "core/engine/db/*",
+  "core/runtime/database/{damaged-records,data-folder,disk-reserve,full-disk-start,locked-records}.integration",
+  "core/platform/audit/{odd-texts,pages,service,verify}.integration",
+  "core/backup/self/{part-guards,series.integration}",
+  "testing/released-data",
+].map((name) => `${name}.test.ts`);
+
 /** The integration tests of `npm test`: the guards and the main job. They need no program but Consul. */
 const quick = [
   "core/**/*guards",
@@ -143,6 +152,16 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
           include: onBoth,
           globalSetup: ["testing/on-postgresql.ts"],
+          ...integrationTests,
+          env: { ...withoutBuild },
+        },
+      },
+      {
+        test: {
+          name: "other-driver",
+          sequence: { groupOrder: 2 },
+          include: onBothDrivers,
+          globalSetup: ["testing/bundled-programs.ts"],
           ...integrationTests,
           env: { ...withoutBuild },
         },

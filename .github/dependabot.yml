@@ -20,7 +20,7 @@ updates:
       # These follow the oldest supported version of Node.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
-      - dependency-name: better-sqlite3
+      - dependency-name: "better-sqlite3*"
         update-types: ["version-update:semver-major"]
 
   - package-ecosystem: github-actions

@@ -1,10 +1,14 @@
 import { execFile } from "node:child_process";
-import { chmodSync, chownSync, copyFileSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { chmodSync, chownSync, copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
+import type { Page } from "@playwright/test";
 import type { DrillPage } from "#core/restore/drills/contract.ts";
+import { startConsulServer } from "#testing/consul-cluster.ts";
+import { readKey, writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { stored, takeInDialog } from "./support/acts.ts";
+import { pathOfProgram } from "#testing/programs/find-program.mjs";
+import { stored, take, takeInDialog } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -12,15 +16,24 @@ const run = promisify(execFile);
 /** `nobody` on most systems. Only root can start a process as another user. */
 const nobody = process.getuid?.() === 0 ? 65_534 : undefined;
 
+let folder: string;
+let packageFile: string;
+
+test.beforeAll(async () => {
+  // Creating the package may compile a driver.
+  test.setTimeout(900_000);
+  folder = makeTempFolder("snapkeep-installed-");
+  chmodSync(folder, 0o755);
+  const { stdout } = await run("npm", ["pack", "--silent", "--pack-destination", folder]);
+  packageFile = path.join(folder, stdout.trim().split("\n").at(-1) ?? "");
+});
+test.afterAll(() => removeTempFolder(folder));
+
 test("the npm package, installed offline by an unprivileged user, takes and drills snapshots, even while npm replaces it", async ({
   browser,
   world,
 }) => {
-  // Creating the package may compile a driver.
-  test.setTimeout(900_000);
-  const folder = makeTempFolder("snapkeep-installed-");
-  chmodSync(folder, 0o755);
-  const { stdout } = await run("npm", ["pack", "--silent", "--pack-destination", folder]);
+  test.slow();
   const home = path.join(folder, "home");
   const consul = path.join(folder, "consul");
   mkdirSync(home);
@@ -28,13 +41,17 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   if (nobody !== undefined) chownSync(home, nobody, nobody);
   const as = nobody === undefined ? {} : { uid: nobody, gid: nobody };
   const env = { NODE_ENV: "production" as const, PATH: process.env.PATH ?? "", HOME: home };
-  const file = path.join(folder, stdout.trim().split("\n").at(-1) ?? "");
-  await run("npm", ["install", "--offline", "--no-audit", "--no-fund", file], { ...as, cwd: home, env });
+  await run("npm", ["install", "--offline", "--no-audit", "--no-fund", packageFile], {
+    ...as,
+    cwd: home,
+    env,
+  });
 
   // Its SBOM has the packages of the server, the pages and the driver, and none of the tools.
   const sbom = readFileSync(path.join(home, "node_modules/snapkeep/dist/app/sbom.cdx.json"), "utf8");
   const names = (JSON.parse(sbom) as { components: { name: string }[] }).components.map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["undici", "pg", "@mantine/core", "next", "better-sqlite3"]));
+  for (const major of [12, 13]) expect(sbom).toContain(`pkg:npm/better-sqlite3@${major}.`);
   // Pages run the React inside Next.
   expect(sbom).toContain("pkg:npm/react-server-dom-turbopack@19.");
   // NOTICE has a line for each of them, and for each library inside of them.
@@ -85,6 +102,63 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   } finally {
     await context.close();
     await snapkeep.stop();
-    removeTempFolder(folder);
   }
 });
+
+test("each SQLite driver of the package restores a snapshot that the other one has taken", async ({
+  browser,
+}) => {
+  test.slow();
+  await run("tar", ["-xzf", packageFile, "-C", folder]);
+  const modules = path.join(folder, "package/dist/app/node_modules");
+  expect(readdirSync(path.join(modules, "better-sqlite3-13/prebuilds")).sort()).toEqual(
+    ["darwin", "linux", "linuxmusl"].flatMap((system) => [`${system}-arm64.node`, `${system}-x64.node`]),
+  );
+  expect(readdirSync(path.join(modules, "better-sqlite3-12/lib/binding"))).toEqual(
+    expect.arrayContaining([115, 137].map((abi) => `node-v${abi}-${process.platform}-${process.arch}`)),
+  );
+  const nodes = [await pathOfProgram("node"), process.execPath];
+  const choices = await Promise.all(
+    nodes.map((node) =>
+      run(node, ["--print", 'String(require("./better-sqlite3").isFallback)'], { cwd: modules }),
+    ),
+  );
+  expect(choices.map(({ stdout }) => stdout.trim()).sort()).toEqual(["false", "true"]);
+
+  const consul = await startConsulServer();
+  // Without npm on the PATH, it can't install a driver.
+  const snapkeep = await startSnapkeep(
+    { PATH: folder, CONSUL_HTTP_ADDR: consul.server.httpAddress },
+    undefined,
+    {
+      args: [path.join(folder, "package/scripts/snapkeep.mjs"), "serve"],
+    },
+  );
+  const page = await browser.newPage({ baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) });
+  try {
+    for (const node of nodes) {
+      await writeKey(consul.target(), "restored-by", node);
+      const id = await take(page, { datacenter: "dc1" });
+      await writeKey(consul.target(), "restored-by", "a mistake");
+      await snapkeep.restart(undefined, node);
+      await restoreEverything(page, id);
+      expect(await readKey(consul.target(), "restored-by")).toBe(node);
+    }
+  } finally {
+    await page.close();
+    await Promise.all([snapkeep.stop(), consul.stop()]);
+  }
+});
+
+async function restoreEverything(page: Page, snapshotId: string): Promise<void> {
+  await page.goto(`/snapshots/${snapshotId}`);
+  await page.getByRole("link", { name: "Restore…" }).click();
+  await page.getByRole("link", { name: "Restore everything…" }).click();
+  await page.getByLabel("Reason").fill("undo a mistake");
+  await page.getByLabel("Type dc1 to confirm").fill("dc1");
+  await page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox").click();
+  await page.getByRole("button", { name: /^Restore dc1 to / }).click();
+  await expect(page.getByRole("region", { name: "Result" }).getByRole("heading")).toHaveText(
+    /^dc1 was restored to /,
+  );
+}

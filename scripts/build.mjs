@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, readdirSync, renameSync, rmSync, writeFileSyn
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { withLock } from "../testing/programs/lock.mjs";
-import { ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
+import { ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
 import { isInUse, startOf } from "./lib/build-users.mjs";
 import { bundle } from "./lib/bundle.mjs";
 import { markProgram, wantedStamp } from "./lib/checkout-command.mjs";
@@ -28,6 +28,7 @@ const sources = [
   "public",
   "scripts/lib/bundle.mjs",
   "scripts/package",
+  "scripts/sqlite-chooser",
   "proxy.ts",
   "instrumentation.ts",
   "package.json",
@@ -108,35 +109,49 @@ function publish(folder) {
   }
 }
 
-/** Installs and builds what is missing or outdated. @returns whether a build was necessary. */
-export async function ensureBuilt() {
-  await ensurePackages();
+/** @param {Promise<void>} driverReady */
+async function build(driverReady) {
+  // Calculated before the build, so that edits during the build cause another one.
+  const stamp = wantedBuild();
+  const commands = [recordsProgram, fileProgram].map((name) => ({ name, stamp: wantedStamp(name) }));
+  const partial = inRepo("dist", ".new");
+  rmSync(partial, { recursive: true, force: true });
+  const bundled = await withStep("Bundling the server", () => bundle(partial));
+  const [traced] = await Promise.all([
+    tracedFromServer(),
+    withStep("Building the pages (next build)", buildPages),
+    driverReady,
+  ]);
+  completeAppFolder(partial, { bundled, traced });
+  const folder = folderOf(stamp);
+  rmSync(folder, { recursive: true, force: true });
+  renameSync(partial, folder);
+  publish(folder);
+  writeStamp(stampFile, stamp);
+  for (const command of commands) markProgram(command.name, command.stamp);
+}
+
+/** @param {Promise<void>} driverReady @returns {Promise<boolean>} */
+async function buildIfOutdated(driverReady) {
   await ensureGenerated();
   return withLock(
     "build",
     () => say("Waiting for another build to finish"),
     async () => {
       if (isBuildFresh()) return false;
-      // Calculated before the build, so that edits during the build cause another one.
-      const stamp = wantedBuild();
-      const commands = [recordsProgram, fileProgram].map((name) => ({ name, stamp: wantedStamp(name) }));
-      const partial = inRepo("dist", ".new");
-      rmSync(partial, { recursive: true, force: true });
-      const bundled = await withStep("Bundling the server", () => bundle(partial));
-      const [traced] = await Promise.all([
-        tracedFromServer(),
-        withStep("Building the pages (next build)", buildPages),
-      ]);
-      completeAppFolder(partial, { bundled, traced });
-      const folder = folderOf(stamp);
-      rmSync(folder, { recursive: true, force: true });
-      renameSync(partial, folder);
-      publish(folder);
-      writeStamp(stampFile, stamp);
-      for (const command of commands) markProgram(command.name, command.stamp);
+      await build(driverReady);
       return true;
     },
   );
+}
+
+/** Installs and builds what is missing or outdated. @returns whether a build was necessary. */
+export async function ensureBuilt() {
+  await ensureDownloaded();
+  // Compiling the SQLite driver uses one core for minutes, and only the last step of a build needs it.
+  const driverReady = ensurePackages();
+  const [wasOutdated] = await Promise.all([buildIfOutdated(driverReady), driverReady]);
+  return wasOutdated;
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {

@@ -5,6 +5,7 @@ import { findProgram, programsOfThisSystem, sourcesOf } from "../testing/program
 import { programs } from "../testing/programs/programs.mjs";
 import { isBuildFresh, isBuilt } from "./build.mjs";
 import { arePackagesReady, checkNode, isClientReady } from "./lib/bootstrap.mjs";
+import { loadDriver } from "./lib/checkout-driver.mjs";
 import { compilerHint, missingCompilerParts } from "./lib/install.mjs";
 import { inRepo, shortPath } from "./lib/paths.mjs";
 import { isPortFree, wantedAddress } from "./lib/port.mjs";
@@ -43,9 +44,11 @@ async function checkNpm() {
   return version === null ? blocking("npm is missing. It comes with Node.") : ok(version);
 }
 
-function checkCompiler() {
+async function checkCompiler() {
   const parts = missingCompilerParts();
   if (parts.length === 0) return ok("python3, make, g++");
+  if ((await loadDriver()).driver === "portable")
+    return ok("not needed, because the portable SQLite driver loads");
   const text = `${parts.join(", ")}: needed where no prebuilt better-sqlite3 can be fetched. ${compilerHint}`;
   return missing(text);
 }

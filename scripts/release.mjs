@@ -8,7 +8,7 @@ import { inRepo } from "./lib/paths.mjs";
 import { run } from "./lib/run.mjs";
 import { say } from "./lib/say.mjs";
 import { runMain, Trouble } from "./lib/trouble.mjs";
-import { missingDrivers } from "./package/other-drivers.mjs";
+import { missingFallbacks } from "./package/fallback-drivers.mjs";
 import { sbomName } from "./package/sbom.mjs";
 
 const { name, version } = JSON.parse(readFileSync(inRepo("package.json"), "utf8"));
@@ -31,10 +31,10 @@ async function pack(folder) {
   const args = ["pack", "--ignore-scripts=false", "--foreground-scripts", "--loglevel=error"];
   const { code } = await run("npm", [...args, `--pack-destination=${folder}`], { show: true });
   if (code !== 0) throw new Trouble("npm pack failed. See the output above.");
-  const missing = missingDrivers(inRepo("dist", "app"));
+  const missing = missingFallbacks(inRepo("dist", "app"));
   if (missing.length > 0)
     throw new Trouble(
-      `The package has no database driver for Node ${missing.join(" and ")}. See the output above.`,
+      `The package has no fallback SQLite driver for Node ${missing.join(" and ")}. See the output above.`,
     );
 }
 

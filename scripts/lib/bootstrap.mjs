@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { withLock } from "../../testing/programs/lock.mjs";
+import { prepareDriver } from "./checkout-driver.mjs";
 import { writeColumnTypes } from "./column-types.mjs";
-import { compilePackages, downloadPackages, driverWorks, prismaEnvironment } from "./install.mjs";
+import { downloadPackages, prismaEnvironment } from "./install.mjs";
 import { inRepo, repoRoot } from "./paths.mjs";
 import { writePostgresqlClient } from "./postgresql-schema.mjs";
 import { runNode } from "./run.mjs";
@@ -58,18 +59,18 @@ function readPackages(file) {
   }
 }
 
-/** A manual `npm install` is accepted if it is complete and the native module loads. */
+/** A manual `npm install` is accepted if it is complete and was for this platform, which esbuild's binary shows. */
 async function installedByHand() {
   const wanted = readPackages("package-lock.json");
   const installed = readPackages("node_modules/.package-lock.json");
   if (wanted === null || installed === null || !lockAgrees(wanted, installed)) return false;
-  return driverWorks();
+  return (await runNode(["--eval", 'require("esbuild").transformSync("")'])).code === 0;
 }
 
 const whilePackagesChange = (work) =>
   withLock("packages", () => say("Waiting for another command to finish installing packages"), work);
 
-/** Installs all packages of package-lock.json, except for compiling native ones, which {@link ensurePackages} does. */
+/** Installs all packages of package-lock.json, but leaves the SQLite driver to {@link ensurePackages}. */
 export async function ensureDownloaded() {
   checkNode();
   const isThere = () => arePackagesReady() || readStamp(downloadStamp) === wantedPackages();
@@ -77,7 +78,7 @@ export async function ensureDownloaded() {
   await whilePackagesChange(async () => {
     if (isThere()) return;
     if (await installedByHand()) {
-      writeStamp(packagesStamp, wantedPackages());
+      writeStamp(downloadStamp, wantedPackages());
       return;
     }
     if (existsSync(inRepo("node_modules"))) say("Installed packages don't match package-lock.json.");
@@ -94,7 +95,7 @@ export async function ensurePackages() {
   if (arePackagesReady()) return;
   await whilePackagesChange(async () => {
     if (arePackagesReady()) return;
-    await compilePackages();
+    await prepareDriver();
     writeStamp(packagesStamp, wantedPackages());
   });
 }

@@ -1,7 +1,8 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { nodeFlags } from "../../testing/node-flags.mjs";
+import { pathOfProgram } from "../../testing/programs/find-program.mjs";
 import { ensureBuilt } from "../build.mjs";
-import { keepOtherDrivers } from "../package/other-drivers.mjs";
+import { addFallbacks } from "../package/fallback-drivers.mjs";
 import { ensurePackages } from "./bootstrap.mjs";
 import { runCheckCommands } from "./check-commands.mjs";
 import { codeFolders, inRepo, repoRoot } from "./paths.mjs";
@@ -23,10 +24,11 @@ function readReport(file) {
 }
 
 /** Runs a test runner that leaves a JSON report; failures show at once, and the step says how many files are left. */
-async function runTests(name, { file, args, env, read, times }, step) {
+async function runTests(name, { file, node, args, env, read, times }, step) {
   mkdirSync(resultFolder, { recursive: true });
   rmSync(file, { force: true });
   const ended = await runTestRunner(args, {
+    node,
     env,
     onProgress: (line) => step.detail(line),
     onFailed: (line) => say(`  ${line.trim()}`),
@@ -39,7 +41,7 @@ async function runTests(name, { file, args, env, read, times }, step) {
   return { ...judgeRun(name, read(report), ended), times: times(report) };
 }
 
-function runVitest(name, projects, { environment, filters }, step) {
+function runVitest(name, projects, { environment, filters }, step, node = process.execPath) {
   const file = inRepo("test-results", `${projects[0]}.json`);
   const reporters = [
     "--reporter=verbose",
@@ -51,8 +53,9 @@ function runVitest(name, projects, { environment, filters }, step) {
     name,
     {
       file,
+      node,
       args: [
-        ...nodeFlags,
+        ...(node === process.execPath ? nodeFlags : []),
         tool("vitest/vitest.mjs"),
         "run",
         ...projects.map((project) => `--project=${project}`),
@@ -74,6 +77,7 @@ async function runBrowserTests(name, { environment, filters }, step) {
     name,
     {
       file: inRepo("test-results", "e2e.json"),
+      node: process.execPath,
       args: [...nodeFlags, tool("@playwright/test/cli.js"), "test", ...filters],
       env: environment,
       read: readPlaywrightReport,
@@ -127,8 +131,9 @@ export const checks = [
   {
     id: "drivers",
     name: "drivers for the package",
+    after: ["packages"],
     run: async () => {
-      await keepOtherDrivers();
+      await addFallbacks(repoRoot);
       return passedOnce();
     },
   },
@@ -167,7 +172,7 @@ export const checks = [
     id: "build",
     name: "build",
     // Next also generates the types of the routes in the same folder.
-    after: ["packages", "types"],
+    after: ["packages", "drivers", "types"],
     run: async () => {
       await ensureBuilt();
       return passedOnce();
@@ -177,14 +182,14 @@ export const checks = [
     id: "integration",
     name: "integration",
     after: ["drivers", "build"],
-    programs: ["consul", "postgresql", ...s3, "azurite", "age", "promtool", "systemd"],
+    programs: ["consul", "postgresql", ...s3, "azurite", "age", "promtool", "systemd", "node"],
     run: vitest("integration", "quick", "built"),
   },
   {
     id: "e2e",
     name: "end to end",
     after: ["drivers", "build"],
-    programs: ["consul", "chromium", "nginx", ...s3],
+    programs: ["consul", "chromium", "nginx", "node", ...s3],
     run: runBrowserTests,
   },
   {
@@ -193,6 +198,16 @@ export const checks = [
     after: ["packages"],
     programs: ["consul", "postgresql", ...s3],
     run: vitest("postgresql"),
+  },
+  {
+    id: "other-driver",
+    name: "on the other SQLite driver",
+    after: ["drivers"],
+    programs: ["consul", "node"],
+    run: async (name, context, step) => {
+      await addFallbacks(repoRoot);
+      return runVitest(name, ["other-driver"], context, step, await pathOfProgram("node"));
+    },
   },
   {
     id: "long",

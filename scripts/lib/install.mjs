@@ -1,12 +1,9 @@
-import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { copyFile, mkdir, rename } from "node:fs/promises";
-import os from "node:os";
 import path from "node:path";
 import { findOnPath } from "../../testing/programs/commands.mjs";
 import { compilerEnvironment } from "../package/driver.mjs";
 import { inRepo } from "./paths.mjs";
-import { run, runNode } from "./run.mjs";
+import { run } from "./run.mjs";
 import { progress, say } from "./say.mjs";
 import { bothEnds } from "./text.mjs";
 import { Trouble } from "./trouble.mjs";
@@ -47,18 +44,14 @@ export function ownHeaders(execPath = process.execPath, abi = process.versions.m
   return new RegExp(`#define\\s+NODE_MODULE_VERSION\\s+${abi}\\b`).test(text) ? prefix : null;
 }
 
-async function installEnvironment() {
-  const environment = {
-    ...prismaEnvironment,
-    ...compilerEnvironment,
-    npm_config_update_notifier: "false",
-  };
-  if (process.env.npm_config_nodedir) return environment;
+/** @returns {Promise<Record<string, string>>} this Node's headers for node-gyp, unless the user has named others */
+export async function headersEnvironment() {
+  if (process.env.npm_config_nodedir) return {};
   const { code, output } = await run("npm", ["config", "get", "nodedir", "--loglevel=silent"]);
   const configured = code === 0 ? output.trim() : "";
-  if (configured !== "" && configured !== "undefined" && configured !== "null") return environment;
+  if (configured !== "" && configured !== "undefined" && configured !== "null") return {};
   const prefix = ownHeaders();
-  return prefix === null ? environment : { ...environment, npm_config_nodedir: prefix };
+  return prefix === null ? {} : { npm_config_nodedir: prefix };
 }
 
 /** Turns npm's output into a helpful sentence. */
@@ -89,10 +82,15 @@ export function explainInstallFailure(output, missing) {
   return "npm could not install the packages. See the output above.";
 }
 
-async function npm(args, step, cwd = inRepo()) {
+export async function runNpm(args, step, cwd = inRepo()) {
   const { code, output } = await run("npm", [...args, "--loglevel=error"], {
     cwd,
-    env: await installEnvironment(),
+    env: {
+      ...prismaEnvironment,
+      ...compilerEnvironment,
+      ...(await headersEnvironment()),
+      npm_config_update_notifier: "false",
+    },
   });
   if (code === 0) return;
   step.fail();
@@ -101,69 +99,12 @@ async function npm(args, step, cwd = inRepo()) {
   throw new Trouble(explainInstallFailure(output, missingCompilerParts()));
 }
 
-/** `npm ci` without install scripts. */
+/** `npm ci` with only the install script of esbuild. Those of Prisma would download unused engines. */
 export async function downloadPackages() {
   // Without `include`, NODE_ENV=production in the user's shell would exclude the build tools.
   const args = ["ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"];
   const step = progress.begin("Installing packages (npm ci)");
-  await npm(args, step);
+  await runNpm(args, step);
+  await runNpm(["rebuild", "esbuild"], step);
   step.done();
-}
-
-/** The compiled database driver in its package. */
-const driver = inRepo("node_modules", "better-sqlite3", "build", "Release", "better_sqlite3.node");
-export async function driverWorks() {
-  const { code } = await runNode(["-e", 'new (require("better-sqlite3"))(":memory:").close()']);
-  // A driver that was compiled without scripts/package/object-wrap.h only works for a while.
-  return code === 0 && !readFileSync(driver).includes("RemoveEnvironmentCleanupHook");
-}
-
-/** Where a compiled driver is cached for the user's next clone, by package hash and platform. */
-export function keptDriver(abi = process.versions.modules) {
-  const { packages } = JSON.parse(readFileSync(inRepo("package-lock.json"), "utf8"));
-  const { version, integrity } = packages["node_modules/better-sqlite3"];
-  const hash = createHash("sha256").update(integrity).digest("hex").slice(0, 12);
-  const folder = process.env.XDG_CACHE_HOME || path.join(os.homedir(), ".cache");
-  const target = `node${abi}-${process.platform}-${process.arch}`;
-  return path.join(folder, "snapkeep", `better-sqlite3-${version}-${hash}-${target}.node`);
-}
-
-/** Atomic, because another clone may read the file. */
-export async function copyWhole(from, to) {
-  await mkdir(path.dirname(to), { recursive: true });
-  const partial = `${to}.${process.pid}`;
-  await copyFile(from, partial);
-  await rename(partial, to);
-}
-
-/** @returns whether a driver that was compiled for an earlier clone works here. */
-async function takeKeptDriver() {
-  const kept = keptDriver();
-  if (!existsSync(kept)) return false;
-  await copyWhole(kept, driver);
-  return driverWorks();
-}
-
-/** Without Prisma's own scripts, which would download unused engines. */
-export async function compilePackages() {
-  const step = progress.begin("Preparing better-sqlite3");
-  await npm(["rebuild", "esbuild"], step);
-  if (!(await takeKeptDriver())) await compileDriver(step);
-  step.done();
-}
-
-/** package.json denies the driver's install script, so `npm rebuild` would skip it. */
-async function compileDriver(step) {
-  const missing = missingCompilerParts();
-  if (missing.length > 0) say(`  Compiling better-sqlite3 requires ${missing.join(", ")}. ${compilerHint}`);
-  const objects = path.join(path.dirname(driver), "obj.target");
-  const timer = setInterval(() => {
-    if (existsSync(objects))
-      step.detail("compiling it, because no prebuilt one could be downloaded. This takes some minutes");
-  }, 1_000).unref();
-  await npm(["run", "install"], step, inRepo("node_modules", "better-sqlite3")).finally(() =>
-    clearInterval(timer),
-  );
-  // A user without a home folder compiles it again.
-  await copyWhole(driver, keptDriver()).catch(() => undefined);
 }

@@ -19,7 +19,7 @@ function folderOf(packages, location, name) {
   }
 }
 
-/** A lock file for one package and its dependencies, with the versions of the complete one. */
+/** A lock file for one package and its dependencies, with the versions of the complete one. An alias gets its real name. */
 export function lockOf({ packages, lockfileVersion }, name) {
   const wanted = new Set([`node_modules/${name}`]);
   for (const folder of wanted)
@@ -27,11 +27,12 @@ export function lockOf({ packages, lockfileVersion }, name) {
       const found = folderOf(packages, folder, needed);
       if (found !== null) wanted.add(found);
     }
+  const { name: realName = name, version } = packages[`node_modules/${name}`];
   const entries = [...wanted].map((folder) => {
     const { dev: _, ...entry } = packages[folder];
-    return [folder, entry];
+    return [folder.replace(new RegExp(`^node_modules/${name}(?=/|$)`), `node_modules/${realName}`), entry];
   });
-  const root = { dependencies: { [name]: packages[`node_modules/${name}`].version } };
+  const root = { dependencies: { [realName]: version } };
   return { lockfileVersion, requires: true, packages: { "": root, ...Object.fromEntries(entries) } };
 }
 

@@ -10,7 +10,7 @@ describe("package-lock.json", () => {
   });
 
   it("names no host of a registry", () => {
-    expect(readFileSync(inRepo("package-lock.json"), "utf8")).not.toMatch(/"resolved":/);
+    expect(readFileSync(inRepo("package-lock.json"), "utf8")).not.toMatch(/"resolved": "(?!scripts\/)/);
   });
 });
 
@@ -68,5 +68,18 @@ it("a lock file for one package contains its dependencies, from where Node would
     "node_modules/driver": { version: "1.0.0", dependencies: { tool: "^2.0.0" } },
     "node_modules/driver/node_modules/tool": { version: "2.1.0", dependencies: { part: "*" } },
     "node_modules/part": { version: "3.0.0" },
+  });
+});
+
+it("the lock file of an aliased package has its real name", () => {
+  const driver = { name: "driver", version: "1.0.0", dependencies: { tool: "*" } };
+  const packages = {
+    "node_modules/driver-1": driver,
+    "node_modules/driver-1/node_modules/tool": { version: "2.1.0" },
+  };
+  expect(lockOf({ lockfileVersion: 3, packages }, "driver-1").packages).toEqual({
+    "": { dependencies: { driver: "1.0.0" } },
+    "node_modules/driver": driver,
+    "node_modules/driver/node_modules/tool": { version: "2.1.0" },
   });
 });

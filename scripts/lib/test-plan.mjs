@@ -1,7 +1,7 @@
 import { Trouble } from "./trouble.mjs";
 
 const sourceSteps = ["unit", "types", "lint", "architecture", "wording", "dead-code", "migrations"];
-const slowSteps = ["postgresql-migrations", "build", "integration", "e2e", "postgresql"];
+const slowSteps = ["postgresql-migrations", "build", "integration", "e2e", "postgresql", "other-driver"];
 
 /** The steps of each option of `npm test`. The step `integration` includes the files of `quick`. */
 const runs = new Map([

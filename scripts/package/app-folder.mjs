@@ -1,20 +1,31 @@
 // Creates a folder with everything that Snapkeep needs to run, without the checkout. `npm run build` and installed
 // packages use it. A new build or an `npm ci` doesn't affect a server that runs from it.
-import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { inRepo, repoRoot } from "../lib/paths.mjs";
-import { bindingOf, driverFile, lockName } from "./driver.mjs";
+import {
+  bindingOf,
+  chooserFolder,
+  compiledFile,
+  fallbackFolder,
+  lockName,
+  portableFolder,
+} from "./driver.mjs";
+import { fallbackLock } from "./fallback-drivers.mjs";
 import { nextFiles } from "./next-files.mjs";
 import { noticeOf, packageFolderOf, packagesOfPages } from "./notice.mjs";
-import { driverLock } from "./other-drivers.mjs";
 import { sbomName, sbomOf } from "./sbom.mjs";
 
 /** Files that only Next's next build needs. */
 const besidePages = /^(?:cache|types|diagnostics|build|trace.*|turbopack|lock|dev|required-server-files.*)$/;
 const pagesSettings = ".next/required-server-files.json";
-const sqlite = "node_modules/better-sqlite3";
-const driverFiles = ["node_modules/bindings", "node_modules/file-uri-to-path", `${sqlite}/lib`];
+const drivers = [portableFolder, fallbackFolder];
+const fallbackLoaders = ["node_modules/bindings", "node_modules/file-uri-to-path"];
+const portableSystems = ["linux", "linuxmusl", "darwin"].flatMap((system) => [
+  `${system}-x64`,
+  `${system}-arm64`,
+]);
 
 /** @param {string} name a file or folder of the checkout */
 function add(folder, name, to = name) {
@@ -50,12 +61,18 @@ function compressFiles(folder) {
   }
 }
 
-/** Stores the database driver by Node's ABI and the platform, so that one folder can contain several. */
-function addDriver(folder) {
-  for (const name of [...driverFiles, `${sqlite}/package.json`]) add(folder, name);
-  const binding = path.join(sqlite, bindingOf(process.versions.modules));
-  add(folder, `${sqlite}/build/Release/${driverFile}`, path.join(binding, driverFile));
-  writeFileSync(path.join(folder, sqlite, lockName), driverLock());
+/** @param {string} folder gets both SQLite drivers, without their sources in C and C++ */
+function addDrivers(folder) {
+  for (const name of [chooserFolder, ...fallbackLoaders]) add(folder, name);
+  for (const driver of drivers) for (const name of ["lib", "package.json"]) add(folder, `${driver}/${name}`);
+  for (const system of portableSystems) add(folder, `${portableFolder}/prebuilds/${system}.node`);
+  if (existsSync(inRepo(fallbackFolder, compiledFile)))
+    add(
+      folder,
+      `${fallbackFolder}/${compiledFile}`,
+      `${fallbackFolder}/${bindingOf(process.versions.modules)}`,
+    );
+  writeFileSync(path.join(folder, fallbackFolder, lockName), fallbackLock());
 }
 
 /**
@@ -70,14 +87,17 @@ export function completeAppFolder(folder, { bundled, traced }) {
   add(folder, "public");
   add(folder, "prisma/migrations", "migrations");
   add(folder, "prisma/migrations-postgresql", "migrations-postgresql");
-  addDriver(folder);
+  addDrivers(folder);
   const files = nextFiles(traced);
   for (const file of files) add(folder, file);
-  const carried = [...files, ...driverFiles.map((name) => `${name}/`)];
   const packages = [
     ...bundled,
     ...packagesOfPages(),
-    ...carried.flatMap((file) => packageFolderOf(file) ?? []),
+    ...drivers,
+    ...fallbackLoaders,
+    // The portable driver's binaries contain it.
+    "node_modules/node-addon-api",
+    ...files.flatMap((file) => packageFolderOf(file) ?? []),
   ];
   writeFileSync(path.join(folder, "NOTICE"), noticeOf(packages, files));
   writeFileSync(path.join(folder, sbomName), `${JSON.stringify(sbomOf(packages, files), null, 2)}\n`);

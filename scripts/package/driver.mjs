@@ -1,29 +1,25 @@
-// Manages the native database driver. An installed package contains it for some Node versions on the platform of its
-// build. For all others, the first start downloads or compiles it, like npm.
+// The SQLite drivers of an installed package, between which scripts/sqlite-chooser chooses. If neither loads, the first
+// start downloads or compiles the fallback, like npm.
 import { spawnSync } from "node:child_process";
-import {
-  accessSync,
-  constants,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { accessSync, constants, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 
-const machine = `Node ${process.versions.node} on ${process.platform} ${process.arch}`;
+export const chooserFolder = "node_modules/better-sqlite3";
+export const portableFolder = "node_modules/better-sqlite3-13";
+export const fallbackFolder = "node_modules/better-sqlite3-12";
 
-function works(folder) {
+/**
+ * @param {string} app a folder with the programs
+ * @returns {string | null} why no driver loads there, with a way out
+ */
+export function driverFault(app) {
   try {
-    const Driver = createRequire(path.join(folder, "x.js"))(folder);
-    new Driver(":memory:").close();
-    return true;
-  } catch {
-    return false;
+    createRequire(import.meta.url)(path.join(app, chooserFolder));
+    return null;
+  } catch (error) {
+    return error.message;
   }
 }
 
@@ -43,20 +39,23 @@ export const compilerEnvironment = {
 
 /** The lock file for installing the driver with the versions of Snapkeep's build. */
 export const lockName = "lock.json";
+/** Where npm leaves the fallback's binary. */
+export const compiledFile = "build/Release/better_sqlite3.node";
+/** @type {(abi: string) => string} where a package has it, so that one folder can contain several */
 export const bindingOf = (abi) =>
-  path.join("lib", "binding", `node-v${abi}-${process.platform}-${process.arch}`);
-export const driverFile = "better_sqlite3.node";
+  `lib/binding/node-v${abi}-${process.platform}-${process.arch}/better_sqlite3.node`;
 
 /**
  * Uses a temporary folder, because only one of npm's files is needed.
  *
- * @param {string} folder contains the driver's package.json and {@link lockName}
+ * @param {string} folder contains {@link lockName}
  */
-export function installDriver(folder) {
-  const { name, version } = JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8"));
+export function installFallback(folder) {
+  const name = "better-sqlite3";
+  const { dependencies } = JSON.parse(readFileSync(path.join(folder, lockName), "utf8")).packages[""];
   const location = mkdtempSync(path.join(folder, "install-"));
   try {
-    const wanted = { private: true, allowScripts: { [name]: true }, dependencies: { [name]: version } };
+    const wanted = { private: true, allowScripts: { [name]: true }, dependencies };
     writeFileSync(path.join(location, "package.json"), JSON.stringify(wanted));
     cpSync(path.join(folder, lockName), path.join(location, "package-lock.json"));
     const args = ["ci", "--no-audit", "--no-fund", "--loglevel=error"];
@@ -65,37 +64,38 @@ export function installDriver(folder) {
       stdio: ["ignore", 2, 2],
       env: { ...process.env, ...compilerEnvironment },
     });
-    if (status !== 0) throw new Error("npm could not install it.");
-    // A new process, because this one doesn't search a module again after a failure.
-    const look = ["-e", `new (require(${JSON.stringify(name)}))(":memory:")`];
-    if (spawnSync(process.execPath, look, { cwd: location }).status !== 0)
-      throw new Error("The driver was installed but can't be loaded.");
-    const target = path.join(folder, bindingOf(process.versions.modules));
-    mkdirSync(target, { recursive: true });
-    const built = path.join(location, "node_modules", name, "build", "Release", driverFile);
-    cpSync(built, path.join(target, driverFile));
+    if (status !== 0)
+      throw new Error(
+        "npm could not install it. It needs its registry, and either GitHub or python3, make and g++.",
+      );
+    // A new process, because a binary for the wrong Node can crash it.
+    const probe = `try { new (require("${name}"))(":memory:") } catch (error) { console.error(error.message); process.exit(1) }`;
+    if (
+      spawnSync(process.execPath, ["--eval", probe], { cwd: location, stdio: ["ignore", 2, 2] }).status !== 0
+    )
+      throw new Error("The driver was installed, but can't be loaded.");
+    cpSync(
+      path.join(location, "node_modules", name, compiledFile),
+      path.join(folder, bindingOf(process.versions.modules)),
+    );
   } finally {
     rmSync(location, { recursive: true, force: true });
   }
 }
 
-const folderIn = (app) => path.join(app, "node_modules", "better-sqlite3");
-
-/** @param {string} app a folder with the programs */
-export const driverWorks = (app) => works(folderIn(app));
-
 /** @param {string} app the folder with the programs of an installed package */
 export function ensureDriver(app) {
-  const folder = folderIn(app);
-  if (works(folder)) return;
-  const carried = `This Snapkeep package has no prebuilt database driver for ${machine}.`;
+  const fault = driverFault(app);
+  if (fault === null) return;
+  console.error(fault);
+  const folder = path.join(app, fallbackFolder);
   if (!mayWrite(folder)) {
-    console.error(`${carried} Run \`snapkeep doctor\` once as the owner of ${folder} to install it.`);
+    console.error(`Run \`snapkeep doctor\` once as the owner of ${folder} to install it.`);
     process.exit(1);
   }
-  console.error(`${carried} Installing it. This can take two minutes if it has to be compiled.`);
+  console.error("Installing a driver now. This can take two minutes if it has to be compiled.");
   try {
-    installDriver(folder);
+    installFallback(folder);
   } catch (error) {
     console.error(`Snapkeep can't run without its database driver. ${error.message}`);
     process.exit(1);

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { inRepo } from "../lib/paths.mjs";
+import { fallbackFolder, portableFolder } from "./driver.mjs";
 
 const compiled = "node_modules/next/dist/compiled";
 
@@ -26,8 +27,9 @@ export function namesInPages(folder) {
   return [...found];
 }
 
-function sqlite() {
-  const header = readFileSync(inRepo("node_modules/better-sqlite3/deps/sqlite3/sqlite3.h"), "utf8");
+/** @param {string} driverFolder */
+function sqliteOf(driverFolder) {
+  const header = readFileSync(inRepo(driverFolder, "deps/sqlite3/sqlite3.h"), "utf8");
   const [, version] = /#define SQLITE_VERSION\s+"([\d.]+)"/.exec(header) ?? [];
   const cpe = `cpe:2.3:a:sqlite:sqlite:${version}:*:*:*:*:*:*:*`;
   return { name: "sqlite", version, cpe, licenceText: "SQLite is in the public domain." };
@@ -74,5 +76,5 @@ function containedInNext(files) {
  */
 export function librariesInside(folder, files) {
   if (folder === "node_modules/next") return [...containedInNext(files), coreJs()];
-  return folder === "node_modules/better-sqlite3" ? [sqlite()] : [];
+  return [portableFolder, fallbackFolder].includes(folder) ? [sqliteOf(folder)] : [];
 }

@@ -3,7 +3,7 @@
 import { constants, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { hostname } from "node:os";
 import path from "node:path";
-import { driverWorks } from "./driver.mjs";
+import { driverFault } from "./driver.mjs";
 
 /** The minimum free space that must remain for snapshots. */
 const freeBytesMin = 1e9;
@@ -34,7 +34,7 @@ export function copyToRun(app, dataFolder) {
     const mode = constants.COPYFILE_FICLONE;
     cpSync(app, folder, { recursive: true, mode, filter: (file) => !isCommand(file) });
     // A volume can forbid native code.
-    if (driverWorks(folder)) return { folder, remove };
+    if (driverFault(folder) === null) return { folder, remove };
   } catch {
     // The server itself reports an unusable data folder.
   }

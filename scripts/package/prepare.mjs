@@ -4,21 +4,17 @@
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { appFolder, ensureBuilt } from "../build.mjs";
 import { bundleInto } from "../lib/bundle.mjs";
+import { prepareDriver } from "../lib/checkout-driver.mjs";
 import { currentCommit, replaceCommit } from "../lib/commit.mjs";
-import { compilePackages, driverWorks } from "../lib/install.mjs";
 import { inRepo, repoRoot } from "../lib/paths.mjs";
 import { progress, withStep } from "../lib/say.mjs";
 import { runMain } from "../lib/trouble.mjs";
+import { fallbackFolder } from "./driver.mjs";
+import { addFallbacks } from "./fallback-drivers.mjs";
 import { leaveGlobalInstall } from "./global-place.mjs";
-import { addOtherDrivers } from "./other-drivers.mjs";
 import { visibleOutput } from "./visible-output.mjs";
 
 const demoPrograms = { demo: "scripts/package/demo.mjs", "demo-consul": "scripts/lib/demo-consul.ts" };
-
-/** package.json keeps npm from compiling it, which would show no progress and lack object-wrap.h. */
-async function prepareDriver() {
-  if (existsSync(inRepo("node_modules", "better-sqlite3")) && !(await driverWorks())) await compilePackages();
-}
 
 async function preparePackage() {
   leaveGlobalInstall(repoRoot);
@@ -31,10 +27,12 @@ async function preparePackage() {
     replaceCommit(folder, currentCommit());
   });
   // An installation from git is only for this host.
-  if (process.env.npm_command !== "install") await addOtherDrivers(folder);
+  if (process.env.npm_command !== "install") await addFallbacks(folder);
 }
 
 await runMain(async () => {
   progress.showOn(visibleOutput());
-  await (process.env.npm_package_resolved ? preparePackage() : prepareDriver());
+  if (process.env.npm_package_resolved) await preparePackage();
+  // package.json keeps npm from compiling the fallback, which would show no progress and lack object-wrap.h.
+  else if (existsSync(inRepo(fallbackFolder))) await prepareDriver();
 });

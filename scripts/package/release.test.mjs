@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { expect, it } from "vitest";
 import { inRepo } from "../lib/paths.mjs";
+import { chooserFolder, fallbackFolder, portableFolder } from "./driver.mjs";
 
 const semver = createRequire(import.meta.url)("next/dist/compiled/semver");
 const read = (file) => readFileSync(inRepo(file), "utf8");
@@ -22,11 +23,24 @@ it("the samples, the manual and the changelog have the version of the package", 
 it("engines has exactly the versions of Node that all dependencies support", () => {
   // Only tools load these: Prisma's development server, and the check of the layers.
   const notInPackage = ["node_modules/@prisma/streams-local", "node_modules/watskeburt"];
+  // An older Node gets the fallback instead of the portable SQLite driver.
+  const exceptions = [...notInPackage, portableFolder];
   const ranges = Object.entries(JSON.parse(read("package-lock.json")).packages)
-    .filter(([name, { optional }]) => name !== "" && !optional && !notInPackage.includes(name))
+    .filter(([name, { optional }]) => name !== "" && !optional && !exceptions.includes(name))
     .flatMap(([, entry]) => entry.engines?.node ?? []);
   const nodes = Array.from({ length: 12 * 25 }, (_, n) => `${18 + Math.floor(n / 25)}.${n % 25}.0`);
   const parsed = [...new Set(ranges)].map((range) => new semver.Range(range));
   const supported = nodes.filter((node) => parsed.every((range) => range.test(node)));
   expect(nodes.filter((node) => semver.satisfies(node, engines.node))).toEqual(supported);
+});
+
+it("no dependency gets an SQLite driver of its own, and npm can't leave one out as optional", () => {
+  const drivers = Object.entries(JSON.parse(read("package-lock.json")).packages)
+    .filter(([folder]) => folder.includes("node_modules/better-sqlite3") && /sqlite3[^/]*$/.test(folder))
+    .map(([folder, { link, dev, optional }]) => ({ folder, link, dev, optional }));
+  expect(drivers).toEqual([
+    { folder: chooserFolder, link: true },
+    { folder: fallbackFolder, dev: true },
+    { folder: portableFolder, dev: true },
+  ]);
 });

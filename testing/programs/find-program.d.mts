@@ -5,6 +5,7 @@ export type ProgramId =
   | "azurite"
   | "chromium"
   | "nginx"
+  | "node"
   | "age"
   | "promtool"
   | "systemd";
