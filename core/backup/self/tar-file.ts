@@ -37,7 +37,9 @@ export async function createTarFile(
   const written = (async () => {
     ownAsFolder(file);
     // Level 1 makes a database a fifth as large; more costs several times the time for a tenth less.
-    await (isCompressed ? pipeline(tar, createGzip({ level: 1 }), write) : write(tar));
+    await (isCompressed
+      ? pipeline(tar, createGzip({ level: 1 }), write)
+      : write(tar as AsyncIterable<Buffer>));
     await handle.sync();
   })();
   // On a full disk, a caller that waits for the tar would wait forever.
@@ -56,9 +58,9 @@ export async function createTarFile(
       const sink = tar.entry(header, (error) => end(error));
       for await (const chunk of source) {
         hash.update(chunk);
-        if (!sink.write(chunk)) await new Promise((resolve) => sink.once("drain", resolve));
+        if (!sink.write(chunk)) await new Promise<void>((resolve) => sink.once("drain", resolve));
       }
-      sink.end();
+      sink.end(undefined);
       await ended;
     };
     // A failed write destroys the tar, whose own error would hide the cause.

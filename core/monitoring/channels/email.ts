@@ -7,6 +7,7 @@ import { foreignFailure, withoutSecrets } from "#core/kernel/foreign-text.ts";
 import { connectionFault, faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { mailboxesIn } from "./mailboxes.ts";
 import { headline, lines, linkLines, type Message, type Try } from "./message.ts";
 
 /**
@@ -67,8 +68,8 @@ export async function email(
     const text = [headline(message), ...lines(message, textBytesMax), "", ...linkLines(message)].join("\n");
     const messageId = `<${message.id}@${domainOf(from)}>`;
     const sent = await transport.sendMail({
-      from,
-      to,
+      from: mailboxesIn(from)[0] ?? from,
+      to: mailboxesIn(to),
       subject: headline(message),
       text,
       messageId,

@@ -56,7 +56,7 @@ async function mailServer(options: SMTPServerOptions): Promise<number> {
 /** Every type that connects to an external server. */
 const configs = (origin: string): ChannelConfig[] => {
   const { hostname: host, port, protocol } = new URL(origin);
-  const mail = { from: "snapkeep@example.com", to: "ops@example.com" };
+  const mail = { from: '"snapkeep@example.com"', to: "ops@example.com # night shift" };
   return [
     { kind: "slack", url: `${origin}/a` },
     { kind: "teams", url: `${origin}/a` },

@@ -2,7 +2,6 @@ import { randomBytes } from "node:crypto";
 import { isIP } from "node:net";
 import {
   type AuthenticationResponseJSON,
-  type AuthenticatorTransportFuture,
   generateAuthenticationOptions,
   generateRegistrationOptions,
   type RegistrationResponseJSON,
@@ -17,6 +16,11 @@ import type { PasskeySupport, PasskeyView } from "./contract.ts";
 import type { AccessStore } from "./store.ts";
 
 const passkeysMax = 20;
+/**
+ * EdDSA, ES256 and RS256. On Node 24, the library would prefer ML-DSA. Such a passkey would lock its user out after a
+ * move to a host with an older Node.
+ */
+const algorithms = [-8, -7, -257];
 const askingUser = { residentKey: "required", userVerification: "required" } as const;
 
 export type Passkeys = ReturnType<typeof createPasskeys>;
@@ -63,6 +67,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
         rpID: hostname,
         userName,
         userID: new TextEncoder().encode(userId),
+        supportedAlgorithmIDs: algorithms,
         attestationType: "none",
         authenticatorSelection: askingUser,
         excludeCredentials: own.map((row) => ({ id: row.credentialID, ...transportsOf(row.transports) })),
@@ -77,6 +82,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
       const answer = response as RegistrationResponseJSON;
       const checked = await verifyRegistrationResponse({
         ...expected,
+        supportedAlgorithmIDs: algorithms,
         response: answer,
         expectedChallenge: (challenge) => challenges.take(challenge, userId),
       }).catch(() => null);
@@ -156,10 +162,8 @@ export function passkeySupport(baseUrl: string): PasskeySupport {
   return { available: reason === null, reason };
 }
 
-function transportsOf(text: string | null): { transports?: AuthenticatorTransportFuture[] } {
-  return text === null || text === ""
-    ? {}
-    : { transports: text.split(",") as AuthenticatorTransportFuture[] };
+function transportsOf(text: string | null): { transports?: string[] } {
+  return text === null || text === "" ? {} : { transports: text.split(",") };
 }
 
 function notAccepted(code: "invalid_input" | "unauthenticated" = "invalid_input"): AppError {
