@@ -92,7 +92,14 @@ it.each<[string, (text: string) => unknown]>([
   ["SnapshotChange.mostlyInJson", toPaths],
   ["SnapshotChange.removedFromJson", toPaths],
   ["SnapshotChange.countsJson", storedCounts.read],
-  ["SnapshotAges.agesJson", (text) => storedLesson.read(text).ages],
+  [
+    "SnapshotAges.agesJson",
+    (text) => {
+      const lesson = storedLesson.read(text);
+      // 1.2.0 stored only the ages, at the top level.
+      return { ...lesson.ages, ...lesson };
+    },
+  ],
   [
     "SnapshotAges.restoredJson",
     (text) => {
