@@ -9,6 +9,11 @@ describe("package-lock.json", () => {
     expect(missingOptionals(lock).map(({ name }) => name)).toEqual([]);
   });
 
+  it("keeps npm 10 from running node-gyp for the portable SQLite driver, which node scripts/lock.mjs repairs", () => {
+    const { packages } = JSON.parse(readFileSync(inRepo("package-lock.json"), "utf8"));
+    expect(packages["node_modules/better-sqlite3-13"].gypfile).toBe(false);
+  });
+
   it("names no host of a registry", () => {
     expect(readFileSync(inRepo("package-lock.json"), "utf8")).not.toMatch(/"resolved": "(?!scripts\/)/);
   });
@@ -42,7 +47,7 @@ describe("completing a lock file", () => {
     });
   });
 
-  it("finds a nested package and one further up alike", () => {
+  it("finds a package in both a nested and a parent node_modules", () => {
     const nested = {
       packages: {
         "node_modules/a": { optionalDependencies: { "b-linux-x64": "1.0.0" } },

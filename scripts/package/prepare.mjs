@@ -6,6 +6,7 @@ import { appFolder, ensureBuilt } from "../build.mjs";
 import { bundleInto } from "../lib/bundle.mjs";
 import { prepareDriver } from "../lib/checkout-driver.mjs";
 import { currentCommit, replaceCommit } from "../lib/commit.mjs";
+import { denyNodeGyp } from "../lib/deny-node-gyp.mjs";
 import { inRepo, repoRoot } from "../lib/paths.mjs";
 import { progress, withStep } from "../lib/say.mjs";
 import { runMain } from "../lib/trouble.mjs";
@@ -15,6 +16,13 @@ import { leaveGlobalInstall } from "./global-place.mjs";
 import { visibleOutput } from "./visible-output.mjs";
 
 const demoPrograms = { demo: "scripts/package/demo.mjs", "demo-consul": "scripts/lib/demo-consul.ts" };
+
+async function prepareCheckout() {
+  if (!existsSync(inRepo(fallbackFolder))) return;
+  denyNodeGyp();
+  // package.json keeps npm from compiling the fallback, which would show no progress and lack object-wrap.h.
+  await prepareDriver();
+}
 
 async function preparePackage() {
   leaveGlobalInstall(repoRoot);
@@ -32,7 +40,5 @@ async function preparePackage() {
 
 await runMain(async () => {
   progress.showOn(visibleOutput());
-  if (process.env.npm_package_resolved) await preparePackage();
-  // package.json keeps npm from compiling the fallback, which would show no progress and lack object-wrap.h.
-  else if (existsSync(inRepo(fallbackFolder))) await prepareDriver();
+  await (process.env.npm_package_resolved ? preparePackage() : prepareCheckout());
 });
