@@ -3,7 +3,7 @@
 import { setFlagsFromString } from "node:v8";
 
 // V8 otherwise lets garbage grow to a multiple of the data in use, which a long job reaches.
-setFlagsFromString("--heap-growing-percent=20");
+setFlagsFromString("--heap-growing-percent=10");
 // The young generation is too small to share among threads, which spin while they wait for each other on a busy host.
 setFlagsFromString("--no-parallel-scavenge");
 // Node 24 collects no young garbage while a full collection is in progress, and lets the young generation grow instead.
