@@ -1,7 +1,16 @@
 // The SQLite drivers of an installed package, between which scripts/sqlite-chooser chooses. If neither loads, the first
 // start downloads or compiles the fallback, like npm.
 import { spawnSync } from "node:child_process";
-import { accessSync, constants, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  cpSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -94,8 +103,11 @@ export function ensureDriver(app) {
     process.exit(1);
   }
   console.error("Installing a driver now. This can take two minutes if it has to be compiled.");
+  // Whoever can read the package must be able to read the driver, even if root has a strict umask.
+  const umask = process.umask(~statSync(folder).mode & 0o777);
   try {
     installFallback(folder);
+    process.umask(umask);
   } catch (error) {
     console.error(`Snapkeep can't run without its database driver. ${error.message}`);
     process.exit(1);

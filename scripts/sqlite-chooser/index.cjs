@@ -37,6 +37,7 @@ function chooseDriver() {
       `Could not load an SQLite driver with Node ${process.versions.node} on ${process.platform} ${process.arch}.`,
       ...failures,
       "The portable driver needs Node 22.14 or later on x64 or arm64, and macOS or Linux with glibc 2.34 or musl.",
+      "If this host has that, the installation may be damaged. Install Snapkeep again, or run `npm ci` in a clone.",
       "On other hosts, `snapkeep doctor` downloads or compiles a driver. In a clone, run `npm run build`.",
     ].join("\n"),
   );
