@@ -63,7 +63,7 @@ export function faultWords(error: unknown): string {
 
 const caHelp = "Set its CA file to the CA certificate";
 const tlsHelp: Partial<Record<TlsProblem, string>> = {
-  plain: "Use http:// or another port",
+  plain: "Use another port, or connect without TLS",
   early: "Check the clocks of both hosts",
   self_signed: caHelp,
   unknown_ca: caHelp,

@@ -24,7 +24,8 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
   sent: {
     running: "Sending the archive",
     done: "Archive sent",
-    failed: "Archive not sent",
+    // Consul may have received all of it, for example if Snapkeep was killed while it waited for the response.
+    failed: "Transfer not confirmed",
     skipped: "Archive not sent",
   },
   applied: {

@@ -22,7 +22,7 @@ export function withEdition(
       : "The snapshot has no Enterprise records, but the drill ran Consul Enterprise.";
   return {
     outcome,
-    text: `${text.replace(/[.]?$/, ".")} ${mismatch} Set CONSUL_BIN to the program of your servers.`,
+    text: `${text.replace(/[.]?$/, ".")} ${mismatch} Set CONSUL_BIN to the program of the servers that it is from.`,
     isProof: isProof && (outcome === "passed" || edition === "community"),
   };
 }

@@ -56,7 +56,7 @@ export function editionLine({ facts, serverBuild }: Omit<VersionQuestion, "index
     return warning("edition", "Enterprise snapshot, Community Edition target", {
       reason: "downgrade mode",
       detail: `${detail} ${serverBuild} skips them only if every server was started with ${downgradeMode}. Otherwise, the leader crashes. Data from other namespaces and partitions is merged into the default one, and only one of several records with the same name is kept.`,
-      todo: "Set this variable on every server and run a drill, or use a partial restore.",
+      todo: "Try it on a test server with this variable, and then set it on every server. Or use a partial restore.",
       accept: `Every server of the target was started with ${downgradeMode}`,
     });
   return block("edition", "Enterprise snapshot, Community Edition target", {
