@@ -1,5 +1,6 @@
 export {
   type BackupOptions,
+  countUnlistedArchives,
   type DestinationRestore,
   restoreBackup,
   restoreFromDestination,

@@ -330,7 +330,7 @@ it("a restore into a used folder loses no file, even if it is killed after each 
 
   rmSync(path.join(data, "snapkeep.db"));
   writeFileSync(path.join(data, "snapkeep.db-wal"), log);
-  expect((await backup(data, ["--restore", target])).out).toMatch(
-    /Moved .* to \S+replaced-\S+: snapkeep.db-wal/,
-  );
+  const { out } = await backup(data, ["--restore", target]);
+  expect(out).toMatch(/Moved .* to \S+replaced-\S+: snapkeep.db-wal/);
+  expect(out).toContain("The restored history lacks 1 archive from the archive folder.");
 }, 300_000);

@@ -4,11 +4,12 @@ import { keyFileOf } from "#core/engine/db/index.ts";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import { configOfAddress } from "#core/engine/storage/index.ts";
 import { archivesFolderOf, readCommandEnv, withNotedArchives } from "#core/kernel/archives-folder.ts";
-import { readEnv } from "#core/kernel/env.ts";
+import { type Env, readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
-import { bytesText, countOf, someOf } from "#core/kernel/words.ts";
+import { bytesText, countOf, shellQuote, someOf } from "#core/kernel/words.ts";
 import {
   type BackupOptions,
+  countUnlistedArchives,
   type DestinationRestore,
   restoreBackup,
   restoreFromDestination,
@@ -62,6 +63,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
           `Moved ${countOf(movedNames.length, "replaced file")} to ${folder}: ${someOf(movedNames, 10)}.`,
         ),
       );
+    lines.push(...(await unlistedArchiveLines(env)));
     if (!restored.hasKey && !hasSecret) lines.push(missingKeyText(restored.dataFolder));
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
@@ -72,6 +74,17 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     if (isAppError(error)) throw new UsageError(fullText(error));
     throw error;
   }
+}
+
+async function unlistedArchiveLines(env: Env): Promise<string[]> {
+  // The restore has succeeded, even if the archive folder can't be read.
+  const count = await countUnlistedArchives(env).catch(() => null);
+  if (count === 0) return [];
+  const finding = count === null ? "may lack archives" : `lacks ${countOf(count, "archive")}`;
+  const command = `snapkeep import ${visible(shellQuote(archivesFolderOf(env)))}`;
+  return [
+    `The restored history ${finding} from the archive folder. Once Snapkeep has started, run: ${command}`,
+  ];
 }
 
 /** The destination that a URL or the path of a folder names. Returns null for a backup file. */

@@ -72,6 +72,16 @@ export function factsOfCopy(copy: string): {
   }
 }
 
+/** The IDs of all snapshots, in any state. */
+export function snapshotIdsInCopy(copy: string): ReadonlySet<string> {
+  const db = new Sqlite(copy, { fileMustExist: true });
+  try {
+    return new Set(db.prepare<[], string>(`SELECT "id" FROM "Snapshot"`).pluck().all());
+  } finally {
+    db.close();
+  }
+}
+
 /** Reads a whole copy. `damage`: the first problem that SQLite finds. `installation`: the ID that its markers carry. */
 export function examineCopy(copy: string): { damage: string | null; installation: string | null } {
   // A read-only connection would leave its log files behind.

@@ -1,6 +1,6 @@
 export { createBreaks } from "./breaks.ts";
 export { checkDatabase, damagedWords, explainDamage } from "./check.ts";
-export { copyDatabase, examineCopy, factsOfCopy, noteInCopy } from "./copy.ts";
+export { copyDatabase, examineCopy, factsOfCopy, noteInCopy, snapshotIdsInCopy } from "./copy.ts";
 export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";
 export { databaseUrl, postgresqlMarkName, saveDatabaseUrl } from "./database-url.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
