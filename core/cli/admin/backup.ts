@@ -1,4 +1,5 @@
-import { existsSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
+import { stat } from "node:fs/promises";
 import path from "node:path";
 import { keyFileOf } from "#core/engine/db/index.ts";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
@@ -6,6 +7,7 @@ import { configOfAddress } from "#core/engine/storage/index.ts";
 import { archivesFolderOf, readCommandEnv, withNotedArchives } from "#core/kernel/archives-folder.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
+import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { bytesText, countOf, shellQuote, someOf } from "#core/kernel/words.ts";
 import {
   type BackupOptions,
@@ -48,7 +50,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   try {
     const identities = readRecoveryKeys(values["recovery-key"]);
     const choice = parseChoice(values);
-    const config = values.restore === true ? destinationNamed(file) : null;
+    const config = values.restore === true ? await destinationNamed(file) : null;
     if (config === null && (choice.installation ?? choice.until) !== undefined)
       throw new UsageError("--installation and --at only work with --restore and a destination.");
     if (values.restore !== true) return await backUp(options, format, io);
@@ -88,9 +90,9 @@ async function unlistedArchiveLines(env: Env): Promise<string[]> {
 }
 
 /** The destination that a URL or the path of a folder names. Returns null for a backup file. */
-function destinationNamed(name: string): DriverConfig | null {
+async function destinationNamed(name: string): Promise<DriverConfig | null> {
   const config = configOfAddress(name, process.env);
-  if (config !== null || !statSync(name, { throwIfNoEntry: false })?.isDirectory()) return config;
+  if (config !== null || !(await stat(name).catch(nullIfMissing))?.isDirectory()) return config;
   return { kind: "folder", path: path.resolve(name) };
 }
 
