@@ -6,16 +6,22 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import type { OutageOffer } from "../contract.ts";
 import { type Quorum, survivorsOf } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
 import type { Situation } from "../situation.ts";
-import { offersOf } from "./offers.ts";
+import { type OfferDeps, offersOf } from "./offers.ts";
 import type { Outage } from "./store.ts";
-import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
+import { createOutageTracker } from "./tracker.ts";
 
 export type Outages = ReturnType<typeof createOutages>;
+type Deps = OfferDeps & {
+  health: Pick<HealthMonitor, "lastReadings">;
+  clusters: Pick<ClusterService, "client" | "exists">;
+  log: Logger;
+};
 type Health = Datacenter & Pick<DatacenterHealth, "since" | "state">;
 
 /** An older list of servers isn't shown, because `peers.json` must not be filled from it. */
@@ -23,7 +29,7 @@ const quorumKeptMs = minuteMs;
 const askEveryMs = 20_000;
 
 /** Follows each outage, even if its page isn't open: after `peers.json`, no server tells how far it was. */
-export function createOutages(deps: TrackerDeps & { log: Logger }) {
+export function createOutages(deps: Deps) {
   const { store, clusters, clock, log } = deps;
   const tracker = createOutageTracker(deps);
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();

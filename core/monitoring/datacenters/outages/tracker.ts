@@ -4,14 +4,24 @@ import type { ClusterService, HealthMonitor } from "#core/platform/clusters/inde
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import { endingOf, isMajority, type Survival } from "./ending.ts";
 import { isExpired, type OfferDeps } from "./offers.ts";
-import { newestOf, type Survivor, withEarlier } from "./standing.ts";
+import { newestOf, type RaftSnapshot, type Survivor, withEarlier } from "./standing.ts";
 import type { Outage } from "./store.ts";
 
-export type TrackerDeps = OfferDeps & {
-  health: Pick<HealthMonitor, "lastReadings">;
-  clusters: Pick<ClusterService, "client" | "exists">;
+export type Reading = Pick<
+  ReturnType<HealthMonitor["lastReadings"]>[number],
+  | keyof Datacenter
+  | "state"
+  | "sinceMs"
+  | "checkedAt"
+  | "servers"
+  | "serverIds"
+  | "raftIndex"
+  | "consulVersion"
+>;
+type TrackerDeps = OfferDeps & {
+  health: { lastReadings: () => readonly Reading[] };
+  clusters: Pick<ClusterService, "exists">;
 };
-type Reading = ReturnType<HealthMonitor["lastReadings"]>[number];
 
 /** Stores an outage when the health check finds it, and later what it leaves to restore. */
 export function createOutageTracker({ store, health, clusters, clock }: TrackerDeps) {
@@ -55,22 +65,39 @@ export function createOutageTracker({ store, health, clusters, clock }: TrackerD
     await (ending === null ? store.remove(outage) : store.end(outage, ending, new Date(clock.seenMs())));
   }
 
+  /**
+   * A leader can come and go between two health checks. A good snapshot from that time ends one outage, and is the one
+   * that the survivors of the next outage may be behind.
+   */
+  async function goodBetween(since: Date, reading: Reading): Promise<RaftSnapshot | null> {
+    const good = await store.goodAfter({ ...reading, since });
+    return good !== null && good.takenAt < (reading.checkedAt ?? "") ? good : null;
+  }
+
+  async function begin(reading: Reading): Promise<void> {
+    const good = await goodBetween(new Date(reading.sinceMs), reading);
+    const since = new Date(good?.takenAt ?? reading.sinceMs);
+    await store.begin({ ...reading, since }, (good ?? reading).serverIds);
+  }
+
   async function update(): Promise<void> {
     const readings = new Map(health.lastReadings().map((reading) => [keyOf(reading), reading]));
     const troubled = [...readings.values()].filter((reading) => troubleOf(reading) !== null);
     if (troubled.length === 0 && !mayHaveRows) return;
     const outages = await store.list();
     mayHaveRows = outages.length + troubled.length > 0;
-    const openKeys = new Set(outages.filter(({ offer }) => offer === null).map(keyOf));
-    for (const reading of troubled)
-      if (!openKeys.has(keyOf(reading)))
-        await store.begin({ ...reading, since: new Date(reading.sinceMs) }, reading.serverIds);
+    const openKeys = new Set<string>();
     for (const outage of outages) {
       const reading = readings.get(keyOf(outage));
       const isRemoved = reading === undefined && !(await clusters.exists(outage.clusterId));
       if (isRemoved || isExpired(outage, clock)) await store.remove(outage);
-      else if (outage.offer === null && reading?.state === "ok") await settle(outage, reading);
+      else if (outage.offer === null && reading !== undefined) {
+        const hasEnded = reading.state === "ok" || (await goodBetween(outage.since, reading)) !== null;
+        if (hasEnded) await settle(outage, reading);
+        else openKeys.add(keyOf(outage));
+      }
     }
+    for (const reading of troubled) if (!openKeys.has(keyOf(reading))) await begin(reading);
   }
 
   async function addSurvivors(dc: Datacenter, running: readonly Survivor[]): Promise<void> {
