@@ -103,7 +103,7 @@ export function ensureDriver(app) {
     process.exit(1);
   }
   console.error("Installing a driver now. This can take two minutes if it has to be compiled.");
-  // Whoever can read the package must be able to read the driver, even if root has a strict umask.
+  // The driver must be as readable as the package, even if root has a strict umask.
   const umask = process.umask(~statSync(folder).mode & 0o777);
   try {
     installFallback(folder);
