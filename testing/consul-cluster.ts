@@ -9,6 +9,7 @@ import {
   startAgent,
 } from "./consul/consul-agent.ts";
 import type { ConsulTlsOptions } from "./consul/consul-config.ts";
+import { completeOwnNode } from "./consul/own-node.ts";
 import { askConsul, type ConsulTarget, callConsul } from "./consul-http.ts";
 import { noteSecret } from "./evidence.ts";
 import { waitFor } from "./wait-for.ts";
@@ -145,7 +146,10 @@ async function tryStart(options: ClusterOptions): Promise<ConsulCluster> {
     const token = acl?.management === "bootstrapped" ? await bootstrapAcl(servers) : configured;
     const cluster = toCluster({ datacenter, address }, servers, token);
     if (acl?.management === "none") await waitUntilEstablished(cluster.target());
-    else await cluster.waitUntilReady();
+    else {
+      await cluster.waitUntilReady();
+      await Promise.all(servers.map((server) => completeOwnNode(cluster.target(server))));
+    }
     return cluster;
   } catch (error) {
     await Promise.all(servers.map((server) => server.stop()));

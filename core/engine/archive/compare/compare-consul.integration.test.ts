@@ -2,7 +2,6 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { waitFor } from "#testing/wait-for.ts";
 import { compareArchives } from "./compare-archives.ts";
 import type { CompareResult, Difference } from "./contract.ts";
 
@@ -12,15 +11,6 @@ let world: SeededWorld;
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true, acl: true });
   world = await seedWorld({ client: consul.target(), keys: 300, acl: true, tokens: 3 });
-  // A new agent adds its addresses to its own node, at a random time after its start.
-  await waitFor("the agent to update its node", async () => {
-    const { Node } = await callConsul<{ Node: { TaggedAddresses: { lan?: string } | null } }>(
-      consul.target(),
-      "GET",
-      `/v1/catalog/node/${consul.server.name}`,
-    );
-    return Node.TaggedAddresses?.lan ?? null;
-  });
 });
 
 afterAll(async () => {
