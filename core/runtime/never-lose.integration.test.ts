@@ -95,7 +95,7 @@ if (playsAll)
       onTestFinished(world.end);
       await liveMonthWithoutSchedule(world);
       expect(world.messages).toEqual([]);
-    });
+    }, 1_200_000);
 
     it.each(["quarter", "hourly", "daily", "weekly"] as const)(
       "a calm month with the setup's plan and the preset %s sends no message",

@@ -255,7 +255,11 @@ describe("the steps token and watch", () => {
 
   it("show the missing token and the one used, and that monitoring runs once", async () => {
     const input = await fixture.input({ token: await newToken("of-later") });
-    const row = await fixture.restore({ ...input, tokenAfter: fixture.consul.managementToken ?? "" });
+    const { id } = await fixture.restore({ ...input, tokenAfter: fixture.consul.managementToken ?? "" });
+    const row = await waitFor("monitoring to begin", async () => {
+      const found = await fixture.read(id);
+      return found.steps.some(({ step }) => step === "watch") ? found : null;
+    });
     expect(row).toMatchObject({ state: "succeeded", phase: "watching" });
     expect(stepsOf(row).slice(-3)).toEqual(["compared done", "token done", "watch running"]);
     expect(textOf(row, "token")).toMatch(
