@@ -34,13 +34,14 @@ async function assertEmpty(
   folder: string,
   restoredFiles: ReadonlySet<string>,
   advice: string,
+  root: string = folder,
 ): Promise<void> {
   for (const entry of await entriesIn(folder)) {
     const file = path.join(folder, entry.name);
     if (entry.name === "lost+found" || entry.name.startsWith(lockName)) continue;
-    if (entry.isDirectory()) await assertEmpty(file, restoredFiles, advice);
+    if (entry.isDirectory()) await assertEmpty(file, restoredFiles, advice, root);
     else if (!entry.name.includes(unfinishedSuffix) && !restoredFiles.has(file))
-      throw conflict(`${folder} is not empty (it contains ${entry.name}). ${advice}`);
+      throw conflict(`${root} is not empty (it contains ${path.relative(root, file)}). ${advice}`);
   }
 }
 
