@@ -210,11 +210,11 @@ export async function readClusterId(
   token?: string,
 ): Promise<string | null> {
   const path = `/v1/connect/ca/roots?${dcQuery(datacenter)}`;
-  const roots = parseAs(
-    z.object({ TrustDomain: z.string().nullish() }),
-    await client.getJson(path, { token }),
-    path,
-  );
+  const response = await client.getJson(path, { token }).catch((error: unknown) => {
+    if (consulSays("connectDisabled", error)) return {};
+    throw error;
+  });
+  const roots = parseAs(z.object({ TrustDomain: z.string().nullish() }), response, path);
   const [id = ""] = (roots.TrustDomain ?? "").split(".");
   return id === "" ? null : id;
 }

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
@@ -152,6 +152,17 @@ it("a cluster ID that couldn't be read is no passed check", async () => {
   const { lines } = await words.preflight({ snapshotId });
   expect(lines.filter(({ name }) => name === "origin" || name === "same_cluster")).toMatchObject([
     { name: "origin", result: "warning", title: "Could not check the target's cluster ID" },
+  ]);
+});
+
+it("servers that were rebuilt without a service mesh get no warning about its CA", async () => {
+  const { id: snapshotId } = await snapkeep.take();
+  const rebuilt = await startConsulServer({ dev: true, extraConfig: { connect: { enabled: false } } });
+  onTestFinished(() => rebuilt.stop());
+  leadTo(rebuilt);
+  const { lines } = await words.preflight({ snapshotId });
+  expect(lines.filter(({ name }) => name === "origin" || name === "same_cluster")).toMatchObject([
+    { name: "same_cluster", result: "pass" },
   ]);
 });
 
