@@ -97,7 +97,11 @@ it("a rehearsal can be repeated after interruptions", async () => {
 it.each<[string, Options, string]>([
   ["snapkeep.db", {}, "already has a database"],
   ["snapkeep.db", { isRehearsal: true }, "A rehearsal needs an empty folder"],
-  ["archives/s-1.snap", { isRehearsal: true }, "(it contains archives/s-1.snap). A rehearsal needs"],
+  [
+    "archives/s-1.snap",
+    { isRehearsal: true },
+    "(it contains archives/s-1.snap). A rehearsal needs an empty folder",
+  ],
   ["secret.key", { settings: { SNAPKEEP_DATABASE_URL: "postgres://127.0.0.1/unused" } }, "With PostgreSQL"],
   ["postgresql.used", {}, "With PostgreSQL"],
   ["database.url", {}, "With PostgreSQL"],
