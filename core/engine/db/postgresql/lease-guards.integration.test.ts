@@ -386,7 +386,13 @@ describe("the active instance", () => {
   ])("%s", async (_, events, everyMs, state) => {
     const a = await fixture.start("a");
     for (const event of events) {
-      if (event === "outage") await fixture.disconnect();
+      if (event === "outage") {
+        await fixture.disconnect();
+        // The first renewal fails if the instance hasn't noticed the closed connection yet.
+        await a.step();
+        await a.step();
+        continue;
+      }
       const done = refusal(
         a.lease().begin(async () => (event === "fail" ? Promise.reject(new Error("no")) : null)),
       );
