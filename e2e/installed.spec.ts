@@ -13,6 +13,8 @@ import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
 const run = promisify(execFile);
+/** A command that hangs fails with its name. The test's own timeout wouldn't say where it waited. */
+const timeLimit = { timeout: 300_000, killSignal: "SIGKILL" } as const;
 /** `nobody` on most systems. Only root can start a process as another user. */
 const nobody = process.getuid?.() === 0 ? 65_534 : undefined;
 
@@ -43,6 +45,7 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   const env = { NODE_ENV: "production" as const, PATH: process.env.PATH ?? "", HOME: home };
   await run("npm", ["install", "--offline", "--no-audit", "--no-fund", packageFile], {
     ...as,
+    ...timeLimit,
     cwd: home,
     env,
   });
@@ -63,7 +66,7 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   expect(names.filter((name) => /vitest|playwright|typescript/.test(name))).toEqual([]);
 
   const command = path.join(home, "node_modules", ".bin", "snapkeep");
-  const installed = { ...as, cwd: home, env: { ...env, CONSUL_BIN: consul } };
+  const installed = { ...as, ...timeLimit, cwd: home, env: { ...env, CONSUL_BIN: consul } };
   const head = (await run("git", ["rev-parse", "--short=12", "HEAD"])).stdout.trim();
   expect((await run(command, ["--version"], installed)).stdout).toContain(`+${head}`);
   const demo = await run(command, ["demo", "--once"], installed);

@@ -94,12 +94,16 @@ function untilReady(child: ChildProcess): Promise<string> {
     child.stdout?.on("data", read);
     child.stderr?.on("data", read);
     child.once("exit", (code) => reject(new Error(`Snapkeep ended with ${code}:\n${output}`)));
+    setTimeout(
+      () => reject(new Error(`Snapkeep isn't ready after five minutes:\n${output}`)),
+      300_000,
+    ).unref();
   });
 }
 
 async function end(child: ChildProcess): Promise<void> {
   const ended = new Promise((resolve) => child.once("exit", resolve));
-  if (child.exitCode === null) {
+  if (child.exitCode === null && child.signalCode === null) {
     child.kill("SIGTERM");
     await ended;
   }
