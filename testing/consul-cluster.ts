@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { waitForClientAcls } from "./consul/client-acls.ts";
 import {
   type AgentOptions,
   type ConsulAgent,
@@ -99,6 +100,8 @@ export async function startConsulClient(
     if (token !== null) await callConsul(cluster.target(client), "GET", "/v1/acl/policies");
     return callConsul<object | null>(cluster.target(), "GET", `/v1/catalog/node/${name}`);
   });
+  if (token !== null && !isAtLeast(client.version, 1, 11))
+    await waitForClientAcls(cluster.target(), client.httpAddress);
   return client;
 }
 
