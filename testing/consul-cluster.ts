@@ -95,11 +95,10 @@ export async function startConsulClient(
     },
   });
   await waitFor(`${name} to find a server`, () => knownLeader(cluster.target(client)));
-  // Before 1.11, a client starts in the legacy ACL mode, and the leader adds it to the catalog a moment after it joins.
-  await waitFor(`${name} to be in the catalog`, async () => {
-    if (token !== null) await callConsul(cluster.target(client), "GET", "/v1/acl/policies");
-    return callConsul<object | null>(cluster.target(), "GET", `/v1/catalog/node/${name}`);
-  });
+  // The leader adds a client to the catalog a moment after it joins.
+  await waitFor(`${name} to be in the catalog`, () =>
+    callConsul<object | null>(cluster.target(), "GET", `/v1/catalog/node/${name}`),
+  );
   if (token !== null && !isAtLeast(client.version, 1, 11))
     await waitForClientAcls(cluster.target(), client.httpAddress);
   return client;
