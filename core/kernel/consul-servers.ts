@@ -1,15 +1,38 @@
-// A server creates its ID once, and keeps it through restores and changes of its address. An empty list of IDs is unknown.
+// A server keeps its ID through restores and changes of its address, so IDs follow one datacenter over time. But templates
+// and cloned disks give the same ID to several servers, so telling two datacenters apart also takes the raft address.
+// An empty list, ID or address is unknown.
 
+import { z } from "zod";
+
+export const serverList = z.array(z.object({ id: z.string(), address: z.string() })).readonly();
+export type Servers = z.infer<typeof serverList>;
 export type ServerIds = readonly string[];
 
 /** The servers of an archive's meta.json. Before raft protocol 3, an ID is only the address, which other servers can have, too. */
-export const serverIdsIn = (
-  meta: { servers: readonly { id: string; address: string }[] } | null,
-): ServerIds => meta?.servers.filter(({ id, address }) => id !== address).map(({ id }) => id) ?? [];
+export const serversIn = (meta: { servers: Servers } | null): Servers =>
+  meta?.servers.map(({ id, address }) => ({ id: id === address ? "" : id, address })) ?? [];
+
+export const idsOf = (servers: Servers = []): ServerIds =>
+  servers.map(({ id }) => id).filter((id) => id !== "");
+
+export const serverIdsIn = (meta: { servers: Servers } | null): ServerIds => idsOf(serversIn(meta));
 
 export const shareServer = (first: ServerIds, second: ServerIds): boolean =>
   first.some((id) => second.includes(id));
 
-/** Whether both lists are known and have no server in common. */
+/** Whether both lists are known and have no ID in common. */
 export const areOtherServers = (before: ServerIds = [], now: ServerIds = []): boolean =>
   before.length > 0 && now.length > 0 && !shareServer(before, now);
+
+const areEqual = (first: string, second: string): boolean => first !== "" && first === second;
+const differ = (first: string, second: string): boolean => first !== "" && second !== "" && first !== second;
+
+/** Whether both lists are known to have a server with the same ID and raft address. */
+export const haveSameServer = (first: Servers, second: Servers): boolean =>
+  first.some((a) => second.some((b) => areEqual(a.id, b.id) && areEqual(a.address, b.address)));
+
+/** Whether both lists are known to have no such server. With too little known, neither this nor `haveSameServer` is true. */
+export const areApart = (first: Servers, second: Servers): boolean =>
+  first.length > 0 &&
+  second.length > 0 &&
+  first.every((a) => second.every((b) => differ(a.id, b.id) || differ(a.address, b.address)));

@@ -1,7 +1,7 @@
 import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { serverIdsIn } from "#core/kernel/consul-servers.ts";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { readServerIds } from "#core/restore/new-servers/index.ts";
+import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { originOf, type Route } from "#core/restore/origin/index.ts";
 import type { RestoreTarget } from "./target.ts";
 
@@ -16,7 +16,7 @@ export async function routeOf(facts: RestoreFacts, { client, datacenter }: Resto
   const target = {
     ...withoutCluster,
     datacenter,
-    serverIds: await readServerIds({ client, datacenter, token: undefined }),
+    servers: await readAnsweringServers({ client, datacenter }),
   };
   return { origin: originOf({ label, file }, target, [target]), label, target, labelOf: labelsAmong([]) };
 }

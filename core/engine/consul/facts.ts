@@ -2,6 +2,7 @@ import { z } from "zod";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { unlessAclsDisabled } from "./acls-disabled.ts";
 import type { ConsulClient } from "./client.ts";
+import type { QueryOptions } from "./client-types.ts";
 import { consulSays } from "./consul-texts.ts";
 import { readRights } from "./rights.ts";
 
@@ -124,6 +125,7 @@ export async function readAutopilot(
   client: ConsulClient,
   datacenter: string,
   token?: string,
+  options: Pick<QueryOptions, "address" | "timeoutMs"> = {},
 ): Promise<AutopilotHealth> {
   const path = `/v1/operator/autopilot/health?${dcQuery(datacenter)}`;
   if (autopilotDenials.has(client)) {
@@ -135,12 +137,19 @@ export async function readAutopilot(
     });
     if (allowed?.[0] === false) {
       // Callers expect this function to fail with "no leader" if there is none, so it sends another request to the leader.
-      await client.getJson(`/v1/catalog/service/consul?${dcQuery(datacenter)}&leader=`, { token });
+      await client.getJson(`/v1/catalog/service/consul?${dcQuery(datacenter)}&leader=`, {
+        ...options,
+        token,
+      });
       throw autopilotDenials.get(client);
     }
   }
   try {
-    return parseAs(healthSchema, await client.getJson(path, { token, acceptStatuses: [429] }), path);
+    return parseAs(
+      healthSchema,
+      await client.getJson(path, { ...options, token, acceptStatuses: [429] }),
+      path,
+    );
   } catch (error) {
     if (token === undefined && consulSays("denied", error)) autopilotDenials.set(client, error);
     throw error;

@@ -10,10 +10,12 @@ import {
   readTokenSelf,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
+import type { Servers } from "#core/kernel/consul-servers.ts";
 import { type AppError, type ErrorCode, isAppError, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { ConnectionCheck, ConnectionReport } from "./contract.ts";
 import { failedReading } from "./read-health.ts";
+import { serversOfAutopilot } from "./servers/answering.ts";
 import { serviceAddressWarning } from "./service-address.ts";
 
 const clockSlackMs = 30_000;
@@ -24,7 +26,7 @@ const respondedTitles: Partial<Record<ErrorCode, string>> = {
 };
 
 /** Finds the cluster that has one of these servers, and returns its name. */
-export type ClusterOf = (serverIds: readonly string[]) => string | null;
+export type ClusterOf = (servers: Servers) => string | null;
 
 type TestOptions = {
   hasToken: boolean;
@@ -151,7 +153,7 @@ async function checkServers(
     if (health.Servers.length === 0) return [];
     const healthy = health.Servers.filter((server) => server.Healthy).length;
     const text = `${healthy} of ${health.Servers.length} servers healthy`;
-    const other = clusterOf(health.Servers.map((server) => server.ID));
+    const other = clusterOf(serversOfAutopilot(health));
     return [
       health.Healthy ? pass("servers", "Servers", text) : warning("servers", "Servers", text),
       ...(other === null ? [] : [alreadyThere(other)]),

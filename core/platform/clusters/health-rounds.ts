@@ -8,7 +8,7 @@ import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Needed, type Reliance, readNeeded } from "./needed.ts";
 import { failedReading, readHealth } from "./read-health.ts";
 import type { SeenDatacenters } from "./seen.ts";
-import type { ClusterService } from "./service.ts";
+import type { KnownServersDeps } from "./servers/known.ts";
 
 /** The intervals with and without an open page. */
 const watchedEveryMs = 5_000;
@@ -17,8 +17,7 @@ const roundEveryMs = 15_000;
 const checksAtOnce = 8;
 const failure = "health round failed";
 
-export type HealthRoundDeps = {
-  clusters: ClusterService;
+export type HealthRoundDeps = KnownServersDeps & {
   seen: SeenDatacenters;
   reliance: Reliance;
   /** Whether an open page waits for changes. */
@@ -47,7 +46,11 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   const changed = new Set<string>();
 
   async function recall(): Promise<void> {
-    known.recall(...(await Promise.all([clusters.list(), seen.read(), readNeeded(deps.reliance, seen)])));
+    if (hasRecalled) return;
+    const stored = await Promise.all([clusters.list(), seen.read(), readNeeded(deps.reliance, seen)]);
+    // Another caller may have been faster, and a check may have followed.
+    if (!hasRecalled) known.recall(...stored);
+    hasRecalled = true;
   }
 
   function tellNews(): void {
@@ -111,8 +114,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   /** @param only the IDs of the clusters to check, if not all. */
   async function round(only?: readonly string[]): Promise<void> {
     changed.clear();
-    if (!hasRecalled) await recall();
-    hasRecalled = true;
+    await recall();
     const [all, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
     tellOfFiles(all.find((cluster) => cluster.filesProblem)?.filesProblem ?? null);
     await checkAll(
@@ -166,6 +168,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   return {
     /** When the last round ended. 0: none has. */
     lastRoundMs: () => lastRoundMs,
+    recall,
     refresh,
     refreshInBackground,
     /** A changed cluster shows at once. The others aren't asked, because a script can add hundreds in a row. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
 import { compareDatacenters } from "#core/kernel/compare-names.ts";
-import { type ServerIds, shareServer } from "#core/kernel/consul-servers.ts";
+import { idsOf } from "#core/kernel/consul-servers.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, DatacenterList, RemovalFacts } from "./contract.ts";
@@ -9,6 +9,7 @@ import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
 import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";
 import { readNeeded } from "./needed.ts";
 import { readHealth } from "./read-health.ts";
+import { type KnownServers, readKnownServers } from "./servers/known.ts";
 
 /** A more recent response isn't requested again. */
 const freshMs = 4_000;
@@ -33,7 +34,7 @@ export function createHealthMonitor(deps: HealthDeps) {
 
   async function withLargeLosses(all: readonly KnownDatacenter[]): Promise<DatacenterHealth[]> {
     const largeLosses = await deps.largeLosses();
-    return all.map(({ sinceMs: _, stateBefore: __, serverIds: ___, ...one }) => ({
+    return all.map(({ sinceMs: _, stateBefore: __, raftServers: ___, ...one }) => ({
       ...one,
       removal: largeLosses.find((other) => keyOf(other) === keyOf(one))?.removal ?? null,
     }));
@@ -66,6 +67,7 @@ export function createHealthMonitor(deps: HealthDeps) {
 
     /** @param token reads the servers if Consul rejects the saved one, as new servers do. */
     async check(clusterId: string, datacenter: string, token?: string): Promise<DatacenterHealth> {
+      await rounds.recall();
       const cluster = await clusters.get(clusterId);
       const client = await clusters.client(clusterId);
       const found = await readHealth(client, datacenter);
@@ -92,12 +94,11 @@ export function createHealthMonitor(deps: HealthDeps) {
       await seen.setRemoved(keyOf(dc), true, tx);
     },
 
-    /** The name of the cluster that has one of these servers, or null. */
-    clusterOf: (serverIds: readonly string[]): string | null =>
-      known.all().find((dc) => shareServer(dc.serverIds, serverIds))?.clusterName ?? null,
-
-    /** The servers that autopilot has last listed, without asking. */
-    serverIdsOf: (dc: Datacenter): ServerIds => known.get(keyOf(dc))?.serverIds ?? [],
+    /** The servers of all connected datacenters, without asking. */
+    async knownServers(): Promise<KnownServers[]> {
+      await rounds.recall();
+      return readKnownServers(deps, known.all());
+    },
 
     /** Names under which datacenters were seen, without asking. */
     seen: (clusterId: string) => known.inCluster(clusterId).map((entry) => entry.datacenter),
@@ -107,7 +108,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       known.all().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
     /** The same with all facts. During an outage, `serverIds` are those from before it. */
-    lastReadings: known.all,
+    lastReadings: () => known.all().map((dc) => ({ ...dc, serverIds: idsOf(dc.raftServers) })),
 
     isUnreachable: (dc: Datacenter): boolean => known.get(keyOf(dc))?.state === "unreachable",
 

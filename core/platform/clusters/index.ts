@@ -4,6 +4,7 @@ export { hasNewAddress, hasOtherAddresses } from "./other-addresses.ts";
 export { readHealth } from "./read-health.ts";
 export { createSeenDatacenters } from "./seen.ts";
 export { askServers } from "./server-answers.ts";
+export { readAnsweringServers } from "./servers/answering.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
 export { serviceAddressWarning } from "./service-address.ts";
 export { createClusterStore } from "./store.ts";

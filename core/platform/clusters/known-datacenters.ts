@@ -1,6 +1,6 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
-import { areOtherServers } from "#core/kernel/consul-servers.ts";
+import { areOtherServers, idsOf, type Servers } from "#core/kernel/consul-servers.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
 import { troubleOf } from "./names.ts";
@@ -11,7 +11,7 @@ import type { SeenDatacenter } from "./seen.ts";
 export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
   sinceMs: number;
   stateBefore: DatacenterHealth["state"];
-  serverIds: readonly string[];
+  raftServers: Servers;
 };
 export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
 
@@ -34,7 +34,7 @@ export function createKnownDatacenters(clock: Clock) {
     const lastState = found.state === "unknown" ? (before?.stateBefore ?? "unknown") : found.state;
     const sinceMs = before?.stateBefore === lastState ? before.sinceMs : nowMs;
     // Servers that are replaced one by one hand their data on, and two checks in a row always have one in common.
-    const newServersSince = areOtherServers(before?.serverIds, found.serverIds)
+    const newServersSince = areOtherServers(idsOf(before?.raftServers), idsOf(found.raftServers))
       ? new Date(nowMs).toISOString()
       : before?.newServersSince;
     const hasRecovered = found.state === "ok" && troubleOf({ state: before?.stateBefore ?? "ok" }) !== null;
@@ -50,7 +50,7 @@ export function createKnownDatacenters(clock: Clock) {
       // Earlier data stays useful during an outage.
       consulVersion: before?.consulVersion ?? null,
       raftIndex: before?.raftIndex ?? null,
-      serverIds: before?.serverIds ?? [],
+      raftServers: before?.raftServers ?? [],
       isListed: before?.isListed ?? true,
       ...(newServersSince === undefined ? {} : { newServersSince }),
       ...(recoveredAt === undefined ? {} : { recoveredAt }),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { operation } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { haveSameServer } from "#core/kernel/consul-servers.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { touches } from "#core/platform/access/contract.ts";
 import { askAgent } from "./agent-facts.ts";
@@ -28,7 +29,7 @@ const waiting = z.boolean().default(false);
 
 export function createClusterOperations(deps: {
   clusters: ClusterService;
-  health: Pick<HealthMonitor, "clusterOf" | "refreshAfterChange" | "remove">;
+  health: Pick<HealthMonitor, "knownServers" | "refreshAfterChange" | "remove">;
   clock: Clock;
 }) {
   const { clusters, health, clock } = deps;
@@ -199,9 +200,14 @@ export function createClusterOperations(deps: {
           checks.find(({ result }) => result === "block") ?? checks.find(({ result }) => result !== "pass");
         return ok || bad === undefined ? { outcome: "ok" } : { outcome: "failed", detail: bad.title };
       },
-      run: (_, input) =>
+      run: async (_, input) => {
         // A saved cluster isn't reported as a duplicate again with each change.
-        clusters.test(input, input.id === undefined ? health.clusterOf : () => null),
+        const connected = input.id === undefined ? await health.knownServers() : [];
+        return clusters.test(
+          input,
+          (servers) => connected.find((dc) => haveSameServer(dc.servers, servers))?.clusterName ?? null,
+        );
+      },
     }),
   };
 }

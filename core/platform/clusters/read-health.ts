@@ -7,14 +7,15 @@ import {
   readLeader,
 } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
+import type { Servers } from "#core/kernel/consul-servers.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
+import { serversOfAutopilot } from "./servers/answering.ts";
 
 export type HealthReading = Partial<DatacenterHealth> & {
   state: DatacenterHealth["state"];
-  /** Each server creates its ID once and keeps it, whatever its address. */
-  serverIds?: readonly string[];
+  raftServers?: Servers;
 };
 
 /** A client only logs that its certificate was rejected. Its responses are the same as for servers that are down. */
@@ -56,7 +57,7 @@ export async function readHealth(
       ...(first === undefined
         ? {}
         : {
-            serverIds: health.Servers.map((server) => server.ID).sort(),
+            raftServers: serversOfAutopilot(health).toSorted((a, b) => compareNames(a.id, b.id)),
             serversTotal: health.Servers.length,
             serversHealthy: healthy.length,
             servers: health.Servers.map(({ Name, Leader, Healthy }) => ({

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { serverList } from "#core/kernel/consul-servers.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { datacenterHealth } from "./contract.ts";
 
@@ -16,7 +17,15 @@ const seenDatacenter = datacenterHealth
     newServersSince: true,
     recoveredAt: true,
   })
-  .extend({ serverIds: z.array(z.string()).readonly().default([]) });
+  .extend({
+    raftServers: serverList.optional(),
+    /** Up to 1.4, only the IDs were stored. */
+    serverIds: z.array(z.string()).default([]),
+  })
+  .transform(({ serverIds, raftServers, ...facts }) => ({
+    ...facts,
+    raftServers: raftServers ?? serverIds.map((id) => ({ id, address: "" })),
+  }));
 const seenList = z.array(seenDatacenter);
 const storedSeen = storedJson("the last known state of datacenters", seenList);
 const storedRemoved = storedJson("the list of removed datacenters", z.array(z.string()));

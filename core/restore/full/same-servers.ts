@@ -2,10 +2,10 @@
 // catalog, its own DNS resolves consul.service.consul to production.
 
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { areOtherServers, type ServerIds } from "#core/kernel/consul-servers.ts";
+import { areOtherServers, idsOf, type ServerIds } from "#core/kernel/consul-servers.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { readServerIds } from "#core/restore/new-servers/index.ts";
+import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { serversOfSnapshot } from "#core/restore/origin/index.ts";
 import { otherServersText } from "./names.ts";
 import type { RestoreRecord } from "./store.ts";
@@ -14,7 +14,7 @@ type Deps = { snapshots: SnapshotService; clusters: ClusterService };
 
 /** The servers that a restore is meant for. A rollback is meant for those of the safety snapshot that it restores. */
 const serversOfRestore = (snapshots: SnapshotService, row: RestoreRecord): Promise<ServerIds> =>
-  serversOfSnapshot(snapshots, row.returnOf === null ? row.safetySnapshotId : row.snapshotId);
+  serversOfSnapshot(snapshots, row.returnOf === null ? row.safetySnapshotId : row.snapshotId).then(idsOf);
 
 /** @throws AppError `conflict` if these are known not to be the servers of the restore. */
 export async function assertSameServers(
@@ -32,7 +32,7 @@ export async function doOtherServersAnswer(
   token: string | undefined,
 ): Promise<boolean> {
   const client = await clusters.client(row.clusterId ?? "");
-  const serverIds = await readServerIds({ client, datacenter: row.datacenter, token });
+  const serverIds = idsOf(await readAnsweringServers({ client, datacenter: row.datacenter, token }));
   return areOtherServers(await serversOfRestore(snapshots, row), serverIds);
 }
 

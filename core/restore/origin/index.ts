@@ -4,6 +4,7 @@ export {
   findOrigin,
   isMislabelled,
   type OriginDeps,
+  serversOfLatest,
   serversOfSnapshot,
 } from "./service.ts";
 export { storedLabelOf, writeSourceEntry } from "./source-entry.ts";

@@ -7,14 +7,17 @@ const target = { clusterId: "c-1", clusterName: "staging", datacenter: "dc1" };
 const production = { clusterId: "c-2", clusterName: "production", datacenter: "dc1" };
 const productionDc2 = { ...production, datacenter: "dc2" };
 const unlabelled = { clusterId: null, clusterName: "", datacenter: "dc1" };
+const withIds = (...ids: string[]) => ids.map((id) => ({ id, address: "" }));
 const connected = [
-  { ...production, serverIds: ["p1", "shared"] },
-  { ...target, serverIds: ["t1", "t2", "shared"] },
+  { ...production, servers: withIds("p1", "shared") },
+  { ...target, servers: withIds("t1", "t2", "shared") },
 ];
 
 it.each<[string, Source, string[], string[], string, Source | null]>([
   ["one server of the target is enough", production, ["gone", "t2"], ["dc1"], "same", null],
-  ["the target wins if two clusters have the server", unlabelled, ["shared"], ["dc1"], "same", null],
+  ["an ID that two clusters have proves nothing", unlabelled, ["shared"], ["dc1"], "unknown", null],
+  ["the label decides despite such an ID", production, ["shared"], ["dc1"], "other", production],
+  ["the other IDs still count", target, ["shared", "p1"], ["dc1"], "other", production],
   ["another cluster's server beats the label", target, ["p1"], ["dc1"], "other", production],
   [
     "another datacenter's name beats the label",

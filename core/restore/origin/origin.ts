@@ -1,4 +1,4 @@
-import { type ServerIds, shareServer } from "#core/kernel/consul-servers.ts";
+import { idsOf, type ServerIds, type Servers } from "#core/kernel/consul-servers.ts";
 import { keyOf, type Scope } from "#core/kernel/permission.ts";
 import type { Origin, Source } from "./contract.ts";
 
@@ -8,7 +8,7 @@ export type SnapshotTraces = {
   /** What the archive says about itself. null: Snapkeep took the snapshot. */
   file: { serverIds: ServerIds; datacenters: readonly string[] } | null;
 };
-export type ConnectedDatacenter = Source & { serverIds: ServerIds };
+type ConnectedDatacenter = Source & { servers: Servers };
 
 const same: Origin = { kind: "same", source: null };
 const unknown: Origin = { kind: "unknown", source: null };
@@ -19,7 +19,8 @@ const other = ({ clusterId, clusterName, datacenter }: Source): Origin => ({
 
 /**
  * Decides whether a snapshot is from the target. Different server IDs prove nothing, because a rebuilt datacenter has new
- * ones. Nor does an equal cluster ID, because a restore copies it into the target.
+ * ones. Nor does an equal cluster ID, because a restore copies it into the target, or a server ID that two connected
+ * datacenters have, because templates and cloned disks copy it.
  */
 export function originOf(
   { label, file }: SnapshotTraces,
@@ -29,7 +30,10 @@ export function originOf(
   const isTarget = (scope: Scope): boolean => keyOf(scope) === keyOf(target);
   if (file === null) return isTarget(label) ? same : other(label);
 
-  const owners = connected.filter(({ serverIds }) => shareServer(serverIds, file.serverIds));
+  const owners = file.serverIds.flatMap((id) => {
+    const datacenters = connected.filter(({ servers }) => idsOf(servers).includes(id));
+    return datacenters.length === 1 ? datacenters : [];
+  });
   if (owners.some(isTarget)) return same;
   if (owners[0] !== undefined) return other(owners[0]);
 

@@ -9,6 +9,7 @@ import {
 import { createContentsService } from "#core/inspect/contents/index.ts";
 import { withOutageHolds } from "#core/monitoring/datacenters/index.ts";
 import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
+import { serversOfLatest } from "#core/restore/origin/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
 import { createOwnWrites } from "./own-writes.ts";
@@ -32,6 +33,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
       taken: () => snapshots.takenDatacenters(),
       scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
     },
+    snapshotServers: (datacenters) => serversOfLatest(snapshots, datacenters),
     largeLosses: () => lossReports.largeFacts(),
     withObjectives: createObjectives({ ...deps, store: stores.schedules }),
     isWatched: events.isFollowed,

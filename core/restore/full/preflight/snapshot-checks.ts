@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { readServerIds } from "#core/restore/new-servers/index.ts";
+import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { areOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
 import { addressLines, sharedServersLine } from "./address-lines.ts";
 import { drillLines } from "./archive-lines.ts";
@@ -46,7 +46,7 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const fit = { client, datacenter, token, index, facts, ...versions };
     const hasLeader = current.state === "ok";
     const lines = await contentLines(fit, { route, vaults, hasLeader });
-    if (hasLeader && (await areOfOtherCluster(deps, await readServerIds(fit), target)))
+    if (hasLeader && (await areOfOtherCluster(deps, await readAnsweringServers(fit), target)))
       lines.unshift(sharedServersLine(labelOf(target), current.leader));
     return [...lines, ...addressLines(addresses), ...drillLines(snapshot)];
   }

@@ -1,3 +1,4 @@
+import { idsOf } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { serversOfSnapshot } from "#core/restore/origin/index.ts";
 import { assertSameServers, assertSameServersAnswer } from "../same-servers.ts";
@@ -45,5 +46,5 @@ export async function assertRollbackTarget(
 ): Promise<void> {
   const safetyId = (await deps.store.find(row.id))?.safetySnapshotId ?? null;
   if (safetyId === null) return assertSameServersAnswer(deps, row, secrets.token);
-  await assertSameServers(deps.snapshots, row, await serversOfSnapshot(deps.snapshots, safetyId));
+  await assertSameServers(deps.snapshots, row, idsOf(await serversOfSnapshot(deps.snapshots, safetyId)));
 }

@@ -1,0 +1,30 @@
+import type { Servers } from "#core/kernel/consul-servers.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { KnownDatacenter } from "../known-datacenters.ts";
+import type { ClusterService } from "../service.ts";
+
+export type KnownServers = Datacenter & { clusterName: string; servers: Servers };
+export type KnownServersDeps = {
+  clusters: ClusterService;
+  /** The servers in the latest verified snapshot of each datacenter, by `keyOf`. */
+  snapshotServers: (datacenters: readonly Datacenter[]) => Promise<ReadonlyMap<string, Servers>>;
+};
+
+/**
+ * The servers that these datacenters had when Snapkeep last saw them. Without operator:read, the health check learns no
+ * servers, and the latest snapshot lists them instead. This doesn't ask Consul.
+ */
+export async function readKnownServers(
+  { clusters, snapshotServers }: KnownServersDeps,
+  datacenters: readonly KnownDatacenter[],
+): Promise<KnownServers[]> {
+  const clusterNames = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
+  const inSnapshots = await snapshotServers(
+    datacenters.filter(({ raftServers }) => raftServers.length === 0),
+  );
+  return datacenters.flatMap(({ clusterId, datacenter, raftServers }) => {
+    const clusterName = clusterNames.get(clusterId);
+    const servers = inSnapshots.get(keyOf({ clusterId, datacenter })) ?? raftServers;
+    return clusterName === undefined ? [] : [{ clusterId, clusterName, datacenter, servers }];
+  });
+}
