@@ -7,6 +7,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import css from "./find.module.css";
 import { type Find, findsOf } from "./finds.ts";
@@ -41,7 +42,7 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
   const finds = useMemo(() => {
     const taken = (snapshots.data?.rows ?? []).map((row) => ({
       id: row.id,
-      label: `${exactName(row, times)}${row.note === "" ? "" : ` · ${row.note}`}`,
+      label: `${exactName(row, times)}${row.note === "" ? "" : ` · ${noteText(row, times)}`}`,
       hint: "snapshot",
       href: `/snapshots/${row.id}`,
     }));
@@ -69,8 +70,8 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
             onMouseDown={(event) => event.preventDefault()}
             onClick={() => onChoose(find)}
           >
-            <span className="trunc">{find.label}</span>
-            <span className={`${popup.hint} nowrap`}>{find.hint}</span>
+            <span>{find.label}</span>
+            <span className={popup.hint}>{find.hint}</span>
           </div>
         ))}
       </div>

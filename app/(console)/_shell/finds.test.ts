@@ -41,20 +41,20 @@ describe("search results", () => {
       findsOf("gateway", [dc("dc1")], { keys: [lost], snapshots: [] }, createTimes("UTC", now))[0],
     ).toMatchObject({
       label: "payments/gateway/ in dc1",
-      hint: "8 of 24 keys are gone since 18:55 UTC",
+      hint: "8 of 24 keys are gone, last seen 18:55 UTC",
       href: "/datacenters/c-1/dc1?key=payments%2Fgateway%2F",
     });
     const key = { ...folder, isFolder: false, missing: { keys: 1, of: 1, last } };
     expect(
       findsOf("gateway", [dc("dc1")], { keys: [key], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
-    ).toBe("gone since 18:55 UTC");
+    ).toBe("gone, last seen 18:55 UTC");
     expect(
       findsOf("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
     ).toBe("folder");
   });
   it.each([
     [null, "not fully checked for deletions"],
-    [{ keys: 8, of: 24, last }, "at least 8 of 24 keys are gone since 18:55 UTC"],
+    [{ keys: 8, of: 24, last }, "at least 8 of 24 keys are gone, last seen 18:55 UTC"],
   ])("says if a folder may have lost more than %j", (missing, hint) => {
     const keys = [{ ...folder, missing, isMissingWhole: false }];
     expect(findsOf("gateway", [], { keys, snapshots: [] }, createTimes("UTC", now))[0]?.hint).toBe(hint);

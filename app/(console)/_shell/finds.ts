@@ -158,21 +158,24 @@ function historyFinds({ q, among }: KeySearch): Find[] {
   }));
 }
 
+/** A result wraps, because the typed word can be anywhere in its name. */
+const keyCharsMax = 512;
+
 function keyFind(key: FoundKey, times: Times): Find {
   const { clusterId, datacenter, text, isFolder } = key;
   return {
     id: `found ${keyOf({ clusterId, datacenter })}/${key.keyId}`,
-    label: `${keyWords(text, 60)} in ${datacenterLabel({ clusterId, datacenter })}`,
+    label: `${keyWords(text, keyCharsMax)} in ${datacenterLabel({ clusterId, datacenter })}`,
     hint: missingHint(key, times) ?? (isFolder ? "folder" : "key"),
     href: timelineHref(key, { key: text }),
   };
 }
 
-/** `8 of 24 keys are gone since 18:55` */
+/** `8 of 24 keys are gone, last seen 18:55` */
 function missingHint({ isFolder, missing, isMissingWhole }: FoundKey, times: Times): string | null {
   if (missing === null) return isMissingWhole ? null : "not fully checked for deletions";
-  const since = `gone since ${times.short(missing.last.takenAt)}`;
-  if (!isFolder) return since;
+  const gone = `gone, last seen ${times.short(missing.last.takenAt)}`;
+  if (!isFolder) return gone;
   const { keys, of } = missing;
-  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${countOf(of, "key")} ${keys === 1 ? "is" : "are"} ${since}`;
+  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${countOf(of, "key")} ${keys === 1 ? "is" : "are"} ${gone}`;
 }

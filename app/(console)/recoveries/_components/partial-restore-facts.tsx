@@ -24,9 +24,7 @@ export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
     { label: "Source datacenter", value: foreignSource(row.origin) ?? row.snapshotDatacenter ?? unknownText },
     { label: "Target", value: datacenterLabel(row) },
     { label: "Planned", value: <Time at={row.plannedAt} /> },
-    { label: row.appliedAt === null ? "Planned by" : "Applied by", value: row.byName },
-    ...(row.reason === "" ? [] : [{ label: "Reason", value: row.reason }]),
-    ...(row.appliedAt === null ? [] : [{ label: "Applied", value: <Time at={row.appliedAt} /> }]),
+    ...(row.appliedAt === null ? [{ label: "Planned by", value: row.byName }] : []),
     ...(row.undoneAt === null ? [] : [{ label: "Undone", value: <Time at={row.undoneAt} /> }]),
     correlationFact(row.correlationId),
   ];
@@ -34,18 +32,39 @@ export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
     <Panel>
       <PanelHeader title="Request" />
       <Facts className={layout.facts} facts={facts} />
-      <div className={classes.message}>
-        <ul className={classes.chips} aria-label="Selected keys and records">
-          {row.selections.slice(0, chipsMax).map((selection) => (
-            <li key={JSON.stringify(selection)} className={classes.chip}>
-              <bdi className="mono trunc">{keyWords(selectionWords(selection, keyTextOf), 60)}</bdi>
-            </li>
-          ))}
-          {row.selections.length > chipsMax && (
-            <li className={classes.chip}>{row.selections.length - chipsMax} more</li>
-          )}
-        </ul>
-      </div>
+      {row.appliedAt === null && (
+        <div className={classes.message}>
+          <Selections row={row} />
+        </div>
+      )}
     </Panel>
+  );
+}
+
+/** What was selected, who restored it, and why. */
+export function AppliedRequest({ row }: { row: PartialRestore }) {
+  if (row.appliedAt === null) return null;
+  return (
+    <>
+      <Selections row={row} />
+      <p className="t2" style={{ overflowWrap: "anywhere" }}>
+        Applied by <bdi>{row.byName}</bdi>, <Time at={row.appliedAt} />. Reason: <bdi>{row.reason}</bdi>
+      </p>
+    </>
+  );
+}
+
+function Selections({ row }: { row: PartialRestore }) {
+  return (
+    <ul className={classes.chips} aria-label="Selected keys and records">
+      {row.selections.slice(0, chipsMax).map((selection) => (
+        <li key={JSON.stringify(selection)} className={classes.chip}>
+          <bdi className="mono trunc">{keyWords(selectionWords(selection, keyTextOf), 60)}</bdi>
+        </li>
+      ))}
+      {row.selections.length > chipsMax && (
+        <li className={classes.chip}>{row.selections.length - chipsMax} more</li>
+      )}
+    </ul>
   );
 }

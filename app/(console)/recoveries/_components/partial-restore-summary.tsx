@@ -1,3 +1,4 @@
+import { Time } from "#app/_ui/text/time.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { keyTextOf, partialRestoreVerdict, selectionWords } from "../_lib/partial-restore-words.ts";
 
@@ -9,7 +10,10 @@ export function PartialRestoreSummary({ row }: { row: PartialRestore }) {
       {first !== undefined && <bdi className="mono">{selectionWords(first, keyTextOf)}</bdi>}
       {rest.length > 0 && ` and ${rest.length} more`}
       <small>
-        {partialRestoreVerdict(row)} · <span className="nowrap">from {row.snapshotId}</span>
+        {partialRestoreVerdict(row)} ·{" "}
+        <span className="nowrap">
+          from <Time at={row.snapshotTakenAt} as="short" />
+        </span>
       </small>
     </>
   );

@@ -11,6 +11,7 @@ import {
   partialRestoreState,
   partialRestoreVerdict,
 } from "../_lib/partial-restore-words.ts";
+import { AppliedRequest } from "./partial-restore-facts.tsx";
 import classes from "./partial-restores.module.css";
 import { Undo } from "./undo.tsx";
 
@@ -28,6 +29,7 @@ export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
       errorText={saysItAll(row) ? null : row.outcomeText}
       actions={<Undo row={row} />}
     >
+      <AppliedRequest row={row} />
       {isMoving(row) && <ProgressBar percent={percent} label={partialRestoreVerdict(row)} />}
       {row.warnings.length > 0 && (
         <ul className={classes.warnings} aria-label="Warnings">

@@ -12,6 +12,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
@@ -49,7 +50,7 @@ function From({ review }: { review: ReviewState }) {
       ? foreignSource(origin)
       : datacenterOf((origin?.kind === "same" ? target : review.snapshot) ?? snapshot);
   const facts = [
-    snapshot.note && `“${snapshot.note}”`,
+    snapshot.note && `“${noteText(review.snapshot ?? snapshot, times)}”`,
     snapshot.raftIndex === null ? "" : `index ${formatNumber(snapshot.raftIndex)}`,
     formatBytes(snapshot.archiveBytes),
   ].filter((part) => part !== "");

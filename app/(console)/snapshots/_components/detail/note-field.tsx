@@ -3,6 +3,7 @@
 import { IconPencil } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 
 const NoteForm = lazy(() => import("./note-form.tsx").then((module) => ({ default: module.NoteForm })));
@@ -18,7 +19,11 @@ export function NoteField({ row }: { row: SnapshotDetail }) {
     );
   return (
     <>
-      {row.note !== "" && <span className="t2">{row.note}</span>}
+      {row.note !== "" && (
+        <span className="t2">
+          <SnapshotNote row={row} />
+        </span>
+      )}
       <GuardedButton
         permission="snapshot.pin"
         scopes={[row]}

@@ -17,6 +17,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
 import { formatBytes, formatBytesChange, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { datacenterOf, sourceOf } from "#app/_ui/text/snapshot-name.ts";
+import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
@@ -68,7 +69,7 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
       return (
         row.note !== "" && (
           <span className={`t2 ${classes.note}`} title={row.note}>
-            {row.note}
+            <SnapshotNote row={row} />
           </span>
         )
       );
