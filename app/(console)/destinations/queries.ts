@@ -1,8 +1,6 @@
 import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
 import type {
   AnsweredCoverage,
-  CopyListInput,
-  CopyPage,
   DestinationList,
   KeepPreviewInput,
 } from "#core/backup/destinations/contract.ts";
@@ -11,8 +9,6 @@ import type { Effect } from "#core/backup/retention/contract.ts";
 export const destinationsQuery = apiQuery<DestinationList>("copies", "/destinations");
 
 export const coverageQuery = apiQuery<AnsweredCoverage>("copies", "/copies/coverage");
-
-export const copiesQuery = (input: CopyListInput) => apiListQuery<CopyPage>("copies", "/copies", { input });
 
 /** Previews the effect of the form's retention rules on the copies of a destination. */
 export const keepPreviewQuery = (id: string, input: Omit<KeepPreviewInput, "id">) =>

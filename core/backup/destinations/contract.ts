@@ -235,7 +235,8 @@ export const copy = z.object({
 export const copyPage = z.object({ rows: z.array(copy), nextCursor: z.string().nullable() });
 export type CopyPage = z.infer<typeof copyPage>;
 export const copyListInput = z.object({
-  snapshotId: z.string().max(60).optional(),
+  /** Commas separate several. */
+  snapshotId: z.string().max(1_000).optional(),
   destinationId: z.string().max(60).optional(),
   clusterId: z.string().max(60).optional(),
   datacenter: z.string().max(200).optional(),

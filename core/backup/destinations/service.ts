@@ -168,9 +168,10 @@ export function createDestinationService(deps: {
 
     /** @param isInFull include the destinations' own words. */
     async page(input: z.output<typeof copyListInput>, reach: Reach, isInFull: boolean): Promise<CopyPage> {
-      const { cursor, limit, bad, ...of } = input;
+      const { cursor, limit, bad, snapshotId, ...of } = input;
       const where = {
         ...of,
+        ...(snapshotId === undefined ? {} : { snapshotId: { in: snapshotId.split(",") } }),
         ...(bad === true ? { state: { in: [...badCopyStates] }, leftAt: null } : {}),
       };
       const found = await store.page(where, readTimeCursor(cursor), limit, reach);

@@ -1,20 +1,24 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import { copiesQuery } from "#app/_client/copy-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
+import { OnlyOfSnapshot } from "#app/_ui/lists/only-of-snapshot.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
-import { copiesQuery } from "../queries.ts";
 import { CopiesPanel } from "./copies-panel.tsx";
 
 export function CopiesView() {
-  const { cursor, input, toCursor } = useListParams();
+  const { cursor, snapshot, input, toCursor } = useListParams();
   const copies = useQuery(copiesQuery(input));
   return (
     <>
       <Crumbs items={[{ label: "Destinations", href: "/destinations" }, { label: "Copies" }]} />
       <PageHead title="Copies" sub="newest first" />
+      {snapshot !== null && (
+        <OnlyOfSnapshot what="copies" snapshotId={snapshot} href="/destinations/copies" />
+      )}
       <ListFrame list={copies} failed="Could not load copies" goesOn="This doesn't affect copying.">
         {(page) =>
           page.rows.length === 0 && cursor === null ? (

@@ -1,9 +1,9 @@
 import type { Metadata } from "next";
+import { copiesQuery } from "#app/_client/copy-queries.ts";
 import { listParams, toListInput } from "#app/_client/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { CopiesView } from "../_components/copies-view.tsx";
-import { copiesQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "Copies" };
 

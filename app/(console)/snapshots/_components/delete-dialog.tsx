@@ -3,17 +3,20 @@
 import { unwrapped } from "#app/_client/action-result.ts";
 import { isKept } from "#app/_client/snapshot-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { countOf } from "#core/kernel/words.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
 import { totalBytes } from "../_lib/selection-words.ts";
+import { type Copies, useCopies } from "../_lib/use-copies.ts";
 import { deleteSnapshot } from "../actions.ts";
 import classes from "./delete-dialog.module.css";
 
@@ -31,11 +34,13 @@ type Row = Pick<
 >;
 type Props = { rows: readonly Row[]; onClose: () => void; onDeleted: () => void };
 
-/** Lists the snapshots to delete and says first that pinned ones stay. */
+/** Lists the snapshots to delete and says what stays: pinned snapshots, and copies in destinations. */
 export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   const times = useTimes();
   const going = rows.filter((row) => !row.pinned);
   const staying = rows.length - going.length;
+  const copies = useCopies(going.map(({ id }) => id));
+  const isFinal = copies.isComplete && copies.rows.length === 0;
   const remove = useAction(async () => {
     // One after another, so that the first error stops the rest.
     for (const { id } of going) await unwrapped(deleteSnapshot({ id }));
@@ -52,12 +57,25 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
       verb={sentence}
       failed="Could not delete all snapshots."
       onAct={remove.mutate}
-      blocked={going.length === 0 ? "Pinned snapshots can't be deleted" : null}
+      blocked={
+        going.length === 0
+          ? "Pinned snapshots can't be deleted"
+          : copies.isLoading
+            ? "Checking for copies…"
+            : null
+      }
     >
-      <p>{archiveWords(going)} Audit log entries are kept. This can't be undone.</p>
+      <p>
+        {archiveWords(going, isFinal)} Audit log entries are kept.{isFinal && " This can't be undone."}
+      </p>
+      <CopiesNote copies={copies} />
       <ul className={`lines ${classes.list}`} aria-label="Snapshots to delete">
         {rows.map((row) => (
-          <Item key={row.id} row={row} />
+          <Item
+            key={row.id}
+            row={row}
+            copyCount={copies.rows.filter(({ snapshotId }) => snapshotId === row.id).length}
+          />
         ))}
       </ul>
       {staying > 0 && (
@@ -76,7 +94,25 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   );
 }
 
-function Item({ row }: { row: Row }) {
+function CopiesNote({ copies: { rows, isLoading, isComplete } }: { copies: Copies }) {
+  if (isLoading) return null;
+  if (!isComplete)
+    return (
+      <Note tone="warn" title="Could not check for copies.">
+        If a destination has a copy, it stays there with all its secrets.
+      </Note>
+    );
+  if (rows.length === 0) return null;
+  const destinations = allOf([...new Set(rows.map(({ destinationName }) => destinationName))]);
+  return (
+    <Note tone="warn" title={`${countOf(rows.length, "copy stays", "copies stay")} in ${destinations}.`}>
+      A copy has all secrets of its snapshot, and stays until the destination's retention deletes it.
+      {rows.some(({ state }) => state === "good") && " Until then, it can bring the snapshot back."}
+    </Note>
+  );
+}
+
+function Item({ row, copyCount }: { row: Row; copyCount: number }) {
   const times = useTimes();
   const size = row.archiveBytes === null ? "no archive" : formatBytes(row.archiveBytes);
   return (
@@ -84,8 +120,13 @@ function Item({ row }: { row: Row }) {
       <StateText state={snapshotState(row)} />
       <span className="grow">
         <span className="med">{exactName(row, times)}</span>
-        {row.note !== "" && <span className="t3"> {row.note}</span>}
+        {row.note !== "" && <span className="t3"> {noteText(row, times)}</span>}
       </span>
+      {copyCount > 0 && (
+        <Link className="link fs12 nowrap" href={`/destinations/copies?snapshot=${row.id}`}>
+          {countOf(copyCount, "copy", "copies")}
+        </Link>
+      )}
       <span className="t3 fs12 tn nowrap">{row.pinned ? "pinned, kept" : size}</span>
     </li>
   );
@@ -97,8 +138,8 @@ function whatWords(going: readonly Row[], times: Times): string {
   return only && going.length === 1 ? exactName(only, times) : countOf(going.length, "snapshot");
 }
 
-function archiveWords(going: readonly Row[]): string {
+function archiveWords(going: readonly Row[], isFinal: boolean): string {
   const kept = going.filter(isKept);
   if (kept.length === 0) return "There is no archive. Only the record of the attempt is deleted.";
-  return `${countOf(kept.length, "archive")} (${formatBytes(totalBytes(kept))}) will be permanently deleted.`;
+  return `${countOf(kept.length, "archive")} (${formatBytes(totalBytes(kept))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
 }
