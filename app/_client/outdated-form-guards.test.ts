@@ -17,3 +17,12 @@ it.each([
 it("the error names the change", () => {
   expect(findConflict({ opened, typed, saved: rules(30, 12) })?.error.message).toContain("daily: 3 → 30");
 });
+
+it.each([
+  ["removed an item", ["a"], ["a", "b", "mine"], ["a", "mine"]],
+  ["added an item", ["a", "b", "theirs"], ["a", "b", "mine"], ["a", "b", "mine", "theirs"]],
+  ["kept an item that the user removes", ["a", "b", "theirs"], ["b"], ["b", "theirs"]],
+])("a list gets the changes of both sides: someone has %s", (_, savedList, typedList, list) => {
+  const versions = { opened: { list: ["a", "b"] }, typed: { list: typedList }, saved: { list: savedList } };
+  expect(findConflict(versions)?.merged).toEqual({ list });
+});

@@ -1,5 +1,6 @@
 import { editsOf, isRecord } from "#core/kernel/edits.ts";
 import { editText } from "#core/platform/audit/names.ts";
+import { type ActionResult, unwrapped } from "./action-result.ts";
 import { getJson } from "./api.ts";
 import type { apiQuery } from "./api-query.ts";
 
@@ -20,13 +21,20 @@ export function findConflict<Values extends Record<string, unknown>>(
   );
   if (undone.length === 0) return null;
   const error = new Error(
-    `These settings were changed while the form was open (${undone.map(editText).join(", ")}). Nothing was saved. The form now has the new values, except in the fields that you edited. Check it, then save again.`,
+    `These settings were changed while the form was open (${undone.map(shortEditText).join(", ")}). Nothing was saved. The form now has these changes, except where you changed the same value. Check it, then save again.`,
   );
   return { error, merged: merge(versions) as Values };
 }
 
+/** A value can be a whole certificate. */
+const shortened = (text: string): string => (text.length > 200 ? `${text.slice(0, 40)}…` : text);
+const shortEditText: typeof editText = ({ label, before, after }) =>
+  editText({ label, before: before && shortened(before), after: shortened(after) });
+
 function merge({ opened, typed, saved }: Versions<unknown>): unknown {
   if (JSON.stringify(typed) === JSON.stringify(opened)) return saved;
+  if (isTextList(opened) && isTextList(typed) && isTextList(saved))
+    return mergeLists({ opened, typed, saved });
   if (!isRecord(opened) || !isRecord(typed) || !isRecord(saved)) return typed;
   const fields = Object.keys({ ...saved, ...typed }).map((name) => [
     name,
@@ -35,13 +43,37 @@ function merge({ opened, typed, saved }: Versions<unknown>): unknown {
   return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
 
+const isTextList = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((item) => typeof item === "string");
+
+/** Keeps what either side has added, and drops what either side has removed. */
+function mergeLists({ opened, typed, saved }: Versions<string[]>): string[] {
+  return [...new Set([...typed, ...saved])].filter(
+    (item) => !opened.includes(item) || (typed.includes(item) && saved.includes(item)),
+  );
+}
+
 /** An action is sent now or fails now, so it doesn't wait long for this. */
 const timeoutMs = 10_000;
 
-/** Reads what is saved now. The page's own queries can be some seconds behind. */
-export async function fetchSaved<Answer>(query: ReturnType<typeof apiQuery<Answer>>): Promise<Answer> {
+/**
+ * Reads what is saved now. The page's own queries can be some seconds behind.
+ * @param source a query, or a server action for what the JSON API doesn't have.
+ */
+export function fetchSaved<Answer>(
+  source:
+    | ReturnType<typeof apiQuery<Answer>>
+    | ((input: Record<string, never>) => Promise<ActionResult<Answer>>),
+): Promise<Answer> {
   const signal = AbortSignal.timeout(timeoutMs);
-  return getJson<Answer>(`/api/v1${query.queryKey[1]}`, { signal }).catch((error: unknown) => {
-    throw signal.aborted ? new Error("Snapkeep isn't responding, so nothing was saved. Try again.") : error;
+  return new Promise((resolve, reject) => {
+    signal.addEventListener("abort", () =>
+      reject(new Error("Snapkeep isn't responding, so nothing was saved. Try again.")),
+    );
+    const answer =
+      typeof source === "function"
+        ? unwrapped(source({}))
+        : getJson<Answer>(`/api/v1${source.queryKey[1]}`, { signal });
+    answer.then(resolve, reject);
   });
 }

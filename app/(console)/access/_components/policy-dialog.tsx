@@ -2,19 +2,30 @@
 import { Checkbox, Select, Switch } from "@mantine/core";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
+import { fetchSaved } from "#app/_client/outdated-form.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";
 import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
-import { setSignInPolicy } from "../actions.ts";
+import { getSignInPolicy, setSignInPolicy } from "../actions.ts";
 
 type Props = { saved: SignInPolicy; provider: string | null; opened: boolean; onClose: () => void };
 
 export function PolicyDialog({ saved, provider, ...common }: Props) {
   const [policy, setDraft] = useState(saved);
   const [force, setForce] = useState(false);
-  const save = useAction(setSignInPolicy, common.onClose);
+  const { assertUnchanged } = useConflictCheck(saved, {
+    fetchCurrent: () => fetchSaved(getSignInPolicy),
+    valuesOf: (values) => values,
+    typed: policy,
+    onMerged(merged) {
+      setDraft(merged);
+      setForce(false);
+    },
+  });
+  const save = useAction(setSignInPolicy, common.onClose, assertUnchanged);
   const locksOut = save.error instanceof ApiError && save.error.field === "force";
   /** Another policy may lock out other users than those that were named. */
   function setPolicy(next: SignInPolicy): void {

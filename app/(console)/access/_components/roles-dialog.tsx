@@ -1,18 +1,33 @@
 "use client";
 import { useState } from "react";
+import { fetchSaved } from "#app/_client/outdated-form.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
-import { scopeKey } from "../_lib/grant-words.ts";
+import { scopeKey, scopeOfKey, scopeWords } from "../_lib/grant-words.ts";
 import { roleNames } from "../_lib/role-names.ts";
-import { setGrants } from "../actions.ts";
+import { useScopes } from "../_lib/use-scopes.ts";
+import { listUsers, setGrants } from "../actions.ts";
 import { firstDraft, type GrantDraft, GrantsEditor, newDraft, toGrants } from "./grants-editor.tsx";
 
 type Props = { user: UserView; opened: boolean; onClose: () => void };
 
 export function RolesDialog({ user, ...common }: Props) {
-  const [grants, setDrafts] = useState(() => draftsOf(user));
-  const save = useAction(setGrants, common.onClose);
+  const [grants, setDrafts] = useState(() => orFirstDraft(draftsOf(user)));
+  const clusters = useScopes();
+  const nameOf = ({ role, scope }: GrantDraft): string =>
+    `${role} for ${scopeWords(scopeOfKey(scope), clusters)}`;
+  const { assertUnchanged } = useConflictCheck(user, {
+    fetchCurrent: async () => (await fetchSaved(listUsers)).people.find(({ id }) => id === user.id),
+    valuesOf: (saved) => ({ roles: draftsOf(saved).map(nameOf).sort() }),
+    typed: { roles: grants.map(nameOf).sort() },
+    onMerged({ roles }, current) {
+      const drafts = new Map([...draftsOf(current), ...grants].map((draft) => [nameOf(draft), draft]));
+      setDrafts(orFirstDraft(roles.flatMap((name) => drafts.get(name) ?? [])));
+    },
+  });
+  const save = useAction(setGrants, common.onClose, assertUnchanged);
   return (
     <ActionDialog
       {...common}
@@ -35,9 +50,10 @@ export function RolesDialog({ user, ...common }: Props) {
 
 /** An unknown role has no permissions, so it isn't offered again. */
 function draftsOf(user: UserView): GrantDraft[] {
-  const drafts = user.grants.flatMap((grant) => {
+  return user.grants.flatMap((grant) => {
     const role = roleNames.find((name) => name === grant.role);
     return role === undefined ? [] : [newDraft(role, scopeKey(grant))];
   });
-  return drafts.length === 0 ? [firstDraft()] : drafts;
 }
+
+const orFirstDraft = (drafts: GrantDraft[]): GrantDraft[] => (drafts.length === 0 ? [firstDraft()] : drafts);

@@ -2,7 +2,8 @@
 import { Button, Checkbox, Select, Switch, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
+import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import type {
@@ -13,6 +14,7 @@ import type {
 } from "#core/monitoring/alerts/contract.ts";
 import { isChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
+import { type ChannelDraft, draftOf, fetchChannel } from "../_lib/channel-draft.ts";
 import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
 import { useSaveChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
@@ -28,22 +30,27 @@ type Props = {
 type Config = NonNullable<SaveChannelInput["config"]>;
 
 /** Shows a channel's settings without its secrets, which must be entered again when another setting changes. */
-export function ChannelDialog({ saved, ...common }: Props) {
+export function ChannelDialog({ saved: edited, ...common }: Props) {
   const conditions = useQuery(channelsQuery).data?.conditions ?? [];
-  const [name, setName] = useState(saved?.name ?? "On-call");
-  const [kind, setKind] = useState<ChannelKind>(saved?.kind ?? "email");
-  const [typed, setTyped] = useState<Record<string, string>>(saved?.settings ?? {});
-  const [dc, setDc] = useState<DatacenterChoice | null>(choiceOf(saved));
-  const [leastSeverity, setLeastSeverity] = useState<Severity>(saved?.leastSeverity ?? "warning");
-  const [only, setOnly] = useState<readonly ConditionName[]>(saved?.only ?? []);
-  const [enabled, setEnabled] = useState(saved?.enabled ?? true);
+  const [draft, setDraft] = useState(draftOf(edited));
+  const { name, kind, config: typed, scope: dc, leastSeverity, enabled, repeatHours } = draft;
+  const only = draft.only === "all" ? [] : draft.only;
+  const change = (fields: Partial<ChannelDraft>) => setDraft((before) => ({ ...before, ...fields }));
+  const check = useConflictCheck(edited, {
+    fetchCurrent: fetchChannel,
+    valuesOf: draftOf,
+    typed: draft,
+    onMerged: setDraft,
+  });
+  // A new channel stays new in this form, also after it was saved for a test.
+  const saved = edited && check.saved;
   const isTyped = saved === null || isChanged(saved.settings, typed);
   const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isMissing(name, typed)) : [];
   const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
   const { save, hasFailedTest } = useSaveChannel(
     {
-      // The form has no field for the repetition, which the API or a settings file may have set.
-      ...(saved === null ? {} : { id: saved.id, repeatHours: saved.repeatHours }),
+      ...(saved === null ? {} : { id: saved.id }),
+      repeatHours,
       name,
       ...scope,
       leastSeverity,
@@ -52,8 +59,9 @@ export function ChannelDialog({ saved, ...common }: Props) {
       ...(isTyped ? { config: configOf(kind, typed) } : {}),
     },
     common.onClose,
+    check,
   );
-  const tests = isTyped && enabled;
+  const tests = (isTyped || hasFailedTest) && enabled;
   return (
     <ActionDialog
       {...common}
@@ -81,15 +89,14 @@ export function ChannelDialog({ saved, ...common }: Props) {
           data={channelKinds.map((one) => ({ value: one, label: kindWords[one].name }))}
           onChange={(next) => {
             const chosen = channelKinds.find((one) => one === next) ?? kind;
-            setKind(chosen);
-            setTyped(chosen === "webhook" ? { secret: newSecret() } : {});
+            change({ kind: chosen, config: chosen === "webhook" ? { secret: newSecret() } : {} });
           }}
         />
         <TextInput
           label="Name"
           value={name}
           maxLength={60}
-          onChange={(event) => setName(event.currentTarget.value)}
+          onChange={(event) => change({ name: event.currentTarget.value })}
         />
       </div>
       <p className="t2">{kindWords[kind].help}</p>
@@ -98,12 +105,12 @@ export function ChannelDialog({ saved, ...common }: Props) {
         typed={typed}
         secrets={saved?.secrets ?? []}
         missing={missing}
-        onChange={setTyped}
+        onChange={(config) => change({ config })}
       />
       <DatacenterSelect
         label={isHeartbeat(kind) ? "Datacenters to monitor" : "Datacenters"}
         value={dc}
-        onChange={setDc}
+        onChange={(choice) => change({ scope: choice })}
         none="All datacenters"
       />
       {!isHeartbeat(kind) && (
@@ -113,15 +120,23 @@ export function ChannelDialog({ saved, ...common }: Props) {
           allowDeselect={false}
           data={severityChoices}
           onChange={(next) =>
-            setLeastSeverity(severityChoices.find(({ value }) => value === next)?.value ?? leastSeverity)
+            change({
+              leastSeverity: severityChoices.find(({ value }) => value === next)?.value ?? leastSeverity,
+            })
           }
         />
       )}
-      {!isHeartbeat(kind) && <OnlyFields all={conditions} only={only} onChange={setOnly} />}
+      {!isHeartbeat(kind) && (
+        <OnlyFields
+          all={conditions}
+          only={only}
+          onChange={(names) => change({ only: names.length === 0 ? "all" : names })}
+        />
+      )}
       <Switch
         label={<b className="med">Enabled</b>}
         checked={enabled}
-        onChange={(event) => setEnabled(event.currentTarget.checked)}
+        onChange={(event) => change({ enabled: event.currentTarget.checked })}
       />
       {missing.length === 0 && (
         <TryChannel

@@ -2,22 +2,33 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { toast } from "#app/_ui/status/toast.ts";
-import type { SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
+import type { ChannelView, SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { saveChannel, testChannel } from "../actions.ts";
+import { fetchChannel } from "./channel-draft.ts";
 
 /** Saves the channel of a form, and can test it. After a failed test, the form stays open and edits the saved channel. */
-export function useSaveChannel(input: SaveChannelInput, onDone: () => void) {
+export function useSaveChannel(
+  input: SaveChannelInput,
+  onDone: () => void,
+  check: { assertUnchanged: () => Promise<void>; setSaved: (channel: ChannelView) => void },
+) {
   const [saved, setSaved] = useState<{ id: string } | null>(null);
   const [hasFailedTest, setHasFailedTest] = useState(false);
 
   const save = useAction<object, { tests: boolean }>(async ({ tests }) => {
     setHasFailedTest(false);
+    await check.assertUnchanged();
     const result = await saveChannel({ ...input, ...saved });
     // Until the approval, a test would go to the old recipient.
     if (!result.ok || sayIfWaiting(result.data) || !tests) return result;
     const channel = { id: result.data.id };
     setSaved(channel);
-    const test = await testChannel(channel);
+    const [test, current] = await Promise.all([
+      testChannel(channel),
+      fetchChannel(channel).catch(() => undefined),
+    ]);
+    // Otherwise, the next save would take this one for another user's change.
+    if (!test.ok && current !== undefined) check.setSaved(current);
     setHasFailedTest(!test.ok);
     if (test.ok) toast({ tone: "good", title: "Channel saved, and test notification delivered." });
     return test;

@@ -1,6 +1,6 @@
 "use client";
-import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { useQuery } from "@tanstack/react-query";
+import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
@@ -31,14 +31,7 @@ export function ObjectiveNotes({ dc }: { dc?: Datacenter }) {
 
 /** Offers to let the objective of a cluster follow its schedules. */
 export function ObjectiveNote({ id, name, unmet }: { id: string; name: string; unmet: UnmetObjective }) {
-  const client = useQueryClient();
-  const follow = useAction(async () => {
-    // An update sends all settings, so older ones would undo another user's change.
-    const { clusters } = await client.query({ ...clustersQuery, staleTime: 0 });
-    const cluster = clusters.find((one) => one.id === id);
-    if (cluster === undefined) throw new Error(`${name} was removed.`);
-    return followSchedule(cluster);
-  }, sayIfWaiting);
+  const follow = useAction(() => followSchedule({ id, name }), sayIfWaiting);
   const action = (
     <GuardedButton
       permission="cluster.manage"

@@ -8,11 +8,13 @@ import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { createCluster, updateCluster } from "../actions.ts";
 import { type ClusterDraft, draftOf, newDraft, toInput, toTestInput } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
+import { useClusterConflictCheck } from "./saved-cluster.ts";
 import { keyOfInput, useConnectionTest } from "./use-connection-test.ts";
 
 /** The state of the form, its test and its save, for the dialog and for the first run. */
-export function useClusterForm(saved: ClusterView | null, onSaved: (cluster: ClusterView) => void) {
-  const [draft, setDraft] = useState<ClusterDraft>(() => (saved === null ? newDraft() : draftOf(saved)));
+export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: ClusterView) => void) {
+  const [draft, setDraft] = useState<ClusterDraft>(() => (opened === null ? newDraft() : draftOf(opened)));
+  const { saved, assertUnchanged } = useClusterConflictCheck(opened, draft, setDraft);
   const testing = useConnectionTest();
   const save = useAction(
     (): Promise<ActionResult<ClusterView>> => {
@@ -23,6 +25,7 @@ export function useClusterForm(saved: ClusterView | null, onSaved: (cluster: Clu
       sayIfWaiting(output);
       onSaved(output);
     },
+    assertUnchanged,
   );
   const input = toTestInput(draft, saved?.id ?? null);
   const outdated = testing.testedKey !== undefined && testing.testedKey !== keyOfInput(input);

@@ -3,8 +3,9 @@ import { Checkbox, SegmentedControl, Switch, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
-import { fetchSaved, findConflict } from "#app/_client/outdated-form.ts";
+import { fetchSaved } from "#app/_client/outdated-form.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { choiceOf, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
@@ -52,6 +53,15 @@ const draftOf = (saved: Destination | null, suggestion?: DestinationSuggestion) 
   checkDays: saved?.checkDays,
 });
 
+const settingsOf = ({ config: _, scope, ...settings }: ReturnType<typeof draftOf>) => ({
+  ...settings,
+  clusterId: scope?.clusterId ?? null,
+  datacenter: scope?.datacenter ?? null,
+});
+
+const fetchDestination = async ({ id }: { id: string }): Promise<Destination | undefined> =>
+  (await fetchSaved(destinationsQuery)).destinations.find((destination) => destination.id === id);
+
 /** The changed fields of a saved destination. Its secret isn't shown, and stays unless the user types another. */
 function changesOf({ placeFields }: Destination, typed: Record<string, string>) {
   const changes = Object.entries(typed).filter(([field, text]) => text !== (placeFields[field] ?? ""));
@@ -79,9 +89,15 @@ function isAboutAdvanced(error: unknown): boolean {
 }
 
 export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...props }: Props) {
-  const [saved, setSaved] = useState(props.saved);
-  const [draft, setDraft] = useState(draftOf(saved, suggestion));
-  const { name, config: typed, scope: dc, giveUpDays, adopts, enabled, checkDays, ...keeping } = draft;
+  const [draft, setDraft] = useState(draftOf(props.saved, suggestion));
+  const { saved, assertUnchanged } = useConflictCheck(props.saved, {
+    fetchCurrent: fetchDestination,
+    valuesOf: draftOf,
+    typed: draft,
+    onMerged: setDraft,
+  });
+  const { name, config: typed, scope: dc, giveUpDays, adopts, enabled } = draft;
+  const keeping: Keeping = { outliveDays: draft.outliveDays, rules: draft.rules };
   const change = (fields: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...fields }));
   const setTyped = (config: Record<string, string>) => change({ config });
   const [kind, setKind] = useState<DestinationKind>((saved ?? suggestion)?.kind ?? "folder");
@@ -89,23 +105,10 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
   const [encrypts, setEncrypts] = useState(saved === null);
   const client = useQueryClient();
   const given = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
-  const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
-  const settings = { name, ...scope, ...keeping, giveUpDays, adopts, enabled };
+
   // A user can insist after a failed test, for example on a disk that is mounted later, or on a key that only reads.
   const [test, setTest] = useState<"due" | "failed" | "skipped">("due");
-  async function assertUnchanged(): Promise<void> {
-    if (saved === null) return;
-    const current = (await fetchSaved(destinationsQuery)).destinations.find(
-      (destination) => destination.id === saved.id,
-    );
-    // The server refuses to change a removed destination.
-    if (current === undefined) return;
-    const conflict = findConflict({ opened: draftOf(saved), typed: draft, saved: draftOf(current) });
-    if (conflict === null) return;
-    setSaved(current);
-    setDraft(conflict.merged);
-    throw conflict.error;
-  }
+
   async function testAndSave(input: SaveDestinationInput) {
     if (saved === null && input.config !== undefined && test !== "skipped") {
       const tried = await tryDestination({ name, config: input.config });
@@ -125,16 +128,20 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
       if (sayIfWaiting(output) || saved !== null) return onClose();
       const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
       const added = destinations.find((one) => one.id === id);
-      const enable = () => saveDestination({ id, ...settings });
+      const enable: Enable = async () => {
+        // Storing the recovery kit takes a while, in which someone can edit the destination.
+        const current = await fetchDestination({ id });
+        return saveDestination({ id, ...settingsOf(current ? draftOf(current) : draft), enabled });
+      };
       if (added !== undefined) onAdded?.(added, encrypts ? enable : null);
     },
     assertUnchanged,
   );
   const onSave = () =>
     save.mutate({
-      ...(saved === null ? {} : { id: saved.id, checkDays }),
+      ...(saved === null ? {} : { id: saved.id }),
       ...(isKnown(saved) ? changesOf(saved, typed) : { config: { kind, ...given } as Config }),
-      ...settings,
+      ...settingsOf(draft),
       enabled: enabled && !encrypts,
     });
   const location = { kind, typed, onChange: setTyped, isSaved: isKnown(saved) };

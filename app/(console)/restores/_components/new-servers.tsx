@@ -57,17 +57,18 @@ function Fields({
 }: Props & { cluster: ClusterView }) {
   const [addresses, setAddresses] = useState("");
   const [httpAuth, setHttpAuth] = useState("");
-  const [tls, setTls] = useState<ServerTls>({ caPem: cluster.caPem, tlsServerName: cluster.tlsServerName });
+  const [typedTls, setTls] = useState<ServerTls | null>(null);
+  const tls = typedTls ?? { caPem: cluster.caPem, tlsServerName: cluster.tlsServerName };
   const whyFixed = useWhyFixed(cluster);
-  const move = useMoveCluster(health.datacenter, onConnected);
-  const input = toInput({ ...draftOf(cluster), ...tls, addresses: addresses.replace(/\s+/g, "\n") });
+  const move = useMoveCluster(cluster, health.datacenter, onConnected);
+  const input = toInput({ ...draftOf(cluster), addresses: addresses.replace(/\s+/g, "\n") });
   const hasMoved = input.addresses.some((address) => !cluster.addresses.includes(address));
   const hasTls = input.addresses.some((address) => /^https:/i.test(address));
   const startsAtAddresses = health.state !== "ok" && whyFixed === null;
   function connect(event: FormEvent) {
     event.preventDefault();
     move.reset();
-    if (hasMoved) move.mutate({ ...input, id: cluster.id, token, httpAuth });
+    if (hasMoved) move.mutate({ ...typedTls, addresses: input.addresses, token, httpAuth });
     else onConnected();
   }
   return (

@@ -3,8 +3,14 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { testConnection, updateCluster } from "#app/(console)/clusters/index.ts";
-import type { ClusterInput } from "#core/platform/clusters/contract.ts";
+import {
+  draftOf,
+  fetchCluster,
+  testConnection,
+  toInput,
+  updateCluster,
+} from "#app/(console)/clusters/index.ts";
+import type { ClusterInput, ClusterView } from "#core/platform/clusters/contract.ts";
 import { findMoveObstacle, type MoveObstacle } from "../_lib/move-obstacle.ts";
 
 const approval: MoveObstacle = {
@@ -13,12 +19,13 @@ const approval: MoveObstacle = {
 };
 
 /** Saves new addresses, but only if they work: saving also replaces the cluster's token. Its data is the obstacle, if any. */
-export function useMoveCluster(datacenter: string, onMoved: () => void) {
+export function useMoveCluster(cluster: ClusterView, datacenter: string, onMoved: () => void) {
   const client = useQueryClient();
   return useMutation({
     // The input contains a token.
     gcTime: 0,
-    async mutationFn(input: ClusterInput & { id: string }): Promise<MoveObstacle | null> {
+    async mutationFn(changes: Partial<ClusterInput>): Promise<MoveObstacle | null> {
+      const input = { ...toInput(draftOf(await fetchCluster(cluster))), ...changes, id: cluster.id };
       const { checks, datacenters } = await unwrapped(testConnection(input));
       const blocker = checks.find(({ result }) => result === "block");
       if (blocker !== undefined) return blocker;

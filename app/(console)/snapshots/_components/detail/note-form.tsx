@@ -2,7 +2,10 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
+import { fetchSaved } from "#app/_client/outdated-form.ts";
+import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
@@ -10,7 +13,13 @@ import { noteSnapshot } from "../../actions.ts";
 
 export function NoteForm({ row, onClose }: { row: SnapshotDetail; onClose: () => void }) {
   const [note, setNote] = useState(row.note);
-  const save = useAction(() => noteSnapshot({ id: row.id, note }), onClose);
+  const { assertUnchanged } = useConflictCheck(row, {
+    fetchCurrent: ({ id }) => fetchSaved(snapshotDetailQuery(id)),
+    valuesOf: (saved) => ({ note: saved.note }),
+    typed: { note },
+    onMerged: (merged) => setNote(merged.note),
+  });
+  const save = useAction(() => noteSnapshot({ id: row.id, note }), onClose, assertUnchanged);
   function submit(event: FormEvent) {
     event.preventDefault();
     save.mutate();

@@ -1,0 +1,31 @@
+import { fetchSaved } from "#app/_client/outdated-form.ts";
+import { choiceOf, type DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
+import type { ChannelView, ConditionName } from "#core/monitoring/alerts/contract.ts";
+import type { ChannelKind, Severity } from "#core/monitoring/channels/names.ts";
+import { channelsQuery } from "../queries.ts";
+
+export type ChannelDraft = {
+  name: string;
+  kind: ChannelKind;
+  config: Record<string, string>;
+  scope: DatacenterChoice | null;
+  leastSeverity: Severity;
+  only: readonly ConditionName[] | "all";
+  enabled: boolean;
+  /** The form has no field for the repetition, which the API or a settings file may have set. */
+  repeatHours: ChannelView["repeatHours"] | undefined;
+};
+
+export const draftOf = (saved: ChannelView | null): ChannelDraft => ({
+  name: saved?.name ?? "On-call",
+  kind: saved?.kind ?? "email",
+  config: saved?.settings ?? {},
+  scope: choiceOf(saved),
+  leastSeverity: saved?.leastSeverity ?? "warning",
+  only: saved?.only.length ? saved.only : "all",
+  enabled: saved?.enabled ?? true,
+  repeatHours: saved?.repeatHours,
+});
+
+export const fetchChannel = async ({ id }: { id: string }): Promise<ChannelView | undefined> =>
+  (await fetchSaved(channelsQuery)).channels.find((channel) => channel.id === id);

@@ -1,0 +1,34 @@
+"use client";
+
+import { useState } from "react";
+import { findConflict } from "./outdated-form.ts";
+
+type Form<Saved, Values> = {
+  /** Loads what is saved now. undefined: it was removed, which the server reports when the form is saved. */
+  fetchCurrent: (saved: Saved) => Promise<Saved | undefined>;
+  valuesOf: (saved: Saved) => Values;
+  typed: Values;
+  onMerged: (merged: Values, current: Saved) => void;
+};
+
+/**
+ * Keeps a form from undoing another user's change. Pass `assertUnchanged` to `useAction`.
+ * @param opened what the form edits, or null if it creates something.
+ */
+export function useConflictCheck<Saved, Values extends Record<string, unknown>>(
+  opened: Saved | null,
+  { fetchCurrent, valuesOf, typed, onMerged }: Form<Saved, Values>,
+) {
+  const [saved, setSaved] = useState(opened);
+  async function assertUnchanged(): Promise<void> {
+    if (saved === null) return;
+    const current = await fetchCurrent(saved);
+    if (current === undefined) return;
+    const conflict = findConflict({ opened: valuesOf(saved), typed, saved: valuesOf(current) });
+    if (conflict === null) return;
+    setSaved(current);
+    onMerged(conflict.merged, current);
+    throw conflict.error;
+  }
+  return { saved, setSaved, assertUnchanged };
+}
