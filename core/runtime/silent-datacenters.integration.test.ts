@@ -62,7 +62,7 @@ it("a stalled transfer lets users, schedules and unreachable datacenters pass in
   await snapkeep.beginTake({ datacenter: "site-04" });
   await snapkeep.waitForSnapshot(last.id);
 
-  const asked = proxy.requests.flatMap(({ url }) => /snapshot\?dc=(.*)/.exec(url)?.[1] ?? []);
+  const asked = proxy.requests.flatMap(({ url }) => /snapshot\?dc=([^&]*)/.exec(url)?.[1] ?? []);
   expect(asked).toEqual(["site-01", "site-04", "site-03", "site-02"]);
   expect(await phaseOf(stalled)).toBe("streaming");
   gate.open();

@@ -1,5 +1,6 @@
 import { createServer, request as httpRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import { type AddressInfo, connect, type Socket } from "node:net";
+import { buffer } from "node:stream/consumers";
 
 export interface GatewayOptions {
   /** `http://127.0.0.1:<port>` of the server behind it, whatever host a client requests. */
@@ -9,7 +10,9 @@ export interface GatewayOptions {
   /** The required `user:password`: in Authorization for a gateway, in Proxy-Authorization for a forward proxy. */
   auth?: string;
   /** Leads every request there instead, with this status. */
-  redirect?: { status: number; to: string };
+  redirect?: { status: number; to: string; dropsQuery?: boolean };
+  /** Repeats its first response to a GET of the same URL, whatever the headers say. */
+  caches?: boolean;
 }
 export interface SeenByGateway {
   method: string;
@@ -17,12 +20,14 @@ export interface SeenByGateway {
   url: string;
   headers: IncomingMessage["headers"];
 }
+type WholeAnswer = { answer: IncomingMessage; body: Buffer };
 export type Gateway = Awaited<ReturnType<typeof startGateway>>;
 
 /** A typical server in front of Consul: a reverse proxy that also works as a forward proxy. */
 export async function startGateway(options: GatewayOptions) {
   const requests: SeenByGateway[] = [];
   const sockets = new Set<Socket>();
+  const cache = new Map<string, Promise<WholeAnswer>>();
   const see = ({ method = "", url = "", headers }: IncomingMessage) =>
     requests.push({ method, url, headers });
   const isWelcome = (given: string | undefined) =>
@@ -37,9 +42,19 @@ export async function startGateway(options: GatewayOptions) {
     const url = new URL(request.url ?? "", options.target);
     const path = `${url.pathname}${url.search}`;
     const { redirect, prefix = "" } = options;
-    if (redirect !== undefined) return end(response, redirect.status, { Location: `${redirect.to}${path}` });
+    if (redirect !== undefined)
+      return end(response, redirect.status, {
+        Location: `${redirect.to}${redirect.dropsQuery ? url.pathname : path}`,
+      });
     if (!path.startsWith(`${prefix}/`)) return end(response, 404);
-    passOn(request, response, new URL(path.slice(prefix.length), options.target));
+    const to = new URL(path.slice(prefix.length), options.target);
+    if (!options.caches || request.method !== "GET") return passOn(request, response, to);
+    const cached = cache.get(path) ?? readWhole(request, to);
+    cache.set(path, cached);
+    cached.then(
+      ({ answer, body }) => response.writeHead(answer.statusCode ?? 502, answer.headers).end(body),
+      () => response.destroy(),
+    );
   });
   server.on("connect", (request: IncomingMessage, client: Socket) => {
     see(request);
@@ -77,4 +92,11 @@ function passOn(request: IncomingMessage, response: ServerResponse, to: URL): vo
   });
   upstream.on("error", () => response.destroy());
   request.pipe(upstream);
+}
+
+async function readWhole({ headers }: IncomingMessage, to: URL): Promise<WholeAnswer> {
+  const answer = await new Promise<IncomingMessage>((resolve, reject) =>
+    httpRequest(to, { headers }, resolve).on("error", reject).end(),
+  );
+  return { answer, body: await buffer(answer) };
 }

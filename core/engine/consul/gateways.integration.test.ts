@@ -69,6 +69,29 @@ describe("a gateway in front of Consul", () => {
   });
 });
 
+describe("a cache in front of Consul", () => {
+  it.each([
+    ["at the address", false],
+    ["behind a redirect that drops the query", true],
+  ])("%s answers no read and no snapshot", async (_, isRedirected) => {
+    const cache = await gateway({ caches: true });
+    const redirect = { status: 302, to: cache.address, dropsQuery: true };
+    const { address } = isRedirected ? await gateway({ redirect }) : cache;
+    const client = clientOf({ CONSUL_HTTP_ADDR: address, ...token() });
+    const limits = { firstByteTimeoutMs: 10_000, idleTimeoutMs: 10_000, signal: AbortSignal.timeout(20_000) };
+    async function writeAndRead(body: string): Promise<number> {
+      await client.getJson("/v1/status/leader");
+      await client.change("/v1/kv/cached", { method: "PUT", body });
+      const snapshot = await client.getSnapshot({ datacenter: "dc1", stale: false, ...limits });
+      await snapshot.body.toArray();
+      expect(await client.getJson("/v1/kv/cached")).toMatchObject([{ Value: btoa(body) }]);
+      return Number(snapshot.index);
+    }
+    const firstIndex = await writeAndRead("old");
+    expect(await writeAndRead("new")).toBeGreaterThan(firstIndex);
+  });
+});
+
 describe("a redirect", () => {
   const redirectTo = (to: string, status = 301) => gateway({ redirect: { status, to } });
 
@@ -117,7 +140,7 @@ describe("the proxy of the environment", () => {
     const far = clientOf({ CONSUL_HTTP_ADDR: "http://consul.invalid:8500", HTTP_PROXY, ...token() });
     expect(await readDatacenters(far)).toEqual(["dc1"]);
     expect(await put(far, "proxy")).toMatchObject({ status: 200 });
-    expect(proxy.requests.map(({ url }) => url)).toEqual([
+    expect(proxy.requests.map(({ url }) => url.split("?")[0])).toEqual([
       "http://consul.invalid:8500/v1/catalog/datacenters",
       "http://consul.invalid:8500/v1/kv/proxy",
     ]);

@@ -11,6 +11,7 @@ import { headerOf, pairsOf } from "./headers.ts";
 import { redactAnswer } from "./redact-answer.ts";
 import { nextUrl, redirectStatuses, redirectsMax } from "./redirects.ts";
 import { createTransport } from "./transport.ts";
+import { uncached, withoutUniqueParameter } from "./uncached.ts";
 
 export type SendOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
   /** Replaces the connection's token for this request. */
@@ -80,12 +81,12 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
     });
   }
 
-  /** Sends a GET and follows redirects like Go. */
+  /** Sends a GET past any cache, and follows redirects like Go. */
   async function follow(address: ConsulAddress, path: string, options: SendOptions): Promise<Answer> {
     let url = new URL(`${address.base}${path}`);
     const requestedPath = url.href.slice(new URL(address.base).href.replace(/\/$/, "").length);
     for (let redirects = 0; ; redirects += 1) {
-      const answer = await sendOnce(url, address, options);
+      const answer = await sendOnce(uncached(url), address, options);
       const location = redirectStatuses.has(answer.statusCode) ? headerOf(pairsOf(answer), "location") : null;
       if (location === null) {
         const base = url.href.endsWith(requestedPath)
@@ -98,7 +99,7 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
       if (redirects === redirectsMax)
         throw new AppError({ code: "consul_error", userMessage: `${address.text}: too many redirects.` });
       const hasCredentials = Object.keys(credentialsOf(options.token)).length > 0;
-      url = nextUrl(url, location, { name: address.text, hasCredentials, targets });
+      url = withoutUniqueParameter(nextUrl(url, location, { name: address.text, hasCredentials, targets }));
     }
   }
 

@@ -86,7 +86,7 @@ describe.each(variants)("a snapshot of %s in %s mode", (datacenter, mode) => {
     expect(statSync(snapkeep.archivePath(row.id)).mode & 0o777).toBe(0o600);
 
     const query = `/v1/snapshot?dc=${datacenter}${mode === "stale" ? "&stale=" : ""}`;
-    expect(request?.url).toBe(query);
+    expect(request?.url.split("&nocache=")[0]).toBe(query);
     expect(request?.headers["accept-encoding"]).toBe("identity");
     expect(row.requestLine).toBe(`GET ${proxy.address}${query}`);
     expect(row.answeredBy).toBe(proxy.address);
