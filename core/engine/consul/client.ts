@@ -1,6 +1,7 @@
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { explainSecondary } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
 import { createAddressOrder, isSilence, noAddress, readFromFirst } from "./address-order.ts";
 import {
@@ -127,7 +128,8 @@ export function createConsulClient(
   ): Promise<AppError> {
     if (!consulSays("notBootstrapped", failure) || path.startsWith("/v1/status/")) return failure;
     const status = await readRaftStatus(askAt(address), "").catch(nullIfExpected);
-    if (status === null || status.hasLeader || status.peers.length === 0) return failure;
+    if (status === null || status.hasLeader || status.peers.length === 0)
+      return explainSecondary(failure, askAt(address), path);
     return new AppError({ code: "consul_no_leader", userMessage: restartedText, retryable: true });
   }
 
@@ -147,7 +149,7 @@ export function createConsulClient(
         signal: request.signal,
       });
       if (answer.statusCode === 200 || answer.statusCode === 404) return answer;
-      throw fromAnswer(await refusalIn(answer, request.token));
+      throw await explainSecondary(fromAnswer(await refusalIn(answer, request.token)), askAt(address), path);
     });
 
   return {

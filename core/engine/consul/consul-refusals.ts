@@ -5,6 +5,9 @@ import { withoutForwarding } from "./consul-texts.ts";
 export const tokenHelp =
   'Snapshots and restores require an ACL token with acl = "write" (a management token).';
 
+export const bootstrapHelp =
+  "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token.";
+
 /** The meaning of one of Consul's own texts, and how to fix it. */
 export type Refusal = { code: ErrorCode; help: string; retryable: boolean };
 
@@ -60,7 +63,7 @@ const rows: readonly Row[] = [
   {
     pattern: /acl system must be bootstrapped/i,
     code: "consul_denied",
-    help: "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token.",
+    help: bootstrapHelp,
   },
   {
     pattern: /acl not found|cannot resolve root acl/i,

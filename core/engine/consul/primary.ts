@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { primaryIn, replicationSchema } from "./acl-replication.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
 import { parseAs } from "./facts.ts";
@@ -15,14 +16,6 @@ export type Primary = {
   /** Whether the last replication succeeded. If not, changes of the primary currently don't arrive. */
   readonly isReplicating: boolean;
 };
-
-const replicationSchema = z.object({
-  Enabled: z.boolean(),
-  SourceDatacenter: z.string(),
-  ReplicationType: z.string(),
-  LastSuccess: z.string(),
-  LastError: z.string(),
-});
 
 const selfSchema = z.object({
   Config: z.object({ Datacenter: z.string() }),
@@ -48,9 +41,9 @@ export async function readWriteTarget(client: ConsulClient, datacenter: string):
   try {
     const path = `/v1/acl/replication?dc=${encodeURIComponent(datacenter)}`;
     const replication = parseAs(replicationSchema, await client.getJson(path), path);
-    const { Enabled, SourceDatacenter: source, ReplicationType, LastSuccess, LastError } = replication;
+    const { ReplicationType, LastSuccess, LastError } = replication;
     return {
-      datacenter: Enabled && source !== "" ? source : datacenter,
+      datacenter: primaryIn(replication) ?? datacenter,
       acls: ReplicationType === "tokens" ? "tokens" : "policies",
       isReplicating: Date.parse(LastSuccess) >= Date.parse(LastError),
       isOwner: true,

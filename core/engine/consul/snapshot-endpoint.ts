@@ -1,4 +1,5 @@
 import type { AppError } from "#core/kernel/errors.ts";
+import { explainSecondary } from "./acl-replication.ts";
 import type { ConsulAddress } from "./address.ts";
 import { type createAddressOrder, moreTelling, noAddress } from "./address-order.ts";
 import { bodyBufferBytes, createRefusalReader } from "./answer-bodies.ts";
@@ -16,6 +17,9 @@ import { explainRestart, isAboutOneServer, newestFirst } from "./snapshot-source
 type SnapshotOrRefusal =
   | { snapshot: SnapshotAnswer; refusal?: never }
   | { snapshot?: never; refusal: ConsulAnswer };
+
+const pathOf = (request: SnapshotRequest): string =>
+  `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}${request.stale ? "&stale=" : ""}`;
 
 /** The two requests to `/v1/snapshot`. One takes a snapshot, and the other restores one. */
 export function createSnapshotEndpoint(deps: {
@@ -44,17 +48,18 @@ export function createSnapshotEndpoint(deps: {
   }
 
   async function toSnapshotFailure(refusal: ConsulAnswer, address: ConsulAddress, request: SnapshotRequest) {
-    const failure = fromAnswer(refusal);
+    const ask = askAt(address, request.token);
+    const failure = await explainSecondary(fromAnswer(refusal), ask, pathOf(request));
     const mayTryNext = isBeforeWork(refusal) || isAboutOneServer(failure, request.stale);
     if (!mayTryNext || !request.stale || failure instanceof RateLimitError) return { failure, mayTryNext };
     return {
-      failure: await explainRestart(failure, askAt(address, request.token), request.datacenter),
+      failure: await explainRestart(failure, ask, request.datacenter),
       mayTryNext,
     };
   }
 
   async function askEachAddress(request: SnapshotRequest): Promise<SnapshotAnswer> {
-    const path = `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}${request.stale ? "&stale=" : ""}`;
+    const path = pathOf(request);
     const askOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
       const startedAt = performance.now();
       const answer = await sender.get(address, path, {

@@ -1,0 +1,38 @@
+import { z } from "zod";
+import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
+import { bootstrapHelp } from "./consul-refusals.ts";
+import { consulSays } from "./consul-texts.ts";
+import type { AskAddress } from "./server-status.ts";
+
+/** `/v1/acl/replication`, which needs no token. */
+export const replicationSchema = z.object({
+  Enabled: z.boolean(),
+  SourceDatacenter: z.string(),
+  ReplicationType: z.string(),
+  LastSuccess: z.string(),
+  LastError: z.string(),
+});
+
+/** @returns null in the primary datacenter itself. */
+export const primaryIn = ({ Enabled, SourceDatacenter }: z.infer<typeof replicationSchema>): string | null =>
+  Enabled && SourceDatacenter !== "" ? SourceDatacenter : null;
+
+/**
+ * Only the primary datacenter is ever bootstrapped. So a secondary asks for a bootstrap whenever it doesn't know a token,
+ * and following that advice is never right.
+ * @param path that of the refused request.
+ */
+export async function explainSecondary(failure: AppError, ask: AskAddress, path: string): Promise<AppError> {
+  const endpoint = "/v1/acl/replication";
+  if (!consulSays("notBootstrapped", failure) || path.startsWith(endpoint)) return failure;
+  const datacenter = /[?&]dc=([^&]*)/.exec(path)?.[1] ?? "";
+  const answer = await ask(`${endpoint}?dc=${datacenter}`).catch(nullIfExpected);
+  const replication = replicationSchema.safeParse(answer?.json).data;
+  const primary = replication === undefined ? null : primaryIn(replication);
+  if (primary === null) return failure;
+  const help = `This secondary datacenter doesn't know the token, and needs no bootstrap. Use a global token from ${primary}, and check the ACL replication.`;
+  return new AppError({
+    code: failure.code,
+    userMessage: failure.userMessage.replace(bootstrapHelp, () => help),
+  });
+}
