@@ -4,6 +4,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { saveWithConsul } from "#testing/backup-script.ts";
+import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeToken } from "#testing/records-command.ts";
 import { stored, takeInDialog } from "./support/acts.ts";
@@ -118,4 +119,28 @@ test.describe("behind deploy/nginx.conf", () => {
       reserved.release();
     }
   });
+});
+
+test("a firewall that blocks the sign-in isn't reported as a lost connection", async ({ browser }) => {
+  const snapkeep = await startSnapkeep({});
+  const firewall = await startFaultProxy({ target: snapkeep.baseUrl });
+  const page = await browser.newPage();
+  try {
+    await signUp(snapkeep);
+    await firewall.use(
+      { kind: "answer-at-once", status: 403, text: "<html><title>403 Forbidden</title></html>" },
+      { headers: (headers) => String(headers["content-type"]).startsWith("text/plain") },
+    );
+    await page.goto(`${firewall.address}/sign-in`);
+    await page.getByLabel("Username").fill(admin.username);
+    await page.getByLabel("Password", { exact: true }).fill(admin.password);
+    await page.getByRole("button", { name: "Sign in", exact: true }).click();
+    await expect(page.getByRole("alert").filter({ hasText: "web application firewall" })).toContainText(
+      "The sign-in got an unexpected response.",
+    );
+  } finally {
+    await page.close();
+    await firewall.stop();
+    await snapkeep.stop();
+  }
 });

@@ -26,6 +26,7 @@ it.each([
   ["the device is offline", false, new TypeError("Failed to fetch"), /nothing was sent/],
   ["the connection breaks", true, new TypeError("Failed to fetch"), /may have started/],
   ["a proxy gives up", true, new Error("upstream timeout"), /may have started.*upstream timeout/],
+  ["a firewall sends its page", true, new Error("An unexpected response"), /may have started.*firewall/],
   ["a proxy responds with JSON", true, new Error('{"code":"busy"}'), /may have started/],
   ["Snapkeep refuses its origin", true, refused("forbidden"), /^The reason\.$/],
   ["no instance is active", true, refused("stopping"), /^The reason\.$/],

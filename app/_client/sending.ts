@@ -7,6 +7,11 @@ export class AnswerLost extends Error {
   override readonly name = "AnswerLost";
 }
 
+/** A response came, but not Snapkeep's. Next hides its status, so a firewall's 403 looks like a proxy's timeout. */
+export class ForeignAnswer extends AnswerLost {}
+
+export const foreignAnswerHelp =
+  "If this repeats, check whether a proxy or web application firewall blocks the request.";
 export const answerLostTitle = "Snapkeep's response didn't arrive.";
 
 /** The actions without a response, with the path of their page. Next stops waiting for them on another page. */
@@ -30,7 +35,10 @@ export async function answerOf<T>(action: Promise<T>): Promise<T> {
     // With any other code, the server has refused the request before the action began.
     if (refusal !== null && refusal.code !== "internal" && refusal.code !== "outcome_unknown") throw refusal;
     const words = isNetwork || !(error instanceof Error) ? "" : ` (${(refusal ?? error).message})`;
-    throw new AnswerLost(`The action may have started. Check its result before you try again.${words}`);
+    const message = `The action may have started. Check its result before you try again.${words}`;
+    throw isNetwork || refusal !== null
+      ? new AnswerLost(message)
+      : new ForeignAnswer(`${message} ${foreignAnswerHelp}`);
   } finally {
     unanswered.delete(action);
   }

@@ -1,4 +1,5 @@
 import { ApiError } from "#app/_client/api.ts";
+import { ForeignAnswer, foreignAnswerHelp } from "#app/_client/sending.ts";
 import { isUpgradeError } from "#app/_client/upgrade.ts";
 import { ReloadButton } from "#app/_ui/controls/reload-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -9,6 +10,13 @@ export function SignInError({ error }: { error: unknown }) {
     return (
       <Note tone="warn" role="alert" action={<ReloadButton />}>
         {error.message}
+      </Note>
+    );
+  }
+  if (error instanceof ForeignAnswer) {
+    return (
+      <Note tone="bad" role="alert" title="The sign-in got an unexpected response.">
+        {foreignAnswerHelp}
       </Note>
     );
   }

@@ -44,7 +44,7 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
       <h1 className="sr-only">Set up Snapkeep</h1>
       {session.error !== null && (
         <ErrorPanel
-          title="Can't connect to Snapkeep"
+          title="Could not load the setup"
           error={session.error}
           onRetry={() => void session.refetch()}
         />

@@ -263,3 +263,12 @@ describe("a connection's fault names the address and the reason", () => {
     );
   });
 });
+
+it.each(["", "Request Entity Too Large", "http: request body too large"])(
+  "a 413 with the text %j may come from Consul or a gateway",
+  (text) => {
+    const { userMessage } = fromAnswer({ status: 413, text });
+    expect(userMessage).toMatch(/limits\.http_max_request_body_size.*client_max_body_size/);
+    expect(userMessage).not.toContain("instead of Consul");
+  },
+);

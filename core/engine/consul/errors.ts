@@ -8,6 +8,9 @@ import { type ConsulAnswer, foreignWords, gatewayWords } from "./gateway-answers
 import { isRateLimited, RateLimitError } from "./rate-limit.ts";
 import { closedAfterHandshake, tlsWords } from "./tls-faults.ts";
 
+export const tooLargeHelp =
+  "The request is too large for Consul or a gateway in front of it. Increase the limit (Consul Enterprise: limits.http_max_request_body_size, nginx: client_max_body_size).";
+
 /** Turns a status other than 200 into an error: who responded, with which words, and how to fix it. */
 export function fromAnswer(answer: ConsulAnswer): AppError {
   const { status, text } = answer;
@@ -30,6 +33,7 @@ export function fromAnswer(answer: ConsulAnswer): AppError {
       "This doesn't look like a response from Consul. A proxy in front of it may have rejected the request.";
     return fail("consul_error", sentences(quoted, help));
   }
+  if (status === 413) return fail("consul_error", sentences(quoted, tooLargeHelp));
   if (status === 404) {
     const help = "This Consul version doesn't have this endpoint, or the address isn't Consul.";
     return fail("consul_error", sentences(quoted, help));

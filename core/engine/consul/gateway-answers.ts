@@ -16,7 +16,7 @@ export type ConsulAnswer = {
 /** Envoy, and the gateways and meshes that are based on it, use plain text. */
 export const envoyText = /^(?:upstream |no healthy upstream|RBAC: access denied|stream timeout|no route )/i;
 /** Consul never answers these. */
-const gatewayStatuses = new Set([407, 413, 502, 504]);
+const gatewayStatuses = new Set([407, 502, 504]);
 
 const helps: Record<number, string> = {
   200: "It may require a sign-in, or this address belongs to another service.",
@@ -55,6 +55,8 @@ function gatewayName({ server, text }: Pick<ConsulAnswer, "server" | "text">): s
 function gatewayTextOf({ status, text }: ConsulAnswer): string | null {
   const foreign = foreignWords(text);
   if (foreign !== null) return foreign;
+  // Since 2.1, Consul Enterprise has a limit of its own, so plain text can come from either.
+  if (status === 413) return null;
   const gatewayText = cleanText(text);
   const isPhrase = gatewayText.toLowerCase() === (STATUS_CODES[status] ?? "").toLowerCase();
   // Consul always gives a reason for a refusal. The exception is 1.8, which says nothing when limits.rpc_rate is

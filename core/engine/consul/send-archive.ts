@@ -7,7 +7,7 @@ import { faultWords } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
-import { fromAnswer, fromFault } from "./errors.ts";
+import { fromAnswer, fromFault, tooLargeHelp } from "./errors.ts";
 import { type ConsulAnswer, gatewayWords } from "./gateway-answers.ts";
 import {
   isPastLimit,
@@ -166,9 +166,10 @@ function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
     return { state: "refused", text, consulStatus };
   }
   const consulText = cleanText(answer.text);
+  const help = consulStatus === 413 ? `. ${tooLargeHelp}` : "";
   const words = sentence(
     gatewayWords(answer) ??
-      `Consul responded with ${consulStatus}${consulText === "" ? " and no message" : `: ${consulText}`}`,
+      `Consul responded with ${consulStatus}${consulText === "" ? " and no message" : `: ${consulText}`}${help}`,
   );
   const cut = consulSays("timedOut", consulText) ? limitThatCut(sent, true) : null;
   const why = cut === null ? "" : ` That is because ${cut.cutBy}. ${cut.help}`;

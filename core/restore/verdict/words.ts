@@ -1,4 +1,5 @@
 import { type IdentityReport, lossesText } from "#core/engine/archive/identity/index.ts";
+import { tooLargeHelp } from "#core/engine/consul/index.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { Examination } from "./compare.ts";
@@ -65,7 +66,7 @@ export function proofOf({ verdict, snapshot: report }: Examination, restored: Re
         return unproven(`, but ${datacenter} still had its previous data when it was compared.`);
       return {
         end: "unchanged",
-        text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.`,
+        text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${tooLargeHelp}` : ""}`,
       };
     case "neither": {
       const other = hasSafety
