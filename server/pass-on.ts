@@ -1,5 +1,6 @@
 import http, { type Agent, type ClientRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import https from "node:https";
+import { secureContextOf } from "#core/kernel/trust.ts";
 import { tunnelMarks } from "#core/runtime/index.ts";
 import { forwardedHeader, type Sign } from "./forwarded.ts";
 import { endWhenSent } from "./problem.ts";
@@ -27,8 +28,8 @@ export function createPeer(address: string, sign: Sign, onPlain: () => void): Pe
   if (url.hash === tunnelMarks.required) return { address: url, agent: createTunnelAgent(sign, connectMs) };
   if (url.hash === tunnelMarks.preferred)
     return { address: url, agent: createTunnelAgent(sign, connectMs, onPlain) };
-  const { Agent } = url.protocol === "https:" ? https : http;
-  return { address: url, agent: new Agent({ keepAlive: true }) };
+  if (url.protocol !== "https:") return { address: url, agent: new http.Agent({ keepAlive: true }) };
+  return { address: url, agent: new https.Agent({ keepAlive: true, secureContext: secureContextOf() }) };
 }
 
 /**

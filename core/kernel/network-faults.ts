@@ -67,6 +67,7 @@ const tlsHelp: Partial<Record<TlsProblem, string>> = {
   early: "Check the clocks of both hosts",
   self_signed: caHelp,
   unknown_ca: caHelp,
+  other_ca: "Add the issuing CA to its CA file",
 };
 
 /**

@@ -5,6 +5,7 @@ import { isAppError } from "./errors.ts";
 import { faultWords, proxyFault } from "./network-faults.ts";
 import { createProxyChoice, type Proxies, proxyAuthorization } from "./proxies.ts";
 import { literalAddress, refusalOfHost, type TargetPolicy } from "./target-policy.ts";
+import { secureContextOf } from "./trust.ts";
 
 /** Without a policy, for addresses that only the operator of the host can set. */
 export type Route = TargetPolicy | { proxies: Proxies; lookup?: undefined };
@@ -40,6 +41,7 @@ function askForTunnel(proxy: URL, target: URL, { lookup }: Route): Promise<Socke
     headers: { host, ...(authorization !== null && { "proxy-authorization": authorization }) },
     // Node would expect the name in the Host header in the proxy's certificate.
     servername: literalAddress(proxy.hostname) === null ? proxy.hostname : "",
+    ...(proxy.protocol === "https:" && { secureContext: secureContextOf() }),
     agent: false,
     lookup,
   });

@@ -12,6 +12,8 @@ export type TlsFault = {
   cert?: { subjectaltname?: unknown } | null;
 };
 
+export const otherCaCode = "ERR_TLS_OTHER_CA";
+
 /**
  * Matched by code or text; the first match counts. An alert has two spellings, because OpenSSL renamed "sslv3
  * alert" to "ssl/tls alert".
@@ -24,6 +26,11 @@ const causes = [
   },
   { problem: "expired", said: /CERT_HAS_EXPIRED/, what: "the server's certificate has expired" },
   { problem: "early", said: /CERT_NOT_YET_VALID/, what: "the server's certificate isn't valid yet" },
+  {
+    problem: "other_ca",
+    said: new RegExp(otherCaCode),
+    what: "the configured CA didn't sign the server's certificate",
+  },
   {
     problem: "self_signed",
     said: /DEPTH_ZERO_SELF_SIGNED_CERT/,

@@ -7,10 +7,9 @@ import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { noteArchivesFolder } from "#core/kernel/archives-folder.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
-import { fetchThrough } from "#core/kernel/dispatcher.ts";
+import { prepareFetch } from "#core/kernel/dispatcher.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { otherProxies } from "#core/kernel/proxies.ts";
 import { version } from "#core/kernel/release.ts";
 import { watchUnreadableValues } from "#core/monitoring/alerts/index.ts";
 import { openToOthers, prepareDataFolder } from "./database/data-folder.ts";
@@ -63,7 +62,7 @@ export type CommonBase = Omit<
 export async function openBase(options: RuntimeOptions, opened: (() => unknown)[]) {
   const { env, log, migrationsFolder, lease = null, clock: wallClock = systemClock } = options;
   checkSettings(env);
-  if (env.SNAPKEEP_USE_PROXY) fetchThrough(otherProxies(env));
+  prepareFetch(env, env.SNAPKEEP_OIDC_ISSUER);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   prepareDataFolder(dataFolder);
   const isOpen = openToOthers(dataFolder);

@@ -8,25 +8,31 @@ export interface Issued {
 }
 
 export interface IssuedBy extends Issued {
+  name: string;
+  signingKey: webcrypto.CryptoKey;
   /** Issues a server certificate for these names and dates. */
   issue(options: { names: x509.JsonGeneralNames; notBefore?: Date; notAfter?: Date }): Promise<Issued>;
 }
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
 
-/** A certificate authority that can also issue expired certificates, which `consul tls` refuses. */
-export async function createAuthority(): Promise<IssuedBy> {
+/** A certificate authority that can also issue expired certificates, which `consul tls` refuses. With a parent, it is an intermediate one. */
+export async function createAuthority(parent?: IssuedBy): Promise<IssuedBy> {
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const name = "CN=Test Authority";
-  const ca = await x509.X509CertificateGenerator.createSelfSigned({
-    name,
-    keys,
+  const name = `CN=Test Authority ${webcrypto.randomUUID()}`;
+  const ca = await x509.X509CertificateGenerator.create({
+    subject: name,
+    issuer: parent?.name ?? name,
+    publicKey: keys.publicKey,
+    signingKey: parent?.signingKey ?? keys.privateKey,
     signingAlgorithm: algorithm,
     notBefore: new Date(Date.now() - 30 * dayMs),
     notAfter: new Date(Date.now() + 30 * dayMs),
     extensions: [new x509.BasicConstraintsExtension(true, 1, true)],
   });
   return {
+    name,
+    signingKey: keys.privateKey,
     certPem: ca.toString("pem"),
     keyPem: await toPem(keys.privateKey),
     async issue({ names, notBefore, notAfter }) {

@@ -96,7 +96,7 @@ async function send({ address, token, isLocal }: Server, path: string, init: Req
   const env = readEnv();
   const proxies = otherProxies(env);
   // Loaded only here, because undici would slow down the start of every command.
-  if (env.SNAPKEEP_USE_PROXY && !isLocal) (await import("#core/kernel/dispatcher.ts")).fetchThrough(proxies);
+  if (!isLocal) (await import("#core/kernel/dispatcher.ts")).prepareFetch(env, address);
   return fetch(`${address}/api/v1${path}`, {
     ...init,
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },

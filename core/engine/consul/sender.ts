@@ -4,6 +4,7 @@ import { basicAuth } from "#core/kernel/basic-auth.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { addressSecrets, type Secrets } from "#core/kernel/foreign-text.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { noteOtherCa } from "#core/kernel/trust.ts";
 import { type ConsulAddress, parseConsulAddress } from "./address.ts";
 import { assertLiteral, type ConsulConnection } from "./connection.ts";
 import { fromFault } from "./errors.ts";
@@ -78,6 +79,9 @@ export function createSender(read: () => ConsulConnection, targets: TargetPolicy
         ...credentialsOf(token),
         ...headers,
       },
+    }).catch((error: unknown) => {
+      noteOtherCa(error, connection.caPem);
+      throw error;
     });
   }
 

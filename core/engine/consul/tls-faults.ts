@@ -7,6 +7,8 @@ const help: Record<Exclude<TlsProblem, "other_name">, string> = {
   early: "Check the clocks of both hosts.",
   self_signed: "If you trust it, set it as the CA certificate (CONSUL_CACERT).",
   unknown_ca: "Set the CA certificate (CONSUL_CACERT). consul tls ca create saves it as consul-agent-ca.pem.",
+  other_ca:
+    "Check the address, and set the CA that issued the certificate (CONSUL_CACERT). It is usually in the agents' ca_file.",
   key_mismatch: "Set a matching certificate and key (CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY).",
   bad_pem: "Use PEM files and a key without a passphrase.",
   client_required:

@@ -1,8 +1,10 @@
 import { isIP, type LookupFunction } from "node:net";
+import type { SecureContext } from "node:tls";
 import { Agent, type Dispatcher, ProxyAgent } from "undici";
 import { AppError } from "#core/kernel/errors.ts";
 import { createProxyChoice, noProxies, proxyAuthorization } from "#core/kernel/proxies.ts";
 import { literalAddress, refusalOfHost, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { secureContextOf } from "#core/kernel/trust.ts";
 import type { ConsulAddress } from "./address.ts";
 import { bareServerName, type ConsulConnection } from "./connection.ts";
 
@@ -14,10 +16,11 @@ const connectTimeoutMs = 10_000;
  */
 export function createTransport(connection: ConsulConnection, targets: TargetPolicy) {
   const chooseProxy = createProxyChoice(connection.proxies ?? noProxies);
-  const { connect, trust } = connectOptions(connection, targets);
+  const optionsFor = createConnectOptions(connection, targets);
   const dispatchers = new Map<string, Dispatcher>();
   const refusalsByHost = new Map<string, Promise<string | null>>();
-  const cachedDispatcher = (name: string, make: () => Dispatcher): Dispatcher => {
+  const cachedDispatcher = (url: URL, route: string, make: () => Dispatcher): Dispatcher => {
+    const name = `${url.protocol} ${route}`;
     const dispatcher = dispatchers.get(name) ?? make();
     dispatchers.set(name, dispatcher);
     return dispatcher;
@@ -38,8 +41,10 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
 
     dispatcherFor(url: URL, address: ConsulAddress): Dispatcher {
       const { socketPath, ip } = address;
+      const connect = optionsFor.consul(url);
       if (socketPath !== null)
         return cachedDispatcher(
+          url,
           `unix:${socketPath}`,
           () => new Agent({ ...pool, connect: { ...connect, socketPath } }),
         );
@@ -47,11 +52,13 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       // A redirect can lead to another host.
       if (proxy === null && ip !== undefined && url.hostname === new URL(address.base).hostname)
         return cachedDispatcher(
+          url,
           ip,
           () => new Agent({ ...pool, connect: { ...connect, lookup: resolveTo(ip) } }),
         );
-      if (proxy === null) return cachedDispatcher("direct", () => new Agent({ ...pool, connect }));
+      if (proxy === null) return cachedDispatcher(url, "direct", () => new Agent({ ...pool, connect }));
       return cachedDispatcher(
+        url,
         proxy.href,
         () =>
           new ProxyAgent({
@@ -61,7 +68,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
             // Many proxies only allow tunnels to the https port. Like Go, this sends plain HTTP requests with their
             // whole URL instead.
             proxyTunnel: false,
-            proxyTls: trust,
+            proxyTls: optionsFor.proxy(proxy),
             requestTls: connect,
           }),
       );
@@ -119,21 +126,24 @@ const pool = {
   maxHeaderSize: 64 * 1024,
 };
 
-function connectOptions(connection: ConsulConnection, targets: TargetPolicy) {
-  const serverName = bareServerName(connection.tlsServerName);
-  const trust = {
+function createConnectOptions(connection: ConsulConnection, targets: TargetPolicy) {
+  const { caPem: ca, clientCertPem: cert, clientKeyPem: key } = connection;
+  const servername = bareServerName(connection.tlsServerName);
+  const common = {
     timeout: connectTimeoutMs,
     lookup: targets.lookup,
     rejectUnauthorized: connection.tlsVerify,
-    ...(connection.caPem === "" ? {} : { ca: connection.caPem }),
   };
-  const connect = {
-    ...trust,
-    ...(connection.clientCertPem === "" ? {} : { cert: connection.clientCertPem }),
-    ...(connection.clientKeyPem === "" ? {} : { key: connection.clientKeyPem }),
-    ...(serverName === "" ? {} : { servername: serverName }),
+  let secureContext: SecureContext | undefined;
+  return {
+    proxy: ({ protocol }: URL) =>
+      protocol === "https:" ? { ...common, secureContext: secureContextOf({ ca }) } : common,
+    consul({ protocol }: URL) {
+      if (protocol !== "https:") return common;
+      secureContext ??= secureContextOf({ ca, cert, key });
+      return { ...common, secureContext, ...(servername === "" ? {} : { servername }) };
+    },
   };
-  return { trust, connect };
 }
 
 function proxyCredentials(proxy: URL): { token?: string } {

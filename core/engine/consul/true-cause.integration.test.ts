@@ -135,7 +135,9 @@ describe("TLS errors", () => {
   it("a CA that isn't known here", async () => {
     const words = /^consul_tls: .* the server's certificate was signed by an unknown CA\. Set the CA/;
     expect(await wordsOf(secure(), goodClient())).toMatch(words);
-    expect(await wordsOf(secure(), { ...goodClient(), caPem: others.ca.certPem })).toMatch(words);
+    expect(await wordsOf(secure(), { ...goodClient(), caPem: others.ca.certPem })).toMatch(
+      /the configured CA didn't sign/,
+    );
   });
 
   it("another name: shows the names in the certificate, and the setting to change", async () => {

@@ -4,6 +4,7 @@ import { isIPv6, Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { openTunnel } from "#core/kernel/proxy-tunnel.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { noteOtherCa, secureContextOf } from "#core/kernel/trust.ts";
 
 /** `idleMs` ends a connection on which nothing moves. */
 type AgentOptions = { targets: TargetPolicy; ca: string | undefined; idleMs?: number };
@@ -14,14 +15,16 @@ export function createHttpAgent(
   { targets, ca, idleMs }: AgentOptions,
 ): HttpAgent {
   const options = { keepAlive: true, maxSockets: 8, lookup: targets.lookup, timeout: idleMs };
-  const agent = protocol === "https:" ? new HttpsAgent({ ...options, ca }) : new HttpAgent(options);
-  const connect = agent.createConnection.bind(agent);
+  const agent = protocol === "https:" ? new HttpsAgent(options) : new HttpAgent(options);
+  const open = agent.createConnection.bind(agent);
+  const connect: typeof open = (to, done) =>
+    open({ ...to, ...(protocol === "https:" && { secureContext: secureContextOf({ ca }) }) }, done);
 
   function watched(socket: Duplex): Duplex {
     const late = Object.assign(new Error("The connection has stalled"), { code: "ETIMEDOUT" });
     if (idleMs !== undefined && socket instanceof Socket)
       socket.setTimeout(idleMs, () => socket.destroy(late));
-    return socket;
+    return socket.prependOnceListener("error", (error) => noteOtherCa(error, ca));
   }
 
   function createConnection(...[to, done]: Parameters<typeof connect>): Duplex | undefined {

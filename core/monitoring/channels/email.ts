@@ -7,6 +7,7 @@ import { foreignFailure, withoutSecrets } from "#core/kernel/foreign-text.ts";
 import { connectionFault, faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+import { noteOtherCa, secureContextOf } from "#core/kernel/trust.ts";
 import { mailboxesIn } from "./mailboxes.ts";
 import { headline, lines, linkLines, type Message, type Try } from "./message.ts";
 
@@ -57,7 +58,7 @@ export async function email(
     ignoreTLS: encryption === "none",
     tls: {
       ...(literalAddress(host) === null ? { servername: host } : {}),
-      ...(ca === undefined ? {} : { ca }),
+      ...(encryption === "none" ? {} : { secureContext: secureContextOf({ ca }) }),
     },
     ...(username ? { auth: { user: username, pass: password ?? "" } } : {}),
     ...patience,
@@ -77,7 +78,7 @@ export async function email(
     });
     return refusedIn(sent, config);
   } catch (cause) {
-    throw failed(config, cause);
+    throw failed(config, cause, ca);
   } finally {
     transport.close();
   }
@@ -98,10 +99,11 @@ function refusedIn(
   return `${host} refused ${sent.rejected.map(String).join(", ")}. ${sentence(why)}`.trim();
 }
 
-function failed({ host, password }: EmailConfig, cause: unknown): AppError {
+function failed({ host, password }: EmailConfig, cause: unknown, ca: string | undefined): AppError {
   const { originalCode, code, message, responseCode } = cause as SmtpFault;
   // The library puts a code of its own over that of the network.
   const fault = { ...(cause as SmtpFault), message, code: originalCode ?? code };
+  noteOtherCa(fault, ca);
   const why = responseCode === undefined ? connectionFault(fault) : null;
   const isOver = responseCode !== undefined || isNeverConnected(fault) || settled.has(code ?? "");
   const userMessage = `${host} did not accept the email${why === null ? "" : `: ${why}`}.`;

@@ -97,19 +97,24 @@ describe("every channel names why its server can't be reached", () => {
       expect(await said(config), config.kind).toMatch(/closed|reset/i);
   });
 
-  it("its certificate is of the company's own CA, whose file makes it trusted", async () => {
-    const authority = await createAuthority();
+  it("its certificate is of the company's issuing CA, whose file makes it trusted", async () => {
+    const authority = await createAuthority(await createAuthority());
     const { keyPem, certPem } = await authority.issue({ names: [{ type: "dns", value: "localhost" }] });
     const folder = makeTempFolder("snapkeep-channel-ca-");
     ends.push(() => removeTempFolder(folder));
     const caFile = path.join(folder, "ca.pem");
     writeFileSync(caFile, authority.certPem);
+    const otherFile = path.join(folder, "other.pem");
+    writeFileSync(otherFile, (await createAuthority()).certPem);
     const https = await portOf(createTlsServer({ key: keyPem, cert: certPem }, answer("ok")));
     const smtps = await mailServer({ secure: true, key: keyPem, cert: certPem });
     for (const config of configs(`https://localhost:${https}`)) {
       const its = config.kind === "email" ? { ...config, port: smtps } : config;
       expect(await said(its), its.kind).toMatch(
         /certificate .*CA\. Set its CA file to the CA certificate\.$/,
+      );
+      expect(await said({ ...its, caFile: otherFile } as ChannelConfig), its.kind).toContain(
+        "the configured CA didn't sign",
       );
       expect(await said({ ...its, caFile } as ChannelConfig), its.kind).toBe("sent");
     }

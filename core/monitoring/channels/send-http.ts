@@ -12,6 +12,7 @@ import {
 import { proxyHelp } from "#core/kernel/proxies.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTlsFault } from "#core/kernel/tls-faults.ts";
+import { noteOtherCa } from "#core/kernel/trust.ts";
 
 const timeoutMs = 10_000;
 /** Enough for a complete address in the response. A truncated one would not be recognized and redacted. */
@@ -64,6 +65,7 @@ export async function sendHttp(
     throw foreignFailure({ code: "conflict", userMessage }, { said, secrets: hidden });
   } catch (error) {
     if (isAppError(error)) throw error;
+    noteOtherCa(error, ca);
     const why = connectionFault(error);
     const code = isNeverConnected(error) || isTls(error) ? "conflict" : "outcome_unknown";
     const userMessage = `Can't send to ${host}${why === null ? "" : `: ${why}`}.${proxyHelp(targets.proxies, url, error)}`;

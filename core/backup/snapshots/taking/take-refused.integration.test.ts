@@ -240,7 +240,7 @@ describe("TLS", () => {
   });
 
   it.each([
-    ["another CA", () => ({ caPem: others.ca.certPem }), /Set the CA certificate/],
+    ["another CA", () => ({ caPem: others.ca.certPem }), /the configured CA didn't sign/],
     ["no CA", () => ({ caPem: "" }), /Set the CA certificate/],
     [
       "another server name",

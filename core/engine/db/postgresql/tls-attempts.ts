@@ -1,19 +1,12 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import type { ConnectionOptions } from "node:tls";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { systemCaFile } from "#core/kernel/host-cas.ts";
 import type { Address } from "./address.ts";
 
 /** false: without TLS. */
 export type TlsAttempt = ConnectionOptions | false;
-
-/** Where Debian, Red Hat, SUSE and Alpine keep the CAs of the system. Node has its own list. */
-const systemFiles = [
-  "/etc/ssl/certs/ca-certificates.crt",
-  "/etc/pki/tls/certs/ca-bundle.crt",
-  "/etc/ssl/ca-bundle.pem",
-  "/etc/ssl/cert.pem",
-];
 
 /** The `sslmode` that a URL asks for, also with node-postgres's own parameters. Undefined: none. */
 function modeOf({ sslmode, ssl, sslrootcert, sslcert, sslnegotiation }: Address["parameters"]) {
@@ -37,10 +30,7 @@ function readNamed(file: string): Buffer {
 
 /** The files are read for each connection, so that renewed ones are used. */
 function filesOf({ sslrootcert, sslcert, sslkey, sslpassword }: Address["parameters"]): ConnectionOptions {
-  const caFile =
-    sslrootcert === "system"
-      ? (process.env.SSL_CERT_FILE ?? systemFiles.find((file) => existsSync(file)))
-      : sslrootcert;
+  const caFile = sslrootcert === "system" ? systemCaFile() : sslrootcert;
   const ca = readCaFile(caFile);
   return {
     ...(ca === undefined ? {} : { ca }),

@@ -1,3 +1,4 @@
+import { Agent } from "node:https";
 import { createDefaultHttpClient, type HttpClient } from "@azure/core-rest-pipeline";
 import {
   EnvironmentCredential,
@@ -5,6 +6,7 @@ import {
   type TokenCredential,
   WorkloadIdentityCredential,
 } from "@azure/identity";
+import { secureContextOf } from "#core/kernel/trust.ts";
 
 /**
  * The library gives each request an agent for HTTPS_PROXY, and has no option against that. A proxy could read the
@@ -12,7 +14,14 @@ import {
  */
 function createDirectClient(): HttpClient {
   const client = createDefaultHttpClient();
-  return { sendRequest: ({ agent: _, ...request }) => client.sendRequest(request) };
+  return {
+    sendRequest: ({ agent: _, ...request }) =>
+      client.sendRequest(
+        request.url.startsWith("https:")
+          ? { ...request, agent: new Agent({ secureContext: secureContextOf() }) }
+          : request,
+      ),
+  };
 }
 
 /**

@@ -84,6 +84,8 @@ describe.skipIf(!hasOwnS3)("a bucket is reached", () => {
     const config = { endpoint, accessKeyId, secretAccessKey };
     expect(await writeAndRead({ ...config, caFile })).toBe("content");
     await expect(writeAndRead(config)).rejects.toThrow(/signed by an unknown CA\. Set its CA file/);
+    writeFileSync(caFile, (await createAuthority()).certPem);
+    await expect(writeAndRead({ ...config, caFile })).rejects.toThrow("The configured CA didn't sign");
   });
 
   it("with temporary keys", async ({ skip }) => {

@@ -1,0 +1,50 @@
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import path from "node:path";
+import tls from "node:tls";
+
+/** Where Debian, Red Hat, SUSE and Alpine keep the CAs of the system. */
+const systemFiles = [
+  "/etc/ssl/certs/ca-certificates.crt",
+  "/etc/pki/tls/certs/ca-bundle.crt",
+  "/etc/ssl/ca-bundle.pem",
+  "/etc/ssl/cert.pem",
+];
+const systemFolders = ["/etc/ssl/certs", "/etc/pki/tls/certs"];
+const certificatePattern = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
+export const systemCaFile = (): string | undefined =>
+  process.env.SSL_CERT_FILE || systemFiles.find((file) => existsSync(file));
+
+/** Node's CAs, and those of the host's store, where Go finds them for the `consul` command. Each appears once. */
+export function readHostCas(): string[] {
+  const folders = process.env.SSL_CERT_DIR ? process.env.SSL_CERT_DIR.split(":") : systemFolders;
+  const files = [process.env.NODE_EXTRA_CA_CERTS, systemCaFile(), ...folders.flatMap(filesIn)];
+  const certificates = [...casOfNode(), ...files.flatMap((file) => (file ? certificatesIn(file) : []))];
+  return [...new Map(certificates.map((pem) => [pem.replace(/\s/g, ""), pem])).values()];
+}
+
+/** Since 22.15, Node can list what its flags have added, and the keychain of macOS. */
+function casOfNode(): readonly string[] {
+  const node: typeof tls & { getCACertificates?: (store: "default" | "system") => string[] } = tls;
+  if (node.getCACertificates === undefined) return tls.rootCertificates;
+  const keychain = process.platform === "darwin" ? node.getCACertificates("system") : [];
+  return [...node.getCACertificates("default"), ...keychain];
+}
+
+function filesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder).map((name) => path.join(folder, name));
+  } catch {
+    // No distribution has all of the folders.
+    return [];
+  }
+}
+
+function certificatesIn(file: string): string[] {
+  try {
+    return statSync(file).isFile() ? (readFileSync(file, "latin1").match(certificatePattern) ?? []) : [];
+  } catch {
+    // A store can have dead links, and files that only root can read.
+    return [];
+  }
+}

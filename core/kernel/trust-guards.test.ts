@@ -1,0 +1,81 @@
+import { once } from "node:events";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import type { AddressInfo } from "node:net";
+import path from "node:path";
+import { connect, createServer, rootCertificates } from "node:tls";
+import { afterAll, expect, it, onTestFinished, vi } from "vitest";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { createAuthority, type IssuedBy } from "#testing/servers/certificates.ts";
+import { readHostCas } from "./host-cas.ts";
+import { readTlsFault } from "./tls-faults.ts";
+
+const root = await createAuthority();
+const issuing = await createAuthority(root);
+const sibling = await createAuthority(root);
+const inFile = await createAuthority();
+const inFolder = await createAuthority(root);
+const extra = await createAuthority();
+
+const folder = makeTempFolder("snapkeep-trust-");
+const at = (name: string): string => path.join(folder, name);
+const damaged = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----";
+mkdirSync(at("certs/java"), { recursive: true });
+symlinkSync(at("removed.pem"), at("certs/dead.0"));
+writeFileSync(at("certs/company.pem"), inFolder.certPem);
+writeFileSync(at("bundle.crt"), `# Société\n${damaged}\n${inFile.certPem}`);
+writeFileSync(at("extra.pem"), `\uFEFF${extra.certPem.replaceAll("\n", "\r\n")}`);
+vi.stubEnv("SSL_CERT_FILE", at("bundle.crt"));
+vi.stubEnv("SSL_CERT_DIR", `${at("missing")}:${at("certs")}`);
+vi.stubEnv("NODE_EXTRA_CA_CERTS", at("extra.pem"));
+// The module keeps the host's CAs, and another test may have loaded it. The query gives this one its own copy.
+const ownCopy = "./trust.ts?own";
+const { noteOtherCa, secureContextOf }: typeof import("./trust.ts") = await import(ownCopy);
+afterAll(() => {
+  vi.unstubAllEnvs();
+  removeTempFolder(folder);
+});
+
+type Row = { signer?: IssuedBy; ca?: IssuedBy; name?: string; notAfter?: Date; hasClientCert?: true };
+
+it.each<[string, Row, string]>([
+  ["its issuing CA is set", { ca: issuing }, "trusted"],
+  ["its root is set", { ca: root }, "trusted"],
+  ["another CA of its root is set", { ca: sibling }, "other_ca"],
+  ["an unrelated CA is set", { ca: extra }, "other_ca"],
+  ["it has another name", { ca: issuing, name: "other.test" }, "other_name"],
+  ["it has expired", { ca: issuing, notAfter: new Date(Date.now() - 60_000) }, "expired"],
+  ["the host doesn't know its CA", {}, "unknown_ca"],
+  ["its CA is in the host's file", { signer: inFile }, "trusted"],
+  ["its issuing CA is in the host's folder", { signer: inFolder }, "trusted"],
+  ["its CA is in NODE_EXTRA_CA_CERTS", { signer: extra }, "trusted"],
+  ["the host has its CA, and the client a certificate", { signer: inFile, hasClientCert: true }, "trusted"],
+  ["the host has its CA, but another one is set", { signer: inFile, ca: issuing }, "other_ca"],
+])("judges a certificate if %s", async (_, row, expected) => {
+  const { signer = issuing, ca, name = "server.test", hasClientCert, ...dates } = row;
+  const { certPem, keyPem: key } = await signer.issue({ names: [{ type: "dns", value: name }], ...dates });
+  const server = createServer({ cert: `${certPem}\n${signer.certPem}`, key });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const socket = connect({
+    host: "127.0.0.1",
+    port: (server.address() as AddressInfo).port,
+    servername: "server.test",
+    secureContext: secureContextOf({ ca: ca?.certPem, ...(hasClientCert && { cert: certPem, key }) }),
+  });
+  onTestFinished(() => {
+    socket.end();
+    server.close();
+  });
+  const result = await once(socket, "secureConnect").then(
+    () => "trusted",
+    (error: Error) => {
+      noteOtherCa(error, ca?.certPem);
+      return readTlsFault(error)?.problem;
+    },
+  );
+  expect(result).toBe(expected);
+});
+
+it("keeps Node's own CAs, and loads the host's only once", () => {
+  expect(readHostCas().length).toBeGreaterThan(rootCertificates.length);
+  expect(secureContextOf({ ca: "" })).toBe(secureContextOf());
+});
