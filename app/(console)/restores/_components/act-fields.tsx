@@ -1,5 +1,6 @@
 "use client";
 
+import { useDebouncedCallback } from "@mantine/hooks";
 import { IconCheck } from "@tabler/icons-react";
 import { lazy, type Ref } from "react";
 import { PlainField, PlainTextarea } from "#app/_ui/controls/plain-field.tsx";
@@ -91,10 +92,29 @@ export function Why({ ref, label, value, onChange }: WhyProps) {
   );
 }
 
-type FieldsProps = Change & { name: string; blocked: boolean; reasonRef?: ReasonRef };
+type FieldsProps = Change & {
+  name: string;
+  blocked: boolean;
+  reasonRef?: ReasonRef;
+  /** Only another token can remove a blocker. */
+  needsToken: boolean;
+  /** Runs the preflight with the token of the draft. */
+  checkAgain: () => void;
+};
+
+const typingPauseMs = 700;
 
 /** The reason, the ACL tokens for this restore, and the name to type as confirmation. */
-export function ActFields({ draft, onChange, name, blocked, reasonRef }: FieldsProps) {
+export function ActFields({
+  draft,
+  onChange,
+  name,
+  blocked,
+  reasonRef,
+  needsToken,
+  checkAgain,
+}: FieldsProps) {
+  const checkAfterTyping = useDebouncedCallback(checkAgain, typingPauseMs);
   return (
     <>
       <Why
@@ -106,7 +126,11 @@ export function ActFields({ draft, onChange, name, blocked, reasonRef }: FieldsP
       <OwnTokens
         token={draft.token}
         tokenAfter={draft.tokenAfter}
-        onChange={(tokens) => onChange({ ...draft, ...tokens })}
+        isNeeded={needsToken}
+        onChange={(tokens) => {
+          onChange({ ...draft, ...tokens });
+          if (tokens.token.trim() !== draft.token.trim()) checkAfterTyping();
+        }}
       />
       <TypedName
         name={name}

@@ -22,7 +22,7 @@ import {
   toStartInput,
   unconfirmed,
 } from "../_lib/confirm-draft.ts";
-import { hasBlocker } from "../_lib/preflight-words.ts";
+import { hasBlocker, hasTokenBlocker } from "../_lib/preflight-words.ts";
 import { requestRestore, startRestore } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { RestoreButtons } from "./restore-buttons.tsx";
@@ -71,7 +71,16 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
             />
           </div>
         )}
-        <ActFields draft={draft} onChange={onChange} name={name} blocked={isBlocked} reasonRef={reasonRef} />
+        <ActFields
+          draft={draft}
+          onChange={onChange}
+          name={name}
+          blocked={isBlocked}
+          reasonRef={reasonRef}
+          // The panel for new servers has its own field for the token.
+          needsToken={hasTokenBlocker(preflight) && !review.hasNewServers}
+          checkAgain={() => review.can.allowed && review.run(undefined, draft.token.trim())}
+        />
         {preflight !== undefined && (
           <Decisions preflight={preflight} confirmedId={confirmedId} onConfirm={setConfirmedId} />
         )}

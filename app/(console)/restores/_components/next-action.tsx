@@ -9,6 +9,7 @@ import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { newRestoreHref } from "#core/restore/full/names.ts";
 import { cancelRestore, finishWatch } from "../actions.ts";
+import { RollbackAgain } from "./rollback.tsx";
 
 type Props = { row: RestoreDetail };
 
@@ -28,19 +29,29 @@ export function NextAction({ row }: Props) {
     case "cancelled":
     case "declined":
     case "expired":
-      return (
-        <GuardedButton
-          permission="restore.run"
-          scopes={[row]}
-          leftSection={<IconRestore aria-hidden />}
-          href={newRestoreHref(row)}
-        >
-          Restore again…
-        </GuardedButton>
-      );
+      return <TryAgain row={row} />;
     default:
       return row.state satisfies never;
   }
+}
+
+function TryAgain({ row }: Props) {
+  const newRestore = (
+    <GuardedButton
+      permission="restore.run"
+      scopes={[row]}
+      leftSection={<IconRestore aria-hidden />}
+      href={newRestoreHref(row)}
+    >
+      Restore again…
+    </GuardedButton>
+  );
+  if (row.returnOf === null) return newRestore;
+  return (
+    <RollbackAgain restoreId={row.returnOf} reason={row.reason}>
+      {newRestore}
+    </RollbackAgain>
+  );
 }
 
 /** Shown until the first byte is sent to Consul, because the restore can't be cancelled after that. */

@@ -8,12 +8,13 @@ const TokenFields = lazy(() =>
   import("./token-fields.tsx").then((module) => ({ default: module.TokenFields })),
 );
 
-type Props = Tokens & { onChange: (tokens: Tokens) => void };
+type Props = Tokens & { isNeeded: boolean; onChange: (tokens: Tokens) => void };
 
-export function OwnTokens(props: Props) {
+export function OwnTokens({ isNeeded, ...fields }: Props) {
   return (
-    <CollapsedFields words="Use different ACL tokens for this restore" heightPx={150}>
-      <TokenFields {...props} />
+    <CollapsedFields words="Use different ACL tokens for this restore" heightPx={150} mustOpen={isNeeded}>
+      {/* A check can open the fields while the user types somewhere else. */}
+      <TokenFields {...fields} takesFocus={!isNeeded} />
     </CollapsedFields>
   );
 }

@@ -1,5 +1,6 @@
 "use client";
 
+import { Button } from "@mantine/core";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
@@ -7,33 +8,40 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
+import { formatSentence } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { allOf, countOf } from "#core/kernel/words.ts";
-import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
-import { emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { type ActDraft, emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
+import { hasTokenBlocker, isStanding } from "../_lib/preflight-words.ts";
 import { returnToSafety } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { RejectedTokenNote } from "./rejected-token-note.tsx";
-import { useReview } from "./use-review.ts";
+import { type RollbackCheck, useRollbackCheck } from "./use-rollback-check.ts";
 
 type Props = {
   row: RestoreDetail;
   snapshotId: string;
   takenAt: string;
+  /** The reason of an earlier attempt. */
+  reason?: string;
   opened: boolean;
   onClose: () => void;
 };
 
-export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
+export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common }: Props) {
   const times = useTimes();
   const router = useRouter();
-  const [draft, setDraft] = useState(emptyDraft);
+  const [draft, setDraft] = useState({ ...emptyDraft, reason });
   const act = useAction(returnToSafety, ({ id }) => {
     common.onClose();
     router.push(`/restores/${id}`);
   });
-  const check = useRollbackPreflight(snapshotId);
+  const check = useRollbackCheck(snapshotId);
+  const checkAgain = () => check.run(draft.token.trim());
+  const blockers = check.preflight?.lines.filter(({ result }) => result === "block") ?? [];
+  const lacksToken = row.openRepairs?.isTokenRejected === true && draft.token.trim() === "";
   const name = datacenterLabel(row);
   const point = pointInTime(takenAt, times);
   return (
@@ -45,7 +53,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
       act={act}
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
-      blocked={crashOf(check) ?? missingInDraft(draft, name) ?? waitWords(check)}
+      blocked={blockers[0]?.title ?? missingInDraft(draft, name) ?? waitWords(check, draft)}
       onAct={() => act.mutate(toReturnInput(row.id, draft))}
     >
       <Note tone="bad" title={`All data in ${name} will be reset to ${point}.`}>
@@ -54,7 +62,23 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
           <b>{summaryOf(check)}</b>
         </div>
       </Note>
-      <RejectedTokenNote row={row} />
+      {lacksToken && <RejectedTokenNote row={row} />}
+      {blockers
+        .filter((line) => !(lacksToken && line.name === "token"))
+        .map((line) => (
+          <Note
+            key={line.name}
+            tone="bad"
+            title={`${line.title}.`}
+            action={
+              <Button size="xs" onClick={checkAgain}>
+                Run again
+              </Button>
+            }
+          >
+            {formatSentence(line.detail)} <b>{line.todo}</b>
+          </Note>
+        ))}
       <SafetyField
         draft={draft}
         onChange={setDraft}
@@ -63,42 +87,30 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
         lastMs={null}
         without={row.withoutSafety}
       />
-      <ActFields draft={draft} onChange={setDraft} name={name} blocked={false} />
+      <ActFields
+        draft={draft}
+        onChange={setDraft}
+        name={name}
+        blocked={false}
+        needsToken={lacksToken || hasTokenBlocker(check.preflight)}
+        checkAgain={checkAgain}
+      />
       {check.preflight?.lines.some((line) => line.name === "token" && line.result === "warning") && (
         <p className="fs12 t3">
           After the rollback, Snapkeep switches back to its previous ACL token, where needed and permitted.
         </p>
       )}
-      <Impact {...check} name={name} />
+      {blockers.length === 0 && <Impact {...check} name={name} />}
     </ActionDialog>
   );
 }
 
-type RollbackCheck = { preflight: Preflight | undefined; problem: string | null };
-
-/** Runs a preflight of the safety snapshot. A rollback can be urgent, so it is also possible if this one fails. */
-function useRollbackPreflight(snapshotId: string): RollbackCheck {
-  const [preflightId, setPreflightId] = useState<string | null>(null);
-  const { preflight, can, error, startError } = useReview({
-    snapshotId,
-    preflightId,
-    onPreflight: (_, id) => setPreflightId(id),
-  });
-  const isWithout = preflight !== undefined && preflight.state !== "running" && preflight.impact === null;
-  const first = preflight?.lines.find(({ name, result }) => result === "block" || name === "impact");
-  const problem = isWithout ? (preflight.failureText ?? first?.detail ?? "") : (error ?? startError)?.message;
-  return { preflight, problem: problem ?? (can.allowed ? null : "") };
-}
-
-/** A rollback repeats the quick checks, but only this preflight has tried a snapshot. */
-const crashOf = ({ preflight }: RollbackCheck): string | undefined =>
-  preflight?.lines.find(({ name, result }) => name === "impact" && result === "block")?.title;
-
-/** The preflight names the tokens that become valid again, and finds a leader that the rollback would crash. */
-const waitWords = ({ preflight, problem }: RollbackCheck): string | null =>
-  problem === null && (preflight?.state ?? "running") === "running"
-    ? "Wait until the impact has been checked"
-    : null;
+/**
+ * A rollback can be urgent, so a preflight that fails or hangs doesn't block it. Without a safety snapshot, it does wait:
+ * then only the preflight finds a leader that the rollback would crash.
+ */
+const waitWords = ({ isRunning, isOverdue }: RollbackCheck, { safety }: ActDraft): string | null =>
+  isRunning && !(isOverdue && safety) ? "Wait until the impact has been checked" : null;
 
 /** One line above the fields, so that they don't move when the result arrives. */
 function summaryOf({ preflight, problem }: RollbackCheck): string {
@@ -122,11 +134,11 @@ function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) 
       </Note>
     );
   // The note at the top already says that later writes are lost.
-  const warnings = preflight?.lines.filter(({ name, result }) => result !== "pass" && name !== "age") ?? [];
+  const warnings = preflight?.lines.filter((line) => isStanding(line) && line.name !== "age") ?? [];
   return (
     <>
-      {warnings.map(({ name, result, title, detail, todo }) => (
-        <Note key={name} tone={result === "block" ? "bad" : "warn"} title={`${title}.`}>
+      {warnings.map(({ name, title, detail, todo }) => (
+        <Note key={name} tone="warn" title={`${title}.`}>
           {detail} <b>{todo}</b>
         </Note>
       ))}

@@ -1,7 +1,8 @@
 "use client";
 
 import { IconArrowBackUp } from "@tabler/icons-react";
-import { lazy } from "react";
+import { useQuery } from "@tanstack/react-query";
+import { lazy, type ReactNode } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -9,6 +10,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { restoreDetailQuery } from "../queries.ts";
 
 const ReturnDialog = lazy(() =>
   import("./return-dialog.tsx").then((module) => ({ default: module.ReturnDialog })),
@@ -41,6 +43,40 @@ export function Rollback({ row }: { row: RestoreDetail }) {
       )}
       <DialogSlot dialog={dialog}>
         {(common) => <ReturnDialog row={row} snapshotId={safety.id} takenAt={safety.takenAt} {...common} />}
+      </DialogSlot>
+    </>
+  );
+}
+
+type AgainProps = { restoreId: string; reason: string; children: ReactNode };
+
+/** Repeats a rollback that didn't succeed. `children` are shown if its restore can no longer be rolled back directly. */
+export function RollbackAgain({ restoreId, reason, children }: AgainProps) {
+  const dialog = useDialog<string>();
+  const { data: restore, isPending } = useQuery(restoreDetailQuery(restoreId));
+  if (isPending || restore?.isRolledBack) return null;
+  const safety = restore?.safetySnapshot;
+  if (!restore?.canReturn || !safety) return children;
+  return (
+    <>
+      <GuardedButton
+        permission="restore.run"
+        scopes={[restore]}
+        leftSection={<IconArrowBackUp aria-hidden />}
+        onClick={() => dialog.open(restoreId)}
+      >
+        Roll back again…
+      </GuardedButton>
+      <DialogSlot dialog={dialog}>
+        {(common) => (
+          <ReturnDialog
+            row={restore}
+            snapshotId={safety.id}
+            takenAt={safety.takenAt}
+            reason={reason}
+            {...common}
+          />
+        )}
       </DialogSlot>
     </>
   );

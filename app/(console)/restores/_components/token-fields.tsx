@@ -4,19 +4,18 @@ import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 
 export type Tokens = { token: string; tokenAfter: string };
 
-type Props = Tokens & { onChange: (tokens: Tokens) => void };
+type Props = Tokens & { takesFocus: boolean; onChange: (tokens: Tokens) => void };
 
-export function TokenFields({ token, tokenAfter, onChange }: Props) {
+export function TokenFields({ token, tokenAfter, takesFocus, onChange }: Props) {
   return (
     <div className="stack" style={{ gap: 12 }}>
       <SecretInput
         label="Token for this restore"
-        description="Used instead of the cluster's saved token. Never stored. Run the preflight again to check it."
+        description="Used instead of the cluster's saved token. Never stored."
         value={token}
         visibilityToggleButtonProps={{ "aria-label": "Show token for this restore", tabIndex: 0 }}
         onChange={(event) => onChange({ token: event.currentTarget.value, tokenAfter })}
-        // The user just opened this dialog.
-        autoFocus
+        autoFocus={takesFocus}
       />
       <SecretInput
         label="Token after the restore"

@@ -20,6 +20,9 @@ export const isStanding = ({ result, isExpected }: PreflightLine): boolean =>
 export const hasBlocker = (preflight: Preflight | undefined): boolean =>
   preflight?.lines.some(({ result }) => result === "block") ?? false;
 
+export const hasTokenBlocker = (preflight: Preflight | undefined): boolean =>
+  preflight?.lines.some(({ name, result }) => name === "token" && result === "block") ?? false;
+
 export const isTargetEmpty = (preflight: Preflight | undefined): boolean =>
   preflight?.impact?.isTargetEmpty === true;
 
