@@ -281,6 +281,8 @@ export const restoreDetail = restoreRow.extend({
   watch: z.enum(["steady", "unsettled"]).nullable(),
   /** What to do next, in sentences: agent tokens, the service mesh, Vault, a lost token. */
   nextSteps: z.array(explainedStep),
+  /** The snapshot is from another connected datacenter. */
+  isCopy: z.boolean(),
   canReturn: z.boolean(),
   /** The reason for the disabled button. */
   whyNoReturn: z.string().nullable(),

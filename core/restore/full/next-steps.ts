@@ -1,5 +1,7 @@
 import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
+import type { CopyRole } from "./copy/role.ts";
+import { copyRollbackStep, copyStep } from "./copy/steps.ts";
 import { isWithoutAcls } from "./names.ts";
 import { deletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
 import type { CheckResult } from "./preflight/line.ts";
@@ -11,7 +13,7 @@ import { workloadSteps } from "./preflight/workloads-line.ts";
 type Ended = Pick<
   RestoreDetail,
   "state" | "verdict" | "openRepairs" | "origin" | "returnOf" | "isRolledBack" | "hasMetOtherServers"
->;
+> & { copyRole?: CopyRole };
 
 /**
  * The next steps after data was or may have been replaced. Empty if nothing was sent, or if the datacenter
@@ -19,7 +21,7 @@ type Ended = Pick<
  * @param lines the checks of its preflight, also those whose warnings the caller didn't have to accept.
  */
 export function nextStepsOf(
-  { state, verdict, openRepairs, origin, returnOf, isRolledBack, hasMetOtherServers }: Ended,
+  { state, verdict, openRepairs, origin, returnOf, isRolledBack, hasMetOtherServers, copyRole }: Ended,
   lines: readonly CheckResult[],
   workloads?: WorkloadImpact,
 ): RestoreDetail["nextSteps"] {
@@ -33,6 +35,8 @@ export function nextStepsOf(
   const replacing = toNextSteps({ snapkeepToken: isTokenGone && !has("primary") });
   const steps = toNextSteps({
     ...outsideSteps(warnings),
+    // The rollback has removed the copied peerings.
+    ...(copyRole === "rollback" && { copiedPeering: false }),
     leader: has("primary"),
     replicatedToken: has("token") && has("primary"),
     agentTokens: has("token", "administrators", "same_cluster", "origin") && !isWithoutAcls(lines),
@@ -42,6 +46,8 @@ export function nextStepsOf(
     sessions: has("sessions"),
     cachedIntentions: workloads?.hasIntentionsBack === true,
   });
+  if (copyRole === "copy") return [copyStep(origin), ...replacing, ...steps];
+  if (copyRole === "rollback") return [...replacing, ...steps, copyRollbackStep];
   const joining = returnOf === null ? joinSteps(lines, { isOriginUnknown: origin?.kind === "unknown" }) : [];
   // Tokens follow the leader's restart, with which a secondary datacenter replicates their deletion again. Workloads come
   // last, because they need agents and Vault to start.

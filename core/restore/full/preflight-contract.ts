@@ -20,6 +20,8 @@ export const preflightLine = z.object({
   accept: z.string(),
   /** The warning follows from any restore onto empty servers, so the console doesn't ask. `accepted` still needs it. */
   isExpected: z.boolean().optional(),
+  /** The warning follows from a copy of another datacenter or its rollback, so the console leaves it out. `accepted` still needs it. */
+  isFolded: z.boolean().optional(),
 });
 export type PreflightLine = z.infer<typeof preflightLine>;
 
@@ -100,6 +102,8 @@ export const preflight = z.object({
   target: targetFacts,
   /** Whether the snapshot is from the target. null until that is checked. */
   origin: origin.nullable(),
+  /** The snapshot is from another connected datacenter. */
+  isCopy: z.boolean(),
   byName: z.string(),
   startedAt: z.string(),
   finishedAt: z.string().nullable(),

@@ -227,7 +227,7 @@ describe("restored records", () => {
   it("another datacenter or cluster: warns", async () => {
     expect(line(await look({ datacenter: "dc2" }), "same_cluster")).toMatchObject({
       result: "warning",
-      detail: expect.stringMatching(/^The snapshot is from dc1, the target is dc2\./),
+      detail: expect.stringMatching(/^dc2 loses its data, and gets all secrets and tokens of dc1\./),
     });
     const other = await startConsulServer({ dev: true });
     const archive = await fetchArchive(other.target());

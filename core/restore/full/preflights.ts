@@ -16,8 +16,11 @@ import {
   type Prepared,
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
-import { originWithin, warningsWithin } from "#core/restore/origin/index.ts";
+import { originWithin, storedLabelOf, warningsWithin } from "#core/restore/origin/index.ts";
+import { isCopy } from "#core/restore/origin/names.ts";
 import { type Preflight, preflightLine, type startPreflightInput, type TokenCheck } from "./contract.ts";
+import { copyWords, foldForCopy } from "./copy/lines.ts";
+import { type CopyRole, copyRoleOf } from "./copy/role.ts";
 import type { PreflightFindings } from "./preflight/deps.ts";
 import { type CheckResult, storedLines } from "./preflight/line.ts";
 import { originIn } from "./preflight/origin-line.ts";
@@ -84,14 +87,16 @@ export function createPreflights(deps: PreflightsDeps) {
   async function run(
     row: PreflightRecord,
     { progress, signal, end }: Job<Progress>,
-    { token, subject }: { token: string | undefined; subject: AuditSubject },
+    { token, subject, copyRole }: { token: string | undefined; copyRole: CopyRole; subject: AuditSubject },
   ): Promise<void> {
     const { snapshotId, clusterId, datacenter } = row;
+    const fold = (lines: readonly CheckResult[]) =>
+      foldForCopy(lines, isCopy(originIn(lines)) ? "copy" : copyRole);
     const context = {
       token,
       signal,
       onLines: (lines: readonly CheckResult[]) => {
-        progress.lines = lines;
+        progress.lines = fold(lines);
         onNews();
       },
       onPhase: (phase: Progress["phase"]) => {
@@ -105,6 +110,7 @@ export function createPreflights(deps: PreflightsDeps) {
     };
     const findings = await checks
       .runAll({ snapshotId, clusterId, datacenter }, context)
+      .then((found) => ({ ...found, lines: fold(found.lines) }))
       .catch((error: unknown) => {
         log.warn({ preflightId: row.id, err: error }, "a preflight failed");
         return { failureText: toAppError(error).userMessage };
@@ -155,10 +161,11 @@ export function createPreflights(deps: PreflightsDeps) {
         },
         tx,
       );
+      const copyRole = await copyRoleOf(store, { ...created, sendNumber: null, originJson: null });
       const start = (subject: AuditSubject) =>
         jobs.start(id, {
           progress: { lines: [], phase: "target", comparisonId: null },
-          run: (job) => run(created, job, { token: input.token, subject }),
+          run: (job) => run(created, job, { token: input.token, subject, copyRole }),
         }).done;
       return { id, start };
     },
@@ -172,7 +179,12 @@ export function createPreflights(deps: PreflightsDeps) {
       const finishedAt = preflight.finishedAt?.toISOString() ?? null;
       const results = live?.lines ?? storedLines(preflight);
       const origin = originIn(results);
-      const lines = warningsWithin(preflightLine.array().parse(results), origin, reach);
+      const lines = warningsWithin(
+        preflightLine.array().parse(results),
+        origin,
+        reach,
+        isCopy(origin) ? copyWords("another datacenter", storedLabelOf(preflight)) : undefined,
+      );
       return {
         id,
         state: preflight.state,
@@ -183,6 +195,7 @@ export function createPreflights(deps: PreflightsDeps) {
           archiveBytes: snapshot.archiveBytes,
         }),
         origin: originWithin(origin, reach),
+        isCopy: isCopy(origin),
         byName: preflight.byName,
         startedAt: preflight.startedAt.toISOString(),
         finishedAt,

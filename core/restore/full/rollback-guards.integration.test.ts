@@ -47,9 +47,9 @@ async function expectRollback(refused: string | null, more: object = {}): Promis
   const { restores } = fixture.services;
   const rollback = fixture.act(user("ada"), (act) => restores.prepareReturn(input, startedBy(act), act.tx));
   expect(await refusal(rollback)).toMatch(refused ?? /^ok$/);
-  expect(await fixture.prisma.restore.findMany({ where: { returnOf: "r-1" } })).toMatchObject(
-    refused === null ? [{ state: "running", snapshotId: "s-safety", ...dc1 }] : [],
-  );
+  expect(
+    await fixture.prisma.restore.findMany({ where: { returnOf: "r-1", NOT: { id: "r-2" } } }),
+  ).toMatchObject(refused === null ? [{ state: "running", snapshotId: "s-safety", ...dc1 }] : []);
 }
 
 describe("a rollback without approval", () => {
@@ -110,6 +110,24 @@ describe("a rollback without approval", () => {
       () => undefined,
       { withoutSafetyReason: "it takes too long" },
       "is required",
+    ],
+    [
+      "starts again after it has failed",
+      () => addRestore({ sendNumber: 2, returnOf: "r-1", state: "failed" }, "r-2"),
+      {},
+      null,
+    ],
+    [
+      "is refused after an attempt with an unknown outcome",
+      () => addRestore({ sendNumber: 2, returnOf: "r-1", state: "unknown" }, "r-2"),
+      {},
+      "has run since",
+    ],
+    [
+      "is refused after another restore has failed",
+      () => addRestore({ sendNumber: 2, state: "failed" }, "r-2"),
+      {},
+      "has run since",
     ],
     ["is refused after another restore", () => addRestore({ sendNumber: 2 }, "r-2"), {}, "has run since"],
     [

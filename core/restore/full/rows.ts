@@ -6,6 +6,7 @@ import { storedJson } from "#core/kernel/stored-json.ts";
 import { evaluate, type Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import { originWithin } from "#core/restore/origin/index.ts";
+import { isCopy } from "#core/restore/origin/names.ts";
 import {
   type IdentityView,
   type KeptAuthMethods,
@@ -16,6 +17,7 @@ import {
   restoreSample,
   type WithoutSafety,
 } from "./contract.ts";
+import type { CopyRole } from "./copy/role.ts";
 import { nextStepsOf } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { withDeletedTokens } from "./preflight/late-impact.ts";
@@ -71,6 +73,7 @@ export type DetailParts = RowParts & {
   lines: readonly CheckResult[];
   /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
   undoneLines: readonly CheckResult[] | null;
+  copyRole: CopyRole;
   openRepairs: RestoreDetail["openRepairs"];
   nowMs: number;
 };
@@ -112,10 +115,11 @@ export function toDetail(
     outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
     watch: watchOf(row, samples),
     nextSteps: nextStepsOf(
-      { ...shown, hasMetOtherServers, openRepairs: parts.openRepairs },
+      { ...shown, hasMetOtherServers, openRepairs: parts.openRepairs, copyRole: parts.copyRole },
       withDeletedTokens(parts.undoneLines ?? parts.lines, deletedTokens),
       workloads,
     ),
+    isCopy: isCopy(originOfRestore(row)),
     canReturn: whyNoReturn === null,
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),

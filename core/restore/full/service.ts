@@ -10,6 +10,7 @@ import { cancelledBy, type Prepared } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { createKeptMethods } from "./auth-methods/kept.ts";
 import type { RestoreDetail, RestorePage, restoreListInput, WrittenAuthMethods } from "./contract.ts";
+import { copyRoleOf } from "./copy/role.ts";
 import { resumeInterrupted } from "./interrupted.ts";
 import { createRestoreJobs } from "./jobs.ts";
 import { createNewRows, type NewRowDeps, secretsFrom } from "./new-row.ts";
@@ -66,10 +67,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     return restore;
   }
 
-  /** Whether another restore has sent data to the datacenter since this one. */
-  const hasLaterRestore = async (restore: RestoreRecord, tx?: Tx) =>
-    restore.sendNumber !== null &&
-    (await store.sentSince(restore, restore.sendNumber, { ...(tx && { tx }) })) > 0;
+  const hasLaterRestore = store.isSuperseded;
   const safetyOf = async ({ safetySnapshotId }: RestoreRecord) =>
     safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(nullIfExpected);
 
@@ -108,6 +106,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         authMethods: await authMethods.of(restore),
         lines: await store.linesToShow(restore),
         undoneLines: restore.returnOf === null ? null : await store.linesToShow(await row(restore.returnOf)),
+        copyRole: await copyRoleOf(store, restore),
         openRepairs: await repairs.openOf(restore),
         nowMs: clock.nowMs(),
       };

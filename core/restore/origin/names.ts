@@ -11,3 +11,7 @@ export function sourceName({ kind, source }: Origin, labelOf: LabelOf): string {
   if (datacenter === null) return clusterName === "" ? "another datacenter" : clusterName;
   return labelOf({ ...source, datacenter });
 }
+
+/** Whether a restore with this origin copies another connected datacenter. Ask before the source is hidden from a user. */
+export const isCopy = (origin: Origin | null): boolean =>
+  origin?.source?.clusterId != null && origin.source.datacenter !== null;

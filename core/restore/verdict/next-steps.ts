@@ -43,7 +43,7 @@ const steps = {
   },
   agentTokens: {
     title: "If an agent logs ACL not found, set its token again",
-    text: "An agent whose token is newer than the snapshot needs a token from the snapshot, also in its configuration. Other agents need no change.",
+    text: "An agent whose token isn't in the snapshot needs a token from the snapshot, also in its configuration. Other agents need no change.",
     command: "consul acl set-agent-token agent <token>",
     manual: "/manual/disaster-recovery#tokens",
   },

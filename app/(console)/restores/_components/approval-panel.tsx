@@ -12,7 +12,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { foreignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
 import { timeLeft } from "#app/_ui/restores/job-words.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
@@ -88,7 +88,9 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
         loading={approve.isPending}
         onClick={() => approve.mutate({ id: row.id })}
       >
-        Approve: restore {datacenterLabel(row)} to {pointInTime(row.snapshotTakenAt, times)}
+        {row.isCopy
+          ? `Approve: replace ${datacenterLabel(row)} with ${foreignSource(row.origin)}`
+          : `Approve: restore ${datacenterLabel(row)} to ${pointInTime(row.snapshotTakenAt, times)}`}
       </GuardedButton>
       {may.allowed && whyNot === null ? (
         <Button fullWidth onClick={() => dialog.open(row.id)}>

@@ -7,6 +7,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { foreignSource } from "#app/_ui/restores/foreign-source.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
@@ -99,6 +100,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         <RestoreButtons
           facts={facts}
           name={name}
+          copied={preflight?.isCopy ? foreignSource(preflight.origin) : null}
           asks={asks}
           isBlocked={isBlocked}
           missing={missing}

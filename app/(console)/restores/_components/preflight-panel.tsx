@@ -78,7 +78,7 @@ export function PreflightPanel({ preflight, again, starting = false, onTokenFoun
       />
       <Standing preflight={preflight} />
       <ul className={`lines ${classes.checks}`} aria-label="Preflight checks">
-        {preflight.lines.filter(running ? () => true : isStanding).map((line) => (
+        {preflight.lines.filter(running ? (line) => !line.isFolded : isStanding).map((line) => (
           <Line
             key={line.name}
             line={line}
@@ -105,7 +105,7 @@ export function PassedPanel({ preflight }: { preflight: Preflight | undefined })
       <FoldedChecks
         preflight={preflight}
         title="Expected on empty servers"
-        has={(line) => line.isExpected === true}
+        has={(line) => line.isExpected === true && !line.isFolded}
       />
       <FoldedChecks preflight={preflight} title="Passed checks" has={(line) => line.result === "pass"} />
     </>

@@ -11,6 +11,8 @@ import { useTimes } from "#app/_ui/text/time.tsx";
 type Props = {
   facts: { id: string; takenAt: string };
   name: string;
+  /** The datacenter that the restore copies, or null. */
+  copied: string | null;
   asks: boolean;
   isBlocked: boolean;
   missing: string | null;
@@ -23,6 +25,7 @@ type Props = {
 export function RestoreButtons({
   facts,
   name,
+  copied,
   asks,
   isBlocked,
   missing,
@@ -39,7 +42,10 @@ export function RestoreButtons({
   // A page opened from a link has no history.
   const goBack = () => (window.history.length > 1 ? router.back() : router.push(`/snapshots/${facts.id}`));
   const Picture = isBlocked ? IconBan : asks ? IconUsers : IconRestore;
-  const sentence = restoreSentence(name === "" ? "a datacenter" : name, facts.takenAt, times);
+  const sentence =
+    copied !== null
+      ? `Replace ${name} with ${copied}`
+      : restoreSentence(name === "" ? "a datacenter" : name, facts.takenAt, times);
   return (
     <div className={layout.submit}>
       <Button

@@ -14,8 +14,8 @@ import type {
 export type PreflightName = (typeof preflightNames)[number];
 
 /** Whether a check needs the user: a blocker, or a warning that leaves something to decide. */
-export const isStanding = ({ result, isExpected }: PreflightLine): boolean =>
-  result !== "pass" && isExpected !== true;
+export const isStanding = ({ result, isExpected, isFolded }: PreflightLine): boolean =>
+  result !== "pass" && isExpected !== true && isFolded !== true;
 
 export const hasBlocker = (preflight: Preflight | undefined): boolean =>
   preflight?.lines.some(({ result }) => result === "block") ?? false;
@@ -29,7 +29,7 @@ export const isTargetEmpty = (preflight: Preflight | undefined): boolean =>
 /** `4 passed, 2 warnings, no blockers` */
 export function preflightSummary(lines: readonly PreflightLine[]): string {
   const count = (result: PreflightLine["result"]) =>
-    lines.filter((line) => line.result === result && !line.isExpected).length;
+    lines.filter((line) => line.result === result && !line.isExpected && !line.isFolded).length;
   const blocks = count("block");
   return [
     `${count("pass")} passed`,

@@ -1,7 +1,7 @@
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import { withDataFrom } from "#app/_ui/restores/foreign-source.ts";
+import { foreignSource, withDataFrom } from "#app/_ui/restores/foreign-source.ts";
 import { pointInTime, restoreState, rolledBack } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
@@ -36,7 +36,7 @@ export type VerdictFacts = Pick<
   | "samples"
   | "canCheckAgain"
   | "mayServersDiffer"
->;
+> & { isCopy?: boolean };
 type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: string };
 
 /**
@@ -78,6 +78,9 @@ function rolledBackWords(row: VerdictFacts, times: Times): VerdictWords {
 const restoredPoint = (row: VerdictFacts, times: Times): string =>
   `${pointInTime(row.snapshotTakenAt, times)}${withDataFrom(row.origin)}`;
 
+const copiedPoint = (row: VerdictFacts, times: Times): string =>
+  `${foreignSource(row.origin)} as of ${pointInTime(row.snapshotTakenAt, times)}`;
+
 /** What is still wrong although the data is right, or null. */
 function openText({ openRepairs: open }: VerdictFacts): string | null {
   return open && (leadingNodeTrouble(open)?.title ?? "snapshots fail");
@@ -101,7 +104,9 @@ function sentences(row: VerdictFacts, times: Times): Sentences {
       return interruptedWords(row);
     case "succeeded":
       return {
-        title: `${dc} was ${done} to ${restoredPoint(row, times)}`,
+        title: row.isCopy
+          ? `${dc} was replaced with ${copiedPoint(row, times)}`
+          : `${dc} was ${done} to ${restoredPoint(row, times)}`,
         meaning: succeededMeaning(row, times),
       };
     case "refused":
@@ -138,7 +143,9 @@ function waitingMeaning(row: VerdictFacts, times: Times): string {
 function runningWords(row: VerdictFacts, times: Times): Sentences {
   const dc = datacenterLabel(row);
   const { noun, doing } = wordsOf(row);
-  const title = `${doing} ${dc} to ${restoredPoint(row, times)}`;
+  const title = row.isCopy
+    ? `Replacing ${dc} with ${copiedPoint(row, times)}`
+    : `${doing} ${dc} to ${restoredPoint(row, times)}`;
   switch (row.phase) {
     case "waiting":
     case "checking":

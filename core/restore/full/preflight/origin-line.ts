@@ -4,6 +4,8 @@ import { sentence } from "#core/kernel/sentence.ts";
 import type { Where } from "#core/restore/new-servers/index.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { originWarning, type Route } from "#core/restore/origin/index.ts";
+import { isCopy } from "#core/restore/origin/names.ts";
+import { copyWords } from "../copy/lines.ts";
 import { type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
@@ -44,12 +46,15 @@ function foreignLine(route: Route, hasOtherCa: boolean): CheckResult | null {
   const words = originWarning(route);
   const targetName = route.labelOf(route.target);
   if (words !== null)
-    return warning(hasOtherCa ? "same_cluster" : words.name, words.title, {
-      reason: hasOtherCa ? otherTrustDomain : "other",
-      detail: `${words.detail} ${consequence}`,
-      todo: route.origin.kind === "unknown" ? "Check that you have chosen the right file." : todo,
-      accept: `I want to replace ${targetName} with data from ${words.sourceName}`,
-    });
+    return {
+      ...warning(hasOtherCa ? "same_cluster" : words.name, words.title, {
+        reason: hasOtherCa ? otherTrustDomain : "other",
+        detail: `${words.detail} ${consequence}`,
+        todo: route.origin.kind === "unknown" ? "Check that you have chosen the right file." : todo,
+        accept: `I want to replace ${targetName} with data from ${words.sourceName}`,
+      }),
+      ...(isCopy(route.origin) && copyWords(words.sourceName, targetName)),
+    };
   if (!hasOtherCa) return null;
   return warning("same_cluster", "The snapshot has another cluster ID than the target", {
     reason: otherTrustDomain,

@@ -1,0 +1,20 @@
+import { isCopy } from "#core/restore/origin/names.ts";
+import type { RestoreRecord, RestoreStore } from "../store.ts";
+import { originOfRestore } from "../stored-origin.ts";
+
+/**
+ * A copy and its rollback exchange the data of two datacenters. So what only one side has was neither started, stopped nor
+ * deleted. null: the restore goes back in time.
+ */
+export type CopyRole = "copy" | "rollback" | null;
+
+type Aim = Pick<RestoreRecord, "clusterId" | "datacenter" | "snapshotId" | "sendNumber" | "originJson">;
+
+/** The safety snapshot of the previous restore reverses it, also in a new restore. Reversing a rollback copies again. */
+export async function copyRoleOf(store: Pick<RestoreStore, "previous">, restore: Aim): Promise<CopyRole> {
+  if (isCopy(originOfRestore(restore))) return "copy";
+  const previous = await store.previous(restore);
+  if (previous?.safetySnapshotId !== restore.snapshotId) return null;
+  const reversed = await copyRoleOf(store, previous);
+  return reversed && (reversed === "copy" ? "rollback" : "copy");
+}
