@@ -21,7 +21,7 @@ const fromLeader = (where: Where, path: string): string => `${path}?${inDatacent
  * The live and failed members. An agent only knows those of its own datacenter.
  * @returns null if no address of the cluster names any.
  */
-export async function readMembers({ client, datacenter, token }: Where): Promise<Member[] | null> {
+export async function readMembers({ client, datacenter, token }: Where): Promise<GossipMember[] | null> {
   const members = await readGossipMembers(client, datacenter, { token, triesAllAddresses: true });
   return members.length === 0 ? null : members;
 }

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { GossipMember } from "#core/engine/consul/index.ts";
 import { compareNames } from "#core/kernel/compare-names.ts";
 import type { Archived } from "./archived.ts";
 import { type LiveNode, readCatalog, readMembers, type Where } from "./consul-nodes.ts";
@@ -18,7 +19,7 @@ export type ReplacedNode = z.output<typeof replacedNode>;
 export async function findReplaced(
   where: Where,
   archived: Archived,
-): Promise<{ replaced: ReplacedNode[]; members: LiveNode[] | null }> {
+): Promise<{ replaced: ReplacedNode[]; members: GossipMember[] | null }> {
   const members = await readMembers(where);
   const live =
     members ??

@@ -20,6 +20,11 @@ const server = { name: "server-b", id: "new", address: "10.0.1.1" };
 it.each<[string, LiveNode[], string[]]>([
   ["the servers have new addresses", [server], ["10.0.0.7", "10.0.0.8"]],
   ["a client was rebuilt, too", [server, { name: "web", id: "new web", address: "10.0.1.7" }], ["10.0.0.8"]],
+  [
+    "a server has only its old ID",
+    [{ ...server, name: "server", id: "old server" }],
+    ["10.0.0.7", "10.0.0.8"],
+  ],
   ["a server has an old address", [{ ...server, address: addresses.server }], []],
   ["an old client has joined", [server, { name: "db", id: "old db", address: addresses.db }], []],
 ])("finds the clients to join if %s", (_, members, found) => {

@@ -17,9 +17,12 @@ export function strandedClients(
   agentNodes: readonly string[],
 ): string[] {
   const serverAddresses = new Set([...servers].map(({ address }) => address));
-  const isKnown = ({ name, id, address }: LiveNode) =>
-    serverAddresses.has(address) || nodes.get(name.toLowerCase())?.id === id;
-  if (members.some(isKnown)) return [];
+  // A rebuilt server can have its old ID, so an ID only shows that a client has joined.
+  const isOldClient = ({ name, id }: LiveNode): boolean => {
+    const node = nodes.get(name.toLowerCase());
+    return node?.id === id && !servers.has(node);
+  };
+  if (members.some((member) => serverAddresses.has(member.address) || isOldClient(member))) return [];
   const names = new Set(members.map(({ name }) => name.toLowerCase()));
   const addresses = agentNodes
     .map((name) => name.toLowerCase())

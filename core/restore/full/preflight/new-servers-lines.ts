@@ -1,7 +1,6 @@
 import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { nodeOfRecord } from "#core/engine/archive/identity/index.ts";
-import { serverIdsIn, shareServer } from "#core/kernel/consul-servers.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import {
   type Archived,
@@ -64,16 +63,13 @@ export async function newServersLines(
   const ids = replacedWarning(replaced);
   const from = origin.source?.datacenter ?? null;
   const name = otherNameWarning(archived.bound, { from, to: datacenter });
-  // The clients of another cluster still have their own servers, and joining them would merge the two. Servers that
-  // wrote the snapshot themselves aren't new: any unknown clients in it came with an earlier restore.
-  const areServersNew =
-    members !== null &&
-    !shareServer(
-      serverIdsIn(facts.inspection),
-      members.map(({ id }) => id),
-    );
+  // The clients of another cluster still have their own servers, and joining them would merge the two. If a server is
+  // still where it wrote the snapshot, any unknown clients in the snapshot came with an earlier restore.
+  const oldAddresses = facts.inspection.servers.map(({ address }) => address);
+  const haveServersMoved =
+    members !== null && !members.some(({ raftAddress }) => oldAddresses.includes(raftAddress));
   const stranded =
-    areServersNew && origin.kind !== "other" ? strandedClients(members, archived, facts.agentNodes) : [];
+    haveServersMoved && origin.kind !== "other" ? strandedClients(members, archived, facts.agentNodes) : [];
   const lines: CheckResult[] = [{ ...(await nodesLine(client, datacenter, facts, token)), stranded }];
   if (ids !== null) {
     const line = warning("node_ids", ids.title, {
