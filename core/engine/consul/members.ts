@@ -24,6 +24,8 @@ type MemberQuery = Omit<QueryOptions, "keepOfItem" | "isPoor"> & {
   pool?: "lan" | "wan";
   /** Drops clients while the list is read, because there can be thousands. */
   onlyServers?: boolean;
+  /** Also lists the members that are leaving or have left. */
+  includesLeft?: boolean;
   /** Asks the cluster's next address if one names no member. */
   triesAllAddresses?: boolean;
 };
@@ -43,12 +45,18 @@ const [alive, failed] = [1, 4];
 export async function readGossipMembers(
   client: ConsulClient,
   datacenter: string,
-  { pool = "lan", onlyServers = false, triesAllAddresses = false, ...options }: MemberQuery,
+  {
+    pool = "lan",
+    onlyServers = false,
+    includesLeft = false,
+    triesAllAddresses = false,
+    ...options
+  }: MemberQuery,
 ): Promise<GossipMember[]> {
   const path = `/v1/agent/members${pool === "wan" ? "?wan=1" : ""}`;
   const keepOfItem = (item: unknown) => {
     const agent = parseAs(member, item, path);
-    const isMember = agent.Tags.dc === datacenter && [alive, failed].includes(agent.Status);
+    const isMember = agent.Tags.dc === datacenter && (includesLeft || [alive, failed].includes(agent.Status));
     return isMember && (!onlyServers || agent.Tags.role === "consul") ? agent : undefined;
   };
   const isPoor = (json: unknown): boolean => triesAllAddresses && Array.isArray(json) && json.length === 0;

@@ -21,10 +21,15 @@ function whyNoFile(quorum: Quorum | null): string | null {
   if (quorum === null) return "Snapkeep hasn't asked the servers yet.";
   const { all, responding, inGossip, unknown, isQuorumLost } = votersOf(quorum);
   const remaining = [...responding, ...inGossip];
+  if (quorum.hasOnlyEmpty)
+    return "The servers that respond have no raft peers, as with an empty data folder. Only a server with its old data can use peers.json.";
   if (all.length === 0)
     return hasOnlyRestarted(quorum)
       ? "A restarted server doesn't return its raft configuration."
-      : "No server returned its raft configuration. Reading it needs operator:read.";
+      : sentences(
+          "No server returned its raft configuration.",
+          quorum.answers.some(({ answers }) => answers) ? "Reading it needs operator:read." : "",
+        );
   if (unknown.length > 0) return `The state of ${allOf(namesOf(unknown))} is unknown.`;
   if (!isQuorumLost) return "Enough servers for a quorum may still be running.";
   if (remaining.length === 0) return "No voting server is responding.";

@@ -18,6 +18,8 @@ export type RaftServer = { ID: string; Node: string; Address: string; Voter: boo
 export type Quorum = {
   /** Empty if no server tells its raft configuration. */
   peers: readonly Peer[];
+  /** Servers respond, but none of them has any raft peers. */
+  hasOnlyEmpty?: boolean;
   /** The responses of the cluster's addresses. */
   answers: readonly ServerAnswer[];
   askedAt: string;
@@ -39,10 +41,10 @@ export function peersOf(
     if (own !== undefined) return { ...own, ...known, state: "responds" };
     const onHost = failed.filter(({ httpAddress }) => hostOf(httpAddress ?? "") === hostOf(Address));
     const [asked] = onHost.length === 1 ? onHost : [];
-    const isAlive = members.find((member) => member.id === id)?.isAlive;
+    const isAlive = members.findLast((member) => member.id === id)?.isAlive;
     const base = { ...unasked, ...asked, ...known };
     if (isAlive === false)
-      return { ...base, state: "silent", answerText: asked?.answerText ?? "failed in gossip" };
+      return { ...base, state: "silent", answerText: asked?.answerText ?? "failed or left in gossip" };
     if (isAlive === undefined) return { ...base, state: "unknown", seemsDown: onHost.length > 0 };
     return onHost.length === 0
       ? { ...base, state: "unknown", answerText: "alive in gossip", isOnlyInGossip: true }

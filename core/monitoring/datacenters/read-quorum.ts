@@ -23,7 +23,8 @@ export async function readQuorum(client: ConsulClient, datacenter: string, nowMs
       (a, b) =>
         Number(a.isRestarted ?? false) - Number(b.isRestarted ?? false) || (b.index ?? 0) - (a.index ?? 0),
     );
-  if (best?.httpAddress == null || best.status === undefined) return { peers: [], answers, askedAt };
+  if (best?.httpAddress == null || best.status === undefined)
+    return { peers: [], hasOnlyEmpty: answers.some(({ status }) => status !== undefined), answers, askedAt };
   const [configured, members] = await Promise.all([
     best.isRestarted ? null : readRaftServers(client, best.httpAddress, datacenter).catch(() => null),
     readServerMembers(client, best.httpAddress, datacenter).catch(() => []),
@@ -47,9 +48,13 @@ async function readServerMembers(
   address: string,
   datacenter: string,
 ): Promise<ServerMember[]> {
-  const query = { address, timeoutMs: statusTimeoutMs, onlyServers: true };
+  // Without a leader, `consul force-leave` changes gossip, but the server keeps its vote.
+  const query = { address, timeoutMs: statusTimeoutMs, onlyServers: true, includesLeft: true };
   const servers = await readGossipMembers(client, datacenter, query);
-  return servers.map(({ id, name, raftAddress, isAlive }) => ({ id, name, address: raftAddress, isAlive }));
+  // A former member can have the ID or the address of a live one, and the last one counts.
+  return servers
+    .toSorted((a, b) => Number(a.isAlive) - Number(b.isAlive))
+    .map(({ id, name, raftAddress, isAlive }) => ({ id, name, address: raftAddress, isAlive }));
 }
 
 /** A restarted server only lists raft addresses. If nothing says which of them has responded, they are of no use. */
