@@ -1,5 +1,4 @@
 import { dayMs } from "#core/kernel/durations.ts";
-import { sentence } from "#core/kernel/sentence.ts";
 import { datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, ConditionAction, ConditionContext } from "./condition.ts";
 import type { DatacenterStatus, Ending } from "./system-status.ts";
@@ -26,33 +25,6 @@ export const link = (label: string, href: string): ConditionAction => ({ kind: "
 
 export const importedText = (takenAt: string): string =>
   `There are only imported or uploaded snapshots. The latest good one is from ${utc(takenAt)}.`;
-
-/** Describes a missing leader or an unreachable datacenter, and the consequence for its data. */
-export function troubled(which: "no_leader" | "unreachable"): Judge {
-  return (facts, name, nowMs) => {
-    const { state, since, problem, serversHealthy, serversTotal } = facts.health;
-    if (state === "unknown") return "as before";
-    if (state !== which) return null;
-    const isYoung = since !== null && nowMs - Date.parse(since) < patienceMs;
-    const servers =
-      serversTotal === null
-        ? ""
-        : `${serversHealthy ?? 0} of ${serversTotal} servers ${serversHealthy === 1 ? "is" : "are"} responding.`;
-    const why = state === "no_leader" ? (isYoung ? "An election may be in progress." : servers) : problem;
-    const loss =
-      facts.lastGood !== null
-        ? `Restoring now would lose all writes since ${utc(facts.lastGood.takenAt)}.`
-        : facts.importedAt === undefined
-          ? "There is no good snapshot to restore."
-          : importedText(facts.importedAt);
-    return {
-      severity: isYoung ? "notice" : "critical",
-      title: state === "no_leader" ? `${name} has no leader.` : `${name} is unreachable.`,
-      detail: `${sentence(why ?? "")} ${loss}`.trim(),
-      action: wayOut(facts),
-    };
-  };
-}
 
 /** The action that leads to the next good snapshot, or to the problem that prevents it. */
 export function wayOut(facts: DatacenterStatus): ConditionAction {

@@ -353,3 +353,22 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
   expect(failed).toEqual(["drill"]);
   expect(isAsBefore({ key: "c-1/dc1/drill", condition: "drill" })).toBe(true);
 });
+
+it.each([
+  ["this outage", ago(2), "c-1/dc1/no-leader"],
+  ["an earlier outage", ago(0.6), "c-1/dc1/unreachable"],
+])("an outage that changes its form beside the alert of %s", async (_, recoveredAt, key) => {
+  const openAlerts = async () => [{ key: "c-1/dc1/no-leader", since: new Date(ago(1)) }];
+  const ask = { ...nobodyAsked, alerts: { ...nobodyAsked.alerts, openAlerts } };
+  const datacenters = [facts({ health: { ...health("unreachable", 0.5), recoveredAt } })];
+  const { conditions } = await findConditions({ datacenters, own: well, ask, nowMs: now }, fail);
+  expect(conditions).toMatchObject([{ key, condition: "unreachable", severity: "critical" }]);
+});
+
+it.each([
+  [59, "notice"],
+  [61, "warning"],
+])("two servers that have been unhealthy for %i seconds are a %s", async (seconds, severity) => {
+  const unhealthy = { ...health("ok", 100, 1), unhealthySince: ago(seconds / 3_600) };
+  expect((await found([facts({ health: unhealthy })])).conditions).toMatchObject([{ severity }]);
+});

@@ -20,7 +20,6 @@ import {
   patienceMs,
   toDestinations,
   toRelease,
-  troubled,
   utc,
   wayOut,
 } from "./condition-words.ts";
@@ -28,6 +27,7 @@ import { copyProblems } from "./copy-problems.ts";
 import { exposures } from "./exposures.ts";
 import { lossAlerts } from "./loss-alerts.ts";
 import { changeHref } from "./names.ts";
+import { outageAlerts } from "./outage-alerts.ts";
 import { overdueDrills } from "./overdue-drills.ts";
 import { sizeProblems } from "./size-problems.ts";
 import { namesMoreTasks, stalledWork } from "./stalled-work.ts";
@@ -102,7 +102,7 @@ export const conditions = {
       };
     }),
   },
-  "no-leader": { label: "No leader", worst: "critical", find: inEach(troubled("no_leader")) },
+  "no-leader": { label: "No leader", worst: "critical", find: (known) => outageAlerts("no_leader", known) },
   unreachable: {
     label: "Unreachable",
     worst: "critical",
@@ -120,7 +120,7 @@ export const conditions = {
       const asked = new Set([...datacenters, ...own.unreached].map(({ clusterId }) => clusterId));
       const notYet = (await ask.clusters.list()).filter(({ id }) => !asked.has(id));
       return [
-        ...inEach(troubled("unreachable"))(known),
+        ...(await outageAlerts("unreachable", known)),
         ...never,
         ...notYet.map(({ id }): AlertFinding => ({ clusterId: id, said: "as before" })),
       ];
@@ -128,13 +128,15 @@ export const conditions = {
   },
   servers: {
     label: "Unhealthy servers",
-    find: inEach(({ health, ...dc }, name) => {
+    find: inEach(({ health, ...dc }, name, nowMs) => {
       const { state, serversHealthy: healthy, serversTotal: total } = health;
       if (state === "unknown") return "as before";
       if (troubleOf(health) !== null || healthy === null || total === null || healthy >= total) return null;
       const down = total - healthy;
+      // For a moment after its election, a leader lists the other servers as unhealthy.
+      const isYoung = Math.abs(nowMs - Date.parse(health.unhealthySince ?? "")) < patienceMs;
       return {
-        severity: down === 1 ? "notice" : "warning",
+        severity: down === 1 || isYoung ? "notice" : "warning",
         title: `${down} of ${total} servers of ${name} ${down === 1 ? "is" : "are"} unhealthy.`,
         detail: "Snapshots keep working as long as there is a leader.",
         action: link("Open", datacenterHref(dc)),

@@ -27,6 +27,7 @@ export type DatacenterStatus = {
     | "state"
     | "tokenProblem"
     | "unclearAnswer"
+    | "unhealthySince"
   >;
   removal: DatacenterHealth["removal"];
   objectiveMinutes: number;
@@ -177,6 +178,7 @@ export function createStatusReader(deps: {
         unclearAnswer,
         newServersSince,
         recoveredAt,
+        unhealthySince,
       } = one;
       const dc = { clusterId, datacenter };
       const key = keyOf(dc);
@@ -202,6 +204,7 @@ export function createStatusReader(deps: {
           unclearAnswer,
           newServersSince,
           recoveredAt,
+          unhealthySince,
         },
         objectiveMinutes,
         removal,

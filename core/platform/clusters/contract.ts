@@ -156,6 +156,8 @@ export const datacenterHealth = z.object({
   newServersSince: z.string().optional(),
   /** When Snapkeep last found a leader after an outage. */
   recoveredAt: z.string().optional(),
+  /** Since when more than one server has been unhealthy. */
+  unhealthySince: z.string().optional(),
   serversTotal: z.number().nullable(),
   serversHealthy: z.number().nullable(),
   /** Only with a leader, and if the token has operator:read. */
@@ -165,7 +167,7 @@ export const datacenterHealth = z.object({
   consulVersion: z.string().nullable(),
   raftIndex: z.number().nullable(),
   checkedAt: z.string().nullable(),
-  /** When the current state began. */
+  /** When the current state began. An outage keeps its start if it changes between `no_leader` and `unreachable`. */
   since: z.string().nullable(),
   /** The objective that applies to this datacenter now. */
   objectiveMinutes: z.number(),

@@ -54,7 +54,9 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   }
 
   function tellNews(): void {
-    const shown = known.all().map(({ raftIndex: _, checkedAt: __, lastContactMs: ___, ...rest }) => rest);
+    const shown = known
+      .all()
+      .map(({ raftIndex: _, checkedAt: __, lastContactMs: ___, indexAskedMs: ____, ...rest }) => rest);
     const now = JSON.stringify([shown, known.unreached()]);
     if (now === told) return;
     told = now;

@@ -34,7 +34,7 @@ export function createHealthMonitor(deps: HealthDeps) {
 
   async function withLargeLosses(all: readonly KnownDatacenter[]): Promise<DatacenterHealth[]> {
     const largeLosses = await deps.largeLosses();
-    return all.map(({ sinceMs: _, stateBefore: __, raftServers: ___, ...one }) => ({
+    return all.map(({ sinceMs: _, stateBefore: __, raftServers: ___, indexAskedMs: ____, ...one }) => ({
       ...one,
       removal: largeLosses.find((other) => keyOf(other) === keyOf(one))?.removal ?? null,
     }));

@@ -12,11 +12,21 @@ export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
   sinceMs: number;
   stateBefore: DatacenterHealth["state"];
   raftServers: Servers;
-};
+} & Pick<HealthReading, "indexAskedMs">;
 export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
 
 const unlistedText =
   "Consul doesn't list this datacenter. If it was shut down for good, remove it on the Clusters page.";
+
+function unhealthySinceOf(
+  found: HealthReading,
+  earlier: string | undefined,
+  nowMs: number,
+): string | undefined {
+  if (found.state === "unknown") return earlier;
+  const unhealthy = (found.serversTotal ?? 0) - (found.serversHealthy ?? 0);
+  return unhealthy > 1 ? (earlier ?? new Date(nowMs).toISOString()) : undefined;
+}
 
 /** The last known state of every datacenter, in memory. */
 export function createKnownDatacenters(clock: Clock) {
@@ -32,13 +42,15 @@ export function createKnownDatacenters(clock: Clock) {
     const before = known.get(key);
     // A check without a result neither begins nor ends an outage.
     const lastState = found.state === "unknown" ? (before?.stateBefore ?? "unknown") : found.state;
-    const sinceMs = before?.stateBefore === lastState ? before.sinceMs : nowMs;
+    const wasDown = troubleOf({ state: before?.stateBefore ?? "ok" }) !== null;
+    const continues = wasDown ? troubleOf({ state: lastState }) !== null : before?.stateBefore === lastState;
+    const sinceMs = before !== undefined && continues ? before.sinceMs : nowMs;
     // Servers that are replaced one by one hand their data on, and two checks in a row always have one in common.
     const newServersSince = areOtherServers(idsOf(before?.raftServers), idsOf(found.raftServers))
       ? new Date(nowMs).toISOString()
       : before?.newServersSince;
-    const hasRecovered = found.state === "ok" && troubleOf({ state: before?.stateBefore ?? "ok" }) !== null;
-    const recoveredAt = hasRecovered ? new Date(nowMs).toISOString() : before?.recoveredAt;
+    const recoveredAt = found.state === "ok" && wasDown ? new Date(nowMs).toISOString() : before?.recoveredAt;
+    const unhealthySince = unhealthySinceOf(found, before?.unhealthySince, nowMs);
     known.set(key, {
       clusterId: cluster.id,
       clusterName: cluster.name,
@@ -54,6 +66,7 @@ export function createKnownDatacenters(clock: Clock) {
       isListed: before?.isListed ?? true,
       ...(newServersSince === undefined ? {} : { newServersSince }),
       ...(recoveredAt === undefined ? {} : { recoveredAt }),
+      ...(unhealthySince === undefined ? {} : { unhealthySince }),
       ...found,
       objectiveMinutes: cluster.objectiveMinutes,
       checkedAt: new Date(nowMs).toISOString(),
@@ -121,7 +134,10 @@ export function createKnownDatacenters(clock: Clock) {
     /** What the next process recalls. */
     toSeen: (): SeenDatacenter[] =>
       all()
-        .map(({ stateBefore, lastContactMs: _, ...one }) => ({ ...one, state: stateBefore }))
+        .map(({ stateBefore, lastContactMs: _, indexAskedMs: __, ...one }) => ({
+          ...one,
+          state: stateBefore,
+        }))
         .sort((a, b) => compareNames(a.clusterId, b.clusterId) || compareNames(a.datacenter, b.datacenter)),
   };
 }

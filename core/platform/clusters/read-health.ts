@@ -16,6 +16,8 @@ import { serversOfAutopilot } from "./servers/answering.ts";
 export type HealthReading = Partial<DatacenterHealth> & {
   state: DatacenterHealth["state"];
   raftServers?: Servers;
+  /** When this check asked for `raftIndex`, by `performance.now()`. Without it, the index is from an earlier check. */
+  indexAskedMs?: number;
 };
 
 /** A client only logs that its certificate was rejected. Its responses are the same as for servers that are down. */
@@ -46,6 +48,7 @@ export async function readHealth(
   if (leader === null) return { state: "no_leader", problem: "No cluster leader" };
   // A server without a leader can still return the old one for a while. Autopilot needs a live leader.
   try {
+    const indexAskedMs = performance.now();
     const health = await readAutopilot(client, datacenter, token);
     const index = Math.max(0, ...health.Servers.map((server) => server.LastIndex ?? 0));
     const [first] = health.Servers;
@@ -68,7 +71,7 @@ export async function readHealth(
             lastContactMs: Math.round(Math.max(0, ...contacts)),
             consulVersion: oldestOf(health.Servers.map((server) => server.Version)),
           }),
-      ...(index === 0 ? {} : { raftIndex: index }),
+      ...(index === 0 ? {} : { raftIndex: index, indexAskedMs }),
     };
     return { state: "ok", ...facts };
   } catch (error) {

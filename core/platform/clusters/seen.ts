@@ -16,6 +16,7 @@ const seenDatacenter = datacenterHealth
     raftIndex: true,
     newServersSince: true,
     recoveredAt: true,
+    unhealthySince: true,
   })
   .extend({
     raftServers: serverList.optional(),
