@@ -1,6 +1,7 @@
 export { type ChangedKeys, type ChangedPath, findChangedKeys } from "./changed-keys.ts";
 export * from "./contract.ts";
 export { countRecords, folderName } from "./counts.ts";
+export { compareHistories, type History } from "./histories.ts";
 export { type Earlier, type FoundMissing, findLastHolders } from "./last-holders.ts";
 export {
   addKey,
@@ -19,5 +20,5 @@ export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
 export { type Outline, outlineOf } from "./outline.ts";
 export { outlineArchive } from "./outline-archive.ts";
 export { compareRecords } from "./record-changes.ts";
-export { isLasting, recordsOf } from "./records.ts";
+export { isLasting, recordsOf, versionOf } from "./records.ts";
 export { summarizeChanges } from "./summarize.ts";

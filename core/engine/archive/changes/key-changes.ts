@@ -21,7 +21,7 @@ export async function compareKeys(
   onChange: OnKeyChange,
 ): Promise<ChangeCounts> {
   const counts: Counts = { added: 0, changed: 0, removed: 0, churn: 0 };
-  const tell = ({ block, marks, at }: Side, change: Change) => {
+  await walkKeyChanges(before, after, (change, { block, marks, at }) => {
     // The holder of a lock writes its key again with every election.
     if (marks.locks[at] === 1) {
       counts.churn += 1;
@@ -29,7 +29,16 @@ export async function compareKeys(
     }
     counts[change] += 1;
     onChange(change, block.keys, block.ends[at] ?? 0, block.ends[at + 1] ?? 0);
-  };
+  });
+  return counts;
+}
+
+/** @param tell gets each key that differs, and for a changed one also its earlier version */
+export async function walkKeyChanges(
+  before: KvReader,
+  after: KvReader,
+  tell: (change: Change, key: Side, earlier?: Side) => void,
+): Promise<void> {
   const [olds, news] = [before.slices(), after.slices()];
   let [old, now] = [await next(olds), await next(news)];
   while (old !== null || now !== null) {
@@ -37,20 +46,19 @@ export async function compareKeys(
     while ((old === null || old.at < old.end) && (now === null || now.at < now.end)) {
       const order = old === null ? 1 : now === null ? -1 : compareSides(old, now);
       if (old !== null && order < 0) {
-        if (!hasLongKey(old) || !(await isShortenedIn(after, old))) tell(old, "removed");
-      } else if (now !== null && (order > 0 || (old !== null && isWritten(old, now))))
-        tell(now, order > 0 ? "added" : "changed");
+        if (!hasLongKey(old) || !(await isShortenedIn(after, old))) tell("removed", old);
+      } else if (now !== null && order > 0) tell("added", now);
+      else if (now !== null && old !== null && isWritten(old, now)) tell("changed", now, old);
       if (old !== null && order <= 0) old.at += 1;
       if (now !== null && order >= 0) now.at += 1;
     }
     if (old !== null && old.at >= old.end) old = await next(olds);
     if (now !== null && now.at >= now.end) now = await next(news);
   }
-  return counts;
 }
 
 /** The reading position in one snapshot. */
-type Side = Pick<KvSlice, "block" | "end"> & {
+export type Side = Pick<KvSlice, "block" | "end"> & {
   readonly marks: ReturnType<KvSlice["block"]["marks"]>;
   at: number;
 };

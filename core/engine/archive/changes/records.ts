@@ -2,6 +2,7 @@ import { isDerivedRecord } from "../compare/derived-fields.ts";
 import type { IndexedRecord } from "../contents-index/contract.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { decodeRecord, identityIn } from "../contents-index/record-lines.ts";
+import { fieldsOf } from "../records/identity.ts";
 import { ownerOf } from "../records/owners.ts";
 import { type FieldValue, type RecordFields, type RecordKind, zeroTime } from "../records/visitor.ts";
 
@@ -13,6 +14,14 @@ export async function* recordsOf(
 ): AsyncGenerator<IndexedRecord> {
   for await (const lines of index.lines(kind))
     for (const line of lines) if (isWanted?.(identityIn(line)) ?? true) yield decodeRecord(kind, line);
+}
+
+/** The CreateIndex and the ModifyIndex of a record. 0: it has none. */
+export type Version = { created: number; modified: number };
+
+export function versionOf(fields: RecordFields): Version {
+  const { CreateIndex, ModifyIndex } = fieldsOf(fields, "Entry") ?? fields;
+  return { created: Number(CreateIndex) || 0, modified: Number(ModifyIndex) || 0 };
 }
 
 const isSet = (value: FieldValue | undefined): boolean =>

@@ -1,5 +1,6 @@
+import { versionOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { fieldsOf, ownerOf, type RecordFields } from "#core/engine/archive/index.ts";
+import { ownerOf } from "#core/engine/archive/index.ts";
 import { type Inventory, snapshotInventory } from "../losses/inventory.ts";
 import { isLinkable, type MissingRecord, presenceOf } from "../losses/missing.ts";
 import { isForeign } from "../losses/owners.ts";
@@ -12,9 +13,6 @@ export type AbsentRecord = MissingRecord & { createIndex: number };
 
 /** Besides keys, these types are missed one by one. */
 export const namedKinds = lossKinds.filter((kind) => kind !== "kv" && kind !== "node" && kind !== "service");
-
-export const createIndexOf = (fields: RecordFields): number =>
-  Number((fieldsOf(fields, "Entry") ?? fields).CreateIndex) || 0;
 
 export async function findAbsentRecords(
   index: ContentsIndex,
@@ -33,7 +31,7 @@ export async function findAbsentRecords(
         (item): AbsentRecord => ({ ...item, identity, isNeeded: true, isItem: true, createIndex: 0 }),
       );
       if (!present.has(Buffer.from(names[0] ?? ""))) {
-        const whole = { kind, identity, names, createIndex: createIndexOf(fields) };
+        const whole = { kind, identity, names, createIndex: versionOf(fields).created };
         candidates.push({ ...whole, ...(await needOf(whole, before, inventory)) });
       }
       for (const one of candidates) if ((await presenceOf(one, inventory)) !== "present") absent.push(one);

@@ -8,13 +8,14 @@ import {
   type ListedKey,
   type NameSet,
   rootFolder,
+  versionOf,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { toNameSet } from "../losses/missing.ts";
 import { itemsOf, namedRecords, recordNamesIn } from "../losses/record-names.ts";
 import type { LossStore } from "../losses/store.ts";
-import { type AbsentRecord, createIndexOf, namedKinds } from "./absent-records.ts";
+import { type AbsentRecord, namedKinds } from "./absent-records.ts";
 import { addFolders } from "./find-absent.ts";
 import type { OpenSnapshot } from "./observation.ts";
 
@@ -82,7 +83,7 @@ async function* restoredRecords(source: ContentsIndex, { before, after }: Around
     for await (const { names, fields } of namedRecords(after, kind))
       for (const record of [{ kind, names }, ...(kind === "config-entry" ? itemsOf(fields) : [])]) {
         const name = Buffer.from(record.names.at(-1) ?? "");
-        if (offered.has(name) && (createIndexOf(fields) > before.facts.lastIndex || !had.has(name)))
+        if (offered.has(name) && (versionOf(fields).created > before.facts.lastIndex || !had.has(name)))
           yield record;
       }
   }

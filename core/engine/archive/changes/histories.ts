@@ -1,0 +1,72 @@
+// In a datacenter that only moves forward, a raft index never changes its meaning. If Monday's snapshot ends at index 100
+// and has `password` from index 90, then Tuesday's can have it from index 90 or from above 100, but not from index 40.
+import type { ContentsIndex } from "../contents-index/open.ts";
+import { longKeyStart } from "../contents-index/short-key.ts";
+import type { RecordKind } from "../records/visitor.ts";
+import { type Side, walkKeyChanges } from "./key-changes.ts";
+import { recordsOf, type Version, versionOf } from "./records.ts";
+
+/** A snapshot's contents, and the raft index in its meta.json. */
+export type History = { index: ContentsIndex; raftIndex: number };
+export type HistoryComparison = {
+  /** How many records and tables of the later snapshot have an index that the earlier one rules out. */
+  contradictions: number;
+  /** The two histories share no write above this raft index. */
+  highestFork: number;
+};
+
+/** Besides keys. The rule doesn't hold for the catalog. */
+const judgedKinds = ["acl-token", "acl-policy", "config-entry", "index"] as const;
+const judgedTables: readonly string[] = ["acl-tokens", "acl-policies", "config-entries"];
+
+/**
+ * Compares the indexes of two snapshots of a datacenter. The later one must not be stale.
+ * @throws ContentsIndexError if an index is damaged
+ */
+export async function compareHistories(earlier: History, later: History): Promise<HistoryComparison> {
+  let contradictions = 0;
+  let highestFork = Math.min(earlier.raftIndex, later.raftIndex);
+  const isRuledOut = (index: number, before: number | undefined): boolean =>
+    index > 0 && index <= earlier.raftIndex && index !== before;
+
+  function judge(kind: RecordKind, now: Version, old: Version | undefined): void {
+    if (isRuledOut(now.created, old?.created) || isRuledOut(now.modified, old?.modified)) contradictions += 1;
+    // peers.json can drop a config entry from the shared part of the history, too.
+    if (old === undefined || kind === "config-entry" || kind === "index") return;
+    // Of two versions, the later one is from after the fork. Equal ones prove nothing: a job can hit an index twice.
+    if (old.created !== now.created || old.modified !== now.modified)
+      highestFork = Math.min(highestFork, Math.max(old.modified, now.modified) - 1);
+  }
+
+  await walkKeyChanges(earlier.index.kv, later.index.kv, (change, key, old) => {
+    // The index of an earlier version lists a long key under another name.
+    if (change === "removed" || (change === "added" && longKeyStart(key.block.key(key.at)) !== null)) return;
+    judge("kv", versionOfKey(key), old && versionOfKey(old));
+  });
+  for (const kind of judgedKinds) {
+    const before = new Map<string, Version>();
+    for await (const [name, version] of versionsOf(earlier.index, kind)) before.set(name, version);
+    for await (const [name, version] of versionsOf(later.index, kind)) judge(kind, version, before.get(name));
+  }
+  return { contradictions, highestFork };
+}
+
+const versionOfKey = ({ marks, at }: Side): Version => ({
+  created: marks.createIndexes[at] ?? 0,
+  modified: marks.modifyIndexes[at] ?? 0,
+});
+
+async function* versionsOf(index: ContentsIndex, kind: RecordKind): AsyncGenerator<[string, Version]> {
+  const isTable = kind === "index";
+  for await (const { identity, fields } of recordsOf(
+    index,
+    kind,
+    (name) => !isTable || judgedTables.includes(name),
+  )) {
+    // A config entry keeps its CreateIndex if it is written again in another letter case.
+    yield [
+      identity.toLowerCase(),
+      isTable ? { created: 0, modified: Number(fields.Value) } : versionOf(fields),
+    ];
+  }
+}
