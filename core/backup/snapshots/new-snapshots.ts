@@ -115,6 +115,9 @@ export function createNewSnapshots(deps: {
       const created = await store.create(
         {
           ...newRow(id, "taking", by.source, nowMs),
+          ...(temporary && {
+            seenAt: new Date(clock.seenMs() - (clock.monotonicMs() - temporary.startedMs)),
+          }),
           clusterId: cluster.id,
           clusterName: cluster.name,
           datacenter: input.datacenter,

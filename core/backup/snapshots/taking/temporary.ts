@@ -17,7 +17,12 @@ export type TemporaryOptions = {
   onOutline?: OnOutline | undefined;
 };
 
-export type TemporarySnapshot = Omit<Fetched, "writer"> & { takenAtMs: number; durationMs: number };
+export type TemporarySnapshot = Omit<Fetched, "writer"> & {
+  takenAtMs: number;
+  /** By the monotonic clock. */
+  startedMs: number;
+  durationMs: number;
+};
 
 /**
  * Takes a temporary snapshot from the leader, without an entry in the history. It has no index until one is needed.
@@ -38,7 +43,7 @@ export async function takeTemporary(deps: FetchDeps, options: TemporaryOptions):
     await writer.abort();
     throw error;
   });
-  return { ...fetched, takenAtMs, durationMs: Math.round(deps.clock.monotonicMs() - startedMs) };
+  return { ...fetched, takenAtMs, startedMs, durationMs: Math.round(deps.clock.monotonicMs() - startedMs) };
 }
 
 /** A temporary snapshot that gets an entry in the history after all. */
