@@ -24,7 +24,10 @@ export const nobodyAsked: ConditionContext["ask"] = {
     }),
   },
   oldDatabase: { view: async () => null },
-  outages: { offersIn: async () => [] },
+  outages: {
+    offers: async () => [],
+    aftermathOf: async () => ({ offers: [], isInDoubt: false, mayHaveDropped: false }),
+  },
   ownWrites: { writtenIn: () => Readable.from([]) },
   restores: {
     find: async () => null,

@@ -17,6 +17,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/datacenters.md#the-status": ["the-verdict"],
   "docs/datacenters.md#the-five-safeguards": ["the-five-facts"],
   "docs/datacenters.md#the-selected-snapshot": ["the-picked-snapshot"],
+  "docs/datacenters.md#lost-writes": ["after-an-outage"],
   "docs/datacenters.md#the-overview": ["the-fleet"],
   "docs/destinations.md#encryption": ["protect-copies-encryption-and-object-lock"],
   "docs/destinations.md#wrong-location": ["on-hold"],

@@ -10,7 +10,7 @@ const copyWaitMs = 14 * 24 * 3_600_000;
 /**
  * Why a snapshot stays although no rule keeps it: its first copy is missing, the latest attempt failed, it has records
  * that were lost since, or the database may have forgotten why it is needed. `notice`: the loss is only a notice.
- * `outage`: it has writes that an outage may have lost.
+ * `outage`: it has writes that the datacenter may have lost.
  */
 export type Hold = "copy" | "failure" | "loss" | "notice" | "old database" | "outage";
 type Attempt = { state: SnapshotState } | null;
@@ -76,7 +76,7 @@ export function heldWords(holds: readonly Hold[], attempt: Attempt): string | nu
     return `The latest snapshot ${attempt.state === "failed" ? "failed" : `is ${attempt.state}`}. Nothing is deleted until there is a good snapshot.`;
   if (holds.includes("copy")) return "Some snapshots are kept until they have a copy, for up to 14 days.";
   if (holds.includes("outage"))
-    return "A snapshot with writes that an outage may have lost is kept for up to three days after the outage.";
+    return "A snapshot with writes that the datacenter may have lost is kept during an outage, and while Snapkeep offers it.";
   return holds.includes("loss") || holds.includes("notice")
     ? "The last snapshot before a loss is kept for 30 days. For a critical loss, the 30 days start when the loss is closed."
     : null;

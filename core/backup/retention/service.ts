@@ -98,7 +98,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   /** The same, and whether a loss keeps each, for answers about what will be deleted. */
   async function judgeWithLosses(dc: Datacenter, rules: Rules) {
     const holdOf = await deps.lossHolds(dc);
-    return (await judge(dc, rules)).map((one) => ({ ...one, isHeld: holdOf(dc, one.row) !== null }));
+    return (await judge(dc, rules)).map((one) => ({ ...one, hold: holdOf(dc, one.row) }));
   }
 
   /** Until when a change can be reverted, by the current clock. */
@@ -226,7 +226,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         ),
       );
       const going = judged
-        .filter(({ reasons, isHeld }) => reasons.length === 0 && !isHeld)
+        .filter(({ reasons, hold }) => reasons.length === 0 && hold === null)
         .map(({ row }) => row);
       const newest = judged.map(({ row }) => row).sort((a, b) => b.takenAt - a.takenAt);
       return {
@@ -237,7 +237,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
           freedBytes: bytesOf(going),
         },
         expiring: judged.filter(
-          ({ row, reasons, isHeld }) => reasons.length > 0 && !isHeld && expiredIds.has(row.id),
+          ({ row, reasons, hold }) => reasons.length > 0 && hold === null && expiredIds.has(row.id),
         ).length,
         archiveBytes: newest[0]?.archiveBytes ?? 0,
       };
@@ -251,9 +251,12 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       if (!held?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
       const found = (await judgeWithLosses(held, held.retention)).find(({ row }) => row.id === id);
       const reasons = found?.reasons ?? [];
-      if (found?.isHeld) {
+      if (found?.hold) {
         const others = reasons.filter(({ by }) => by !== "full").map(toView);
-        const text = "This snapshot is kept because it contains records that were later deleted from Consul.";
+        const text =
+          found.hold === "outage"
+            ? "This snapshot is kept because it has writes that the datacenter may have lost."
+            : "This snapshot is kept because it contains records that were later deleted from Consul.";
         return { isOn: true, text, reasons: [...others, { by: "full", until: null }] };
       }
       // Retention never deletes a history entry without an archive.

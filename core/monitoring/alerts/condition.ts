@@ -15,6 +15,18 @@ import type { RestoreRecord, RestoreStore } from "#core/restore/full/index.ts";
 import type { WrittenItem } from "#core/restore/partial/index.ts";
 import type { SystemStatus } from "./system-status.ts";
 
+/** A snapshot with writes that a datacenter may have lost. */
+export type AlertOffer = Datacenter & {
+  snapshotId: string;
+  takenAt: string;
+  /** The datacenter is known to be behind the snapshot. */
+  isCertain: boolean;
+  isRecurring: boolean;
+  proofText: string | null;
+};
+/** What an outage has left. `isInDoubt`: the leader's raft index looks too low, and the next checks will tell. */
+export type Aftermath = { offers: readonly AlertOffer[]; isInDoubt: boolean; mayHaveDropped: boolean };
+
 /** The data for the entries of `conditions.ts`. */
 export type ConditionContext = SystemStatus & {
   nowMs: number;
@@ -41,8 +53,11 @@ export type ConditionContext = SystemStatus & {
     drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
     losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;
     oldDatabase: Pick<OldDatabase, "view">;
-    /** The snapshots with writes that a datacenter may have lost in an outage. */
-    outages: { offersIn: (dc: Datacenter) => Promise<readonly { takenAt: string }[]> };
+    outages: {
+      offers: () => Promise<readonly AlertOffer[]>;
+      /** @param since the start of the outage's alert */
+      aftermathOf: (dc: Datacenter, since: Date) => Promise<Aftermath>;
+    };
     /** The keys and records that partial restores have written in a period, and that weren't undone. */
     ownWrites: { writtenIn: (dc: Datacenter, since: Date, until: Date) => AsyncIterable<WrittenItem> };
     restores: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs"> & {
@@ -110,11 +125,12 @@ export type AlertFinding = Where & ({ said: Said } | { said: "as before" });
  * - `why`: it ends for another reason, which channels are told. null: nothing is resolved, so they get no message.
  *   A `title` or a `severity` replaces its last one.
  * - `stays`: the fault has turned into another or can't be checked. The alert gets these words, and no reminders.
+ *   With `isNews`, channels get it once, unless they already have it with this severity.
  */
 export type Outcome =
   | "works"
   | { why: string | null; title?: string; severity?: Severity }
-  | { stays: Partial<Pick<OpenAlert, "severity" | "title" | "detail" | "actionJson">> };
+  | { stays: Partial<Pick<OpenAlert, "severity" | "title" | "detail" | "actionJson">>; isNews?: boolean };
 export type OpenAlert = Scope &
   Pick<Said, "severity" | "title" | "detail"> & { key: string; since: Date; actionJson: string | null };
 export type OutcomeRule = (alert: OpenAlert, known: ConditionContext) => Outcome | Promise<Outcome>;

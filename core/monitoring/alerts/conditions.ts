@@ -27,7 +27,7 @@ import { copyProblems } from "./copy-problems.ts";
 import { exposures } from "./exposures.ts";
 import { lossAlerts } from "./loss-alerts.ts";
 import { changeHref } from "./names.ts";
-import { outageAlerts } from "./outage-alerts.ts";
+import { outageAlerts, wentBackAlerts } from "./outage-alerts.ts";
 import { overdueDrills } from "./overdue-drills.ts";
 import { sizeProblems } from "./size-problems.ts";
 import { namesMoreTasks, stalledWork } from "./stalled-work.ts";
@@ -126,6 +126,7 @@ export const conditions = {
       ];
     },
   },
+  "went-back": { label: "Went back in time", remindsForMs: 0, find: wentBackAlerts },
   servers: {
     label: "Unhealthy servers",
     find: inEach(({ health, ...dc }, name, nowMs) => {

@@ -4,6 +4,7 @@ import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 import { proofDaysMost } from "./names.ts";
+import { droppedEntriesText, wentBackKeyOf } from "./outage-alerts.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
 /** A live check that fails for another reason must not keep an outage open for ever. */
@@ -46,18 +47,25 @@ export const afterOutage = (past: string): OutcomeRule =>
     const isLargeLossNew = large !== null && large.id !== removal?.id;
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return stays("It has a leader again, but records are missing.");
-    const [offer] = await ask.outages.offersIn(facts);
-    if (offer !== undefined)
-      return stays(
-        `It has a leader again, but may be missing writes that the snapshot from ${utc(offer.takenAt)} has.`,
-      );
-    if (isRead) return "works";
+    const { offers, isInDoubt, mayHaveDropped } = await ask.outages.aftermathOf(facts, since);
+    const openKeys = (await ask.alerts.openAlerts()).map(({ key }) => key);
+    const offer = offers.find((candidate) => !openKeys.includes(wentBackKeyOf(candidate)));
+    if (offer !== undefined) {
+      const detail = `It has a leader again, but may be missing writes that the snapshot from ${utc(offer.takenAt)} has.`;
+      const outcome = stays(`${detail} ${offer.proofText ?? ""}`.trim());
+      // Nobody was told about an outage of less than a minute, and this is its only alert.
+      const isNews = offer.isCertain && severity !== "critical";
+      return isNews ? { stays: { ...outcome.stays, severity: "warning" }, isNews } : outcome;
+    }
+    if (isInDoubt) return stays("It has a leader again. Snapkeep is checking its raft index.");
+    const over = mayHaveDropped ? { why: `It has a leader again. ${droppedEntriesText}` } : "works";
+    if (isRead) return over;
     const doubt = doubtAfterOutage(health, since);
     if (doubt !== null) return stays(doubt);
     const isCheckDue = check.checkedAt !== null && Math.abs(nowMs - backMs) < liveCheckWaitMs;
     return severity !== "notice" && isCheckDue
       ? stays("It has a leader again. Snapkeep hasn't checked its records yet.")
-      : "works";
+      : over;
   });
 
 /** Why a leader doesn't show that the outage of this time is over, or null. */

@@ -1,8 +1,10 @@
+export type { Aftermath, AlertOffer } from "./condition.ts";
 export { doubtAfterOutage } from "./datacenter-outcomes.ts";
 export { createDeliveries, knownChannelConfig } from "./deliveries.ts";
 export { kindOf } from "./find-conditions.ts";
 export { createHeartbeats } from "./heartbeats.ts";
 export { createAlertOperations } from "./operations.ts";
+export { droppedEntriesText } from "./outage-alerts.ts";
 export { alertsOf } from "./pending-messages.ts";
 export { createRestoreMessages } from "./restore-messages.ts";
 export { type AlertService, createAlertService } from "./service.ts";

@@ -77,7 +77,7 @@ export async function noteAlerts(
     const outcome = outcomes.get(alert.key);
     if (outcome === undefined) open.push(alert);
     else if (outcome !== "works" && "stays" in outcome)
-      open.push({ ...(await update(alert, outcome.stays)), sends: "nothing" });
+      open.push({ ...(await update(alert, outcome.stays)), sends: outcome.isNews ? "once" : "nothing" });
     else {
       const {
         why,

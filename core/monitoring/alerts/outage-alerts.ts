@@ -1,8 +1,8 @@
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import type { Trouble } from "#core/platform/clusters/names.ts";
-import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
-import { importedText, nameOf, patienceMs, utc, wayOut } from "./condition-words.ts";
+import { datacenterHref, type Trouble } from "#core/platform/clusters/names.ts";
+import type { AlertFinding, AlertOffer, ConditionContext, OutcomeRule, Said } from "./condition.ts";
+import { importedText, link, nameOf, patienceMs, utc, wayOut } from "./condition-words.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
 const outageKeysOf = ({ clusterId, datacenter }: Datacenter): string[] =>
@@ -58,3 +58,33 @@ function outageWords(facts: DatacenterStatus, nowMs: number): Said {
     action: wayOut(facts),
   };
 }
+
+export const droppedEntriesText =
+  "It came back without most of its servers. If you used peers.json, config entries may have been dropped, so check the service mesh.";
+
+export const wentBackKeyOf = ({ clusterId, datacenter, snapshotId }: AlertOffer): string =>
+  `${clusterId}/${datacenter}/went-back/${snapshotId}`;
+
+/** One alert for each proof, unless the alert of an outage is still open and says the same. */
+export async function wentBackAlerts({ datacenters, ask }: ConditionContext): Promise<AlertFinding[]> {
+  const offers = (await ask.outages.offers()).filter(({ proofText }) => proofText !== null);
+  if (offers.length === 0) return [];
+  const openKeys = new Set((await ask.alerts.openAlerts()).map(({ key }) => key));
+  return offers.flatMap((offer): AlertFinding[] => {
+    const key = wentBackKeyOf(offer);
+    const dc = datacenters.find((candidate) => keyOf(candidate) === keyOf(offer));
+    const hasOutageAlert = outageKeysOf(offer).some((outageKey) => openKeys.has(outageKey));
+    if (dc === undefined || (hasOutageAlert && !openKeys.has(key))) return [];
+    const said: Said = {
+      severity: offer.isRecurring ? "notice" : "warning",
+      title: `${nameOf(dc)} went back in time.`,
+      detail: `${offer.proofText} Old values and deleted tokens may be back. The snapshot from ${utc(offer.takenAt)} was taken before that.`,
+      action: link("Open", datacenterHref(dc)),
+    };
+    return [{ key, clusterId: dc.clusterId, clusterName: dc.clusterName, datacenter: dc.datacenter, said }];
+  });
+}
+
+export const afterWentBack: OutcomeRule = () => ({
+  why: "Its snapshot is no longer offered: it was restored, dismissed or deleted, or three days have passed.",
+});

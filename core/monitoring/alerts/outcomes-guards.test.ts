@@ -81,6 +81,12 @@ const live = (checkedAt: string, losses: object[] = [], large: object | null = n
   ...asked("losses", { of: gives({ check: { state: "checked", checkedAt }, losses, large }) }),
 });
 const unclear = { health: { unclearAnswer: "Something new", serversHealthy: null, since: ago(0.6) } };
+const offer = { ...dc, snapshotId: "s-1", takenAt: ago(2), isCertain: true, proofText: "Its index fell." };
+const offerKey = "c-1/dc1/went-back/s-1";
+const offered = (change: object = {}) => asked("outages", { offers: gives([{ ...offer, ...change }]) });
+const aftermath = (left: object) => asked("outages", { aftermathOf: gives({ offers: [], ...left }) });
+const withOpen = (...keys: string[]) =>
+  asked("alerts", { openAlerts: gives(keys.map((key) => ({ key, since: new Date(0) }))) });
 const wipe = [{ severity: "critical", firstSeenAt: ago(0) }];
 const unclearEnds: Row["ends"] = {
   "an answer isn't understood": [{ ...unclear, facts: good(2) }, "stays"],
@@ -115,9 +121,15 @@ const outageEnds: Row["ends"] = {
     { facts: good(2), health: { newServersSince: ago(9) } },
     "works",
   ],
-  "a snapshot has writes that may be missing": [
-    asked("outages", { offersIn: gives([{ takenAt: ago(2) }]) }),
-    "stays",
+  "a snapshot has writes that may be missing": [aftermath({ offers: [offer] }), "stays"],
+  "an earlier offer has its own alert": [
+    { ask: { ...aftermath({ offers: [offer] }).ask, ...withOpen(offerKey).ask } },
+    "works",
+  ],
+  "the leader's index looks too low": [aftermath({ isInDoubt: true }), "stays"],
+  "peers.json may have been used": [
+    aftermath({ mayHaveDropped: true }),
+    "config entries may have been dropped",
   ],
   "new servers are empty": [live(ago(0), wipe), "stays"],
   "counts have just shown that they are empty": [live(ago(0), [], { id: "l-1" }), "stays"],
@@ -208,6 +220,7 @@ const table: Record<ConditionName, Row[]> = {
   ],
   "no-leader": [{ fault: leaderless, ends: { ...outageEnds, "the last server dies": [down, "stays"] } }],
   unreachable: [{ fault: down, ends: { ...outageEnds, "one server returns": [leaderless, "stays"] } }],
+  "went-back": [{ fault: offered(), ends: { "its offer has ended": [{}, "no longer offered"] } }],
   servers: [
     {
       fault: { health: { serversHealthy: 1 } },
@@ -442,3 +455,20 @@ it.each([
     });
   },
 );
+
+it.each<[string, object, string[], string[]]>([
+  ["is a warning", {}, [], ["warning"]],
+  ["is a notice if it recurs", { isRecurring: true }, [], ["notice"]],
+  ["needs a proof", { proofText: null }, [], []],
+  ["leaves an outage's alert the only one", {}, ["c-1/dc1/unreachable"], []],
+  ["outlasts a later outage", {}, ["c-1/dc1/unreachable", offerKey], ["warning"]],
+])("the alert about going back %s", async (_, change, openKeys, expected) => {
+  const { conditions } = await find({ ask: { ...offered(change).ask, ...withOpen(...openKeys).ask } });
+  expect(conditions.map(({ severity }) => severity)).toEqual(expected);
+});
+
+it("an outage that was too short to be sent is sent if it has lost writes", async () => {
+  const alert = { ...(await raise("no-leader", leaderless)), severity: "notice" as const };
+  const outcome = await outcomeOf(alert, knownWith(aftermath({ offers: [offer] })));
+  expect(outcome).toMatchObject({ stays: { severity: "warning" }, isNews: true });
+});

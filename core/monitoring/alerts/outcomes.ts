@@ -17,6 +17,7 @@ import {
 } from "./destination-outcomes.ts";
 import type { ConditionName } from "./find-conditions.ts";
 import { afterLoss } from "./loss-alerts.ts";
+import { afterWentBack } from "./outage-alerts.ts";
 import { afterStall } from "./stalled-work.ts";
 
 const lastPart = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
@@ -30,6 +31,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
   failing: afterFailure,
   "no-leader": afterOutage("had no leader"),
   unreachable: afterOutage("was unreachable"),
+  "went-back": afterWentBack,
   servers: once(
     ({ health }) => health.serversHealthy !== null && health.state === "ok",
     "Snapkeep can't check the servers now.",

@@ -61,8 +61,28 @@ export const liveState = z.object({
 });
 export type LiveState = z.infer<typeof liveState>;
 
-/** A snapshot with writes that the datacenter may have lost in an outage. */
-const outageOffer = z.object({ kind: z.enum(offerKinds), snapshotId: z.string(), takenAt: z.string() });
+/** What shows that a datacenter went back behind a snapshot. */
+export const proof = z.object({
+  snapshotId: z.string(),
+  raftIndex: z.number(),
+  /** The time of the later snapshot, or of the health check. */
+  foundAt: z.string(),
+  /** The raft index of the later snapshot, or of the leader. */
+  laterIndex: z.number(),
+  /** Whether Snapkeep saw an outage in between. */
+  followsOutage: z.boolean(),
+  /** There was no outage, and the same has happened in the 30 days before. */
+  isRecurring: z.boolean(),
+});
+export type Proof = z.infer<typeof proof>;
+
+/** A snapshot with writes that the datacenter may have lost. */
+const outageOffer = z.object({
+  kind: z.enum(offerKinds),
+  snapshotId: z.string(),
+  takenAt: z.string(),
+  proof: proof.optional(),
+});
 export type OutageOffer = z.infer<typeof outageOffer>;
 
 /** A stale snapshot whose raft index is higher than that of the last good one before its outage. */
@@ -84,7 +104,7 @@ export const datacenterPage = datacenterRow.extend({
   toRestore: snapshotChoice.nullable(),
   /** For a restore onto new servers. */
   newerStale: newerStale.nullable(),
-  /** From the election until the snapshot is restored or dismissed, for up to three days. */
+  /** Until the snapshot is restored or dismissed, for up to three days. */
   offer: outageOffer.nullable(),
 });
 export type DatacenterPage = z.infer<typeof datacenterPage>;

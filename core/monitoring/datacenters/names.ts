@@ -19,7 +19,7 @@ export type VerdictKind = (typeof verdictKinds)[number];
 export const tones = ["good", "neutral", "warning", "bad"] as const;
 export type Tone = (typeof tones)[number];
 
-/** Why a datacenter may lack writes after an outage: all its servers are new, or those that were left were or may have been behind. */
+/** Why a datacenter may lack writes: all its servers are new, or it is or may be behind a snapshot. */
 export const offerKinds = ["new_servers", "behind", "maybe_behind"] as const;
 export type OfferKind = (typeof offerKinds)[number];
 

@@ -87,8 +87,7 @@ function checkWords(all: Situation): Words {
   if (recent.length > 0) return lossesWords(recent, all);
   const detail = check.problem ?? "";
   if (large !== null) return { tone: "bad", title: `The latest snapshot is missing ${large.words}`, detail };
-  if (all.offer !== undefined)
-    return { tone: "warning", title: "Writes from before the outage may be missing", detail: "" };
+  if (all.offer !== undefined) return { tone: "warning", title: "Writes may be missing", detail: "" };
   if (check.state === "off")
     return {
       tone: "neutral",

@@ -70,7 +70,7 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
     "datacenters.dismissOffer": operation({
       api: [
         `DELETE ${path}/offers/{snapshotId}`,
-        "Stop offering a snapshot after an outage, and leave it to retention",
+        "Stop offering a snapshot with lost writes, and leave it to retention",
       ],
       input: datacenterRef.extend({ snapshotId: z.string().min(1).max(60) }),
       output: datacenterRef,

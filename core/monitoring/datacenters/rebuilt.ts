@@ -18,10 +18,23 @@ export type Rebuild = {
 
 export const restoreOntoLabel = "Restore onto new servers…";
 
+/** A server can be rebuilt with its old ID. So a leader without keys that is below a snapshot counts as new, too. */
+function emptyLeaderSince({ offer, live }: Situation): string | undefined {
+  const proof = offer?.proof;
+  return proof && proof.laterIndex < proof.raftIndex && live.check.keys === 0 ? proof.foundAt : undefined;
+}
+
+export const isForNewServers = (all: Situation): boolean =>
+  all.offer?.kind === "new_servers" || emptyLeaderSince(all) !== undefined;
+
 /** The stale snapshot that new servers should get, before its check for missing data. */
 export function staleCandidateOf(all: Situation): { id: string; takenAt: string } | null {
   const { outage, offer, toRestore } = all;
-  const offered = offer?.kind === "new_servers" ? { id: offer.snapshotId, takenAt: offer.takenAt } : null;
+  // A proof is about a good snapshot. If another one is offered, that is a newer stale one.
+  const offered =
+    offer && isForNewServers(all) && offer.snapshotId !== offer.proof?.snapshotId
+      ? { id: offer.snapshotId, takenAt: offer.takenAt }
+      : null;
   const stale = (outage && newerStaleOf(outage)) ?? offered;
   // Once the new servers have data and a snapshot of their own, a full restore of the stale one would lose writes.
   const otherwise = findRebuild(all)?.snapshot ?? (toRestore && suggestedOf(toRestore));
@@ -57,9 +70,10 @@ function findRebuild(all: Situation): Rebuild | null {
   const { id, takenAt } = suggestedOf(toRestore);
   const snapshot = { snapshotId: id, takenAt };
   if (health.tokenProblem === undefined) {
-    const emptied = emptiedBefore(health.newServersSince, all.live);
+    const newServersSince = emptyLeaderSince(all) ?? health.newServersSince;
+    const emptied = emptiedBefore(newServersSince, all.live);
     // The counts don't show that new servers lack a few keys or the catalog. Then the loss knows the snapshot.
-    const isOfNewServers = takenAt >= (health.newServersSince ?? "");
+    const isOfNewServers = takenAt >= (newServersSince ?? "");
     return emptied === null || isOfNewServers ? emptied : { ...emptied, snapshot };
   }
   // A restore has removed the token, or may have. The page of that restore asks for another one.

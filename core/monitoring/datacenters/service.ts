@@ -12,7 +12,6 @@ import { connectAndRestore, rebuildOf } from "./rebuilt.ts";
 import { createServerBuilds } from "./server-builds.ts";
 import { leadingLoss } from "./situation.ts";
 import { createSituations, type FullSituation, type SituationDeps } from "./situations.ts";
-import { withSnapshotToRestore } from "./snapshot-to-restore.ts";
 import { stepsOf } from "./steps.ts";
 import { createTimeline } from "./timeline.ts";
 import { verdictOf } from "./verdict.ts";
@@ -27,7 +26,7 @@ type Deps = SituationDeps &
 function rowOf(situation: FullSituation): DatacenterRow {
   const { health, facts, lastGoodForPrograms: lastGood } = situation;
   const { clusterId, clusterName, datacenter } = health;
-  const verdict = withSnapshotToRestore(verdictOf(situation), situation);
+  const verdict = verdictOf(situation);
   return { clusterId, clusterName, datacenter, verdict, facts, health, lastGood };
 }
 

@@ -155,7 +155,12 @@ const good = {
 const atIndex = (number: number, index: number | null): ServerAnswer => ({ ...asked(number, true), index });
 
 it.each<[string, ServerAnswer[], number, RegExp]>([
-  ["all are behind", [atIndex(1, 99), atIndex(2, 90)], 2, /Every remaining server .+ Restore that snapshot/],
+  [
+    "all are behind",
+    [atIndex(1, 99), atIndex(2, 90)],
+    2,
+    /Every remaining server .+ restore the lost writes/,
+  ],
   ["one is current", [atIndex(1, 99), atIndex(2, 100)], 2, /^From here, a network partition [^.]+\.\n/],
   ["the index of one is unknown", [atIndex(1, 99), atIndex(2, null)], 2, /may be behind .+ compare that/],
   ["a client agent got a stale snapshot from the only one", [clientAgent], 1, /Every remaining server/],
@@ -174,7 +179,7 @@ it.each<[string, ServerAnswer[], number, RegExp]>([
 );
 
 it.each([
-  ["refuse connections", oneOfThree.slice(1), "Restore that snapshot"],
+  ["refuse connections", oneOfThree.slice(1), "restore the lost writes"],
   ["can't be asked", [], "compare that snapshot"],
 ])("advises on a server that is behind if the others aren't in gossip, and %s", (_, others, advice) => {
   const quorum = quorumOf(raft(3), [atIndex(1, 99), ...others], gossip(true));
@@ -185,6 +190,11 @@ it("never advises restoring from the stale snapshot of a server that is behind",
   const quorum = quorumOf(raft(3), [atIndex(1, 99)], gossip(true, false, false));
   const outage = { good, stale: [], survivors: [] };
   const step = stepsIn({ health: { ...health, consulVersion: "2.1.0" }, quorum, outage })[2];
-  expect(step?.text).toContain("Restore that snapshot");
+  expect(step?.text).toContain("restore the lost writes");
   expect(step?.text).not.toContain("stale snapshot");
+});
+
+it("doesn't blame the token if only an empty server responds", () => {
+  const quorum = { ...quorumOf([], oneOfThree, []), hasOnlyEmpty: true };
+  expect(stepsIn({ quorum }).find(({ name }) => name === "peers")?.text).toContain("empty data folder");
 });

@@ -125,6 +125,20 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     await openWithFile();
   });
 
+  it("keeps peers.json after consul force-leave", async () => {
+    const { code } = stepOf("peers");
+    for (const { name } of cluster.servers.slice(1))
+      await callConsul(consul(), "PUT", `/v1/agent/force-leave/${name}`);
+    const statuses = async () =>
+      (await callConsul<{ Status: number }[]>(consul(), "GET", "/v1/agent/members"))
+        .map(({ Status }) => Status)
+        .sort();
+    await expect.poll(statuses).toEqual([1, 3, 3]);
+    const leftAt = new Date().toISOString();
+    await open("a later check", ({ now }) => (now.checkedAt ?? "") > leftAt);
+    expect(stepOf("peers").code).toBe(code);
+  });
+
   it("step 3 gets a leader with peers.json, and takes a new server", async () => {
     const { text, code } = stepOf("peers");
     await Promise.all(serversIn(text, /Make sure that (.+?) can't start again/).map((one) => one.stop()));

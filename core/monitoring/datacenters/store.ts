@@ -69,7 +69,7 @@ export function createDatacenterStore(db: Database) {
         where: {
           clusterId,
           since: within(period),
-          condition: { notIn: ["failing", "drill", "loss"] },
+          condition: { notIn: ["failing", "drill", "loss", "went-back"] },
           AND: [
             { OR: [{ datacenter }, { datacenter: null }] },
             { OR: [{ severity: { not: "notice" } }, { condition: "servers" }] },

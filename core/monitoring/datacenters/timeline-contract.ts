@@ -26,7 +26,7 @@ export const timelineRow = z.object({
   id: z.string(),
   /**
    * `folded`: routine snapshots. `loss`: what is missing now. `removed`, `added`, `changed`: between two snapshots.
-   * `unchecked`: two snapshots that weren't compared.
+   * `unchecked`: two snapshots that weren't compared. `lostWrites`: the datacenter went back, or may have dropped records.
    */
   kind: z.enum([
     "snapshot",
@@ -41,6 +41,7 @@ export const timelineRow = z.object({
     "restore",
     "partialRestore",
     "unchecked",
+    "lostWrites",
   ]),
   at: z.string(),
   /** False: it happened at an unknown time before `at`, or the row stands for several times. */

@@ -14,6 +14,8 @@ import { createZone, usableZone, type Zone } from "#core/kernel/zone.ts";
 import { changeRow } from "./change-row.ts";
 import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
 import { firstRows, fold, type Position, readCursor, toCursor } from "./fold.ts";
+import type { Outages } from "./outages/service.ts";
+import { lostWritesRow } from "./outages/timeline-row.ts";
 import type { DatacenterStore, Period, SnapshotEntry } from "./store.ts";
 import {
   alertRow,
@@ -33,6 +35,7 @@ const noSnapshots: ReadonlySet<string> = new Set();
 type Deps = {
   store: DatacenterStore;
   losses: Pick<Losses, "backBeforeSnapshot" | "history" | "of">;
+  outages: Pick<Outages, "withFindings">;
   goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
   clock: Clock;
 };
@@ -77,7 +80,7 @@ function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly
 }
 
 /** The history of a datacenter, newest first. A request reads a bounded part of it. */
-export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
+export function createTimeline({ store, losses, outages, goodAmong, clock }: Deps) {
   /** The snapshots and summaries of a period, which is shortened if it has too many. */
   async function scan(dc: Datacenter, wanted: Period) {
     const snapshots = await store.snapshots(dc, wanted, scannedMax);
@@ -118,6 +121,13 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     ];
   }
 
+  async function lostWritesRows(dc: Datacenter): Promise<TimelineRow[]> {
+    const findings = await outages.withFindings(dc);
+    if (findings.length === 0) return [];
+    const keptIds = await goodAmong(findings.flatMap(({ snapshotId }) => snapshotId ?? []));
+    return findings.map((outage) => lostWritesRow(outage, keptIds));
+  }
+
   async function rowsAt(
     dc: Datacenter,
     at: Position,
@@ -137,7 +147,9 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     const routine = createRoutine(
       Number.isNaN(oldestMs) ? [] : await losses.history(dc, new Date(oldestMs - routineMs), newest),
     );
+    const lostWrites = await lostWritesRows(dc);
     const shown = new Set([
+      ...lostWrites.map(({ snapshotId }) => snapshotId),
       now.latestId,
       ...now.losses.flatMap((one) => [one.snapshot.snapshotId, one.missingIn?.snapshotId]),
       ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
@@ -149,7 +161,12 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     });
     const isIn = ({ at: time }: TimelineRow) =>
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
-    const others = [...now.losses.map(lossRow), ...unusual, ...uncompared.map(uncheckedRow)].filter(isIn);
+    const others = [
+      ...now.losses.map(lossRow),
+      ...unusual,
+      ...lostWrites,
+      ...uncompared.map(uncheckedRow),
+    ].filter(isIn);
     const rows = [...own, ...others, ...(await eventRows(dc, now.label, period, limit + 1))].sort(
       newestFirst,
     );

@@ -267,6 +267,20 @@ const withHealth = (change: Partial<Situation["health"]>, all = fine): Situation
 });
 const replaced = withHealth({ newServersSince: at("03:10") });
 const rejected = withHealth({ tokenProblem: "ACL not found" }, { ...fine, denial: "ACL not found" });
+const wentBack = (laterIndex: number, keyCount: number): Situation => {
+  const proof = {
+    snapshotId: "s-1",
+    raftIndex: 80,
+    laterIndex,
+    foundAt: at("03:10"),
+    followsOutage: true,
+    isRecurring: false,
+  };
+  return {
+    ...live({ large, check: { ...fine.live.check, keys: keyCount } }),
+    offer: { kind: "behind", ...snapshot, proof },
+  };
+};
 const fewKeys = { losses: [{ ...lossOf(keys), leads: false }] };
 
 it.each<[string, Situation, boolean]>([
@@ -290,6 +304,9 @@ it.each<[string, Situation, boolean]>([
     live({ ...fewKeys, check: { ...fine.live.check, keys: 0 } }, replaced),
     true,
   ],
+  ["have their old IDs, no keys and a lower index", wentBack(12, 0), true],
+  ["have a lower index, but keys", wentBack(12, 1), false],
+  ["have no keys, but a higher index", wentBack(90, 0), false],
   ["are new and lack some keys", live(fewKeys, replaced), false],
   ["are new and have the data", replaced, false],
   ["are the old ones and lack most records", live({ large }), false],
@@ -424,7 +441,11 @@ it.each<[string, Partial<Situation>, string]>([
   const situation = { ...fine, ...change, offer: { kind: "behind", ...snapshot } } as const;
   expect(verdictOf(situation)).toMatchObject({
     kind,
-    actions: [{ href: "/comparisons?a=s-1&b=live" }, { kind: "dismiss" }],
+    actions: [
+      { href: "/comparisons?a=s-1&b=live&view=lost" },
+      { kind: "restoreAll", snapshotId: "s-1" },
+      { kind: "dismiss" },
+    ],
   });
   expect(nowOf(situation).tone).not.toBe("good");
 });

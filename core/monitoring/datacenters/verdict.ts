@@ -17,6 +17,7 @@ import { hasOnlyRestarted, namesOf, votersOf } from "./quorum.ts";
 import { connectAndRestore } from "./rebuilt.ts";
 import { rebuiltVerdict } from "./rebuilt-verdict.ts";
 import { leadingLoss, type Situation } from "./situation.ts";
+import { withSnapshotToRestore } from "./snapshot-to-restore.ts";
 import { takeStale } from "./steps.ts";
 import { deniedText, replaceToken } from "./token-words.ts";
 import { type Rule, type RuleResult, time } from "./verdict-rule.ts";
@@ -107,8 +108,8 @@ const overdue: Rule = (all) => {
   return withDenial(found, all);
 };
 
-/** Earlier rules judge these from the current state, which their saved alerts follow with a delay. */
-const judgedAbove: readonly ConditionName[] = ["removal", "no-snapshot", "overdue", "loss"];
+/** Other rules judge these from the current state, which their saved alerts follow with a delay. */
+const judgedAbove: readonly ConditionName[] = ["removal", "no-snapshot", "overdue", "loss", "went-back"];
 
 const warning: Rule = (all) => {
   const { name, health, alerts } = all;
@@ -223,7 +224,8 @@ function toVerdict(kind: VerdictKind, { headline, ...rest }: RuleResult): Datace
 }
 
 /** Decides the verdict of a datacenter for pages, the API and metrics. */
-export const verdictOf = (all: Situation): DatacenterVerdict => withOffer(byFirstRule(all), all);
+export const verdictOf = (all: Situation): DatacenterVerdict =>
+  withOffer(withSnapshotToRestore(byFirstRule(all), all), all);
 
 function byFirstRule(all: Situation): DatacenterVerdict {
   // Programs know a rebuilt datacenter by the kind of its symptom, so only the words and the tone change.

@@ -25,6 +25,7 @@ export const pastTenses = {
   enter: "entered",
   export: "exported",
   fetch: "fetched",
+  find: "found",
   import: "imported",
   list: "listed",
   mark: "marked",

@@ -2,6 +2,13 @@ import { z } from "zod";
 import { comparisonRef } from "#core/inspect/comparisons/contract.ts";
 import { planInput, restorableKinds } from "#core/restore/partial/contract.ts";
 
+/**
+ * What became of a record after its datacenter went back. `lost`: the snapshot's write is missing, and nothing has replaced
+ * it. `unsure`: it may have been changed since. `rewritten`: it was written again since.
+ */
+const fate = z.enum(["lost", "unsure", "rewritten"]);
+export type Fate = z.infer<typeof fate>;
+
 /** The differences in one folder or of one record type. IDs are only valid for their comparison and focus. */
 const differenceGroup = z.object({
   id: z.number(),
@@ -11,6 +18,8 @@ const differenceGroup = z.object({
   title: z.string(),
   /** Whether it is in the focus. A folder has a second group for its other differences. */
   isPreselected: z.boolean(),
+  /** Only in the view of lost writes. */
+  fate: fate.optional(),
   removed: z.number(),
   changed: z.number(),
   added: z.number(),
@@ -24,10 +33,23 @@ export const differenceList = z.object({
   /** The differences that no group has. */
   leftOut: z.array(
     z.object({
-      reason: z.enum(["locks", "vault", "catalog", "issuedTokens", "replicated", "added", "unsupported"]),
+      reason: z.enum([
+        "locks",
+        "vault",
+        "catalog",
+        "issuedTokens",
+        "replicated",
+        "added",
+        "unsupported",
+        "newer",
+      ]),
       count: z.number(),
+      /** Only in the view of lost writes: how many of them may be lost writes, and the first names. */
+      lost: z.object({ count: z.number(), names: z.array(z.string()) }).optional(),
     }),
   ),
+  /** Only in the view of lost writes: the first tokens that the snapshot lacks, and that may be older than it. */
+  returnedTokens: z.array(z.object({ label: z.string(), command: z.string() })).optional(),
 });
 export type DifferenceList = z.infer<typeof differenceList>;
 export type LeftOutReason = DifferenceList["leftOut"][number]["reason"];
@@ -38,6 +60,8 @@ export const differenceFocus = z.object({
   within: z.string().max(100_000).optional(),
   /** The first snapshot that has the picked change. Records that were written again since then aren't preselected. */
   changedIn: z.string().min(1).max(60).optional(),
+  /** `lost`, instead of the other two: the writes of side A that its datacenter has lost by going back. Side B is live. */
+  view: z.enum(["lost"]).optional(),
 });
 export type DifferenceFocus = z.infer<typeof differenceFocus>;
 export const differenceListInput = comparisonRef.extend(differenceFocus.shape);
@@ -45,11 +69,14 @@ export const differenceListInput = comparisonRef.extend(differenceFocus.shape);
 const ids = z.array(z.number().int().min(0)).max(10_000);
 export const planDifferencesInput = planInput.omit({ snapshotId: true, selections: true }).extend({
   ...differenceListInput.shape,
-  /** Without `groups` and `items`, the plan has all groups whose action is `restore`. */
+  /** Without `groups` and `items`, the plan has all groups whose action is `restore`. In a `view`, only the preselected ones. */
   groups: ids.optional(),
   /** Single items of other groups. */
   items: ids.optional(),
   /** Items to leave out. */
   except: ids.optional(),
 });
-export type DifferenceSelection = Pick<z.output<typeof planDifferencesInput>, "groups" | "items" | "except">;
+export type DifferenceSelection = Pick<
+  z.output<typeof planDifferencesInput>,
+  "groups" | "items" | "except" | "view"
+>;

@@ -1,14 +1,15 @@
-// Decides which differences the list preselects: only those of the change that the user picked.
+// Decides which differences the list preselects: only those of the change that the user picked, or provably lost writes.
 import type { KeyPath } from "#core/engine/archive/changes/index.ts";
 import { shortKey } from "#core/engine/archive/contents-index/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind } from "#core/restore/partial/contract.ts";
+import type { LostWrites } from "./lost-writes.ts";
 import type { RecordFacts } from "./record-facts.ts";
 
 /** `id`: a key's bytes in base64url, or a record's identity. */
 export type RecordTest = (kind: string, id: string) => boolean;
-export type Focus = { isWithin: RecordTest; hasChangedSince: RecordTest };
+export type Focus = { isWithin: RecordTest; hasChangedSince: RecordTest } | LostWrites;
 
 /** The value of `within` for some folders, keys and record types. */
 export const toWithin = (
@@ -56,10 +57,16 @@ function parsePart(part: string): { type: string; value: string } {
 
 /** Deletions and old permissions can do harm that an undo doesn't repair, so only a user selects them. */
 export function isPreselected(
-  { kind, id, change }: DifferenceLine,
+  line: DifferenceLine,
   facts: Pick<RecordFacts, "identityNow" | "deletesItems"> | undefined,
-  { isWithin, hasChangedSince }: Focus,
+  focus: Focus,
 ): boolean {
-  if (change === "added" || facts?.deletesItems || isAclKind(kind) || !isWithin(kind, id)) return false;
-  return ![id, facts?.identityNow ?? id].some((identity) => hasChangedSince(kind, identity));
+  const { kind, id, change, before, after } = line;
+  if (change === "added" || facts?.deletesItems || isAclKind(kind)) return false;
+  if ("fateOf" in focus)
+    return focus.hasFork && focus.fateOf(line) === "lost" && !before?.lockIndex && !after?.lockIndex;
+  return (
+    focus.isWithin(kind, id) &&
+    ![id, facts?.identityNow ?? id].some((identity) => focus.hasChangedSince(kind, identity))
+  );
 }

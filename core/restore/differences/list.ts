@@ -2,15 +2,14 @@ import { kindWords } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
-import type { DifferenceGroup, DifferenceList, LeftOutReason } from "./contract.ts";
+import type { DifferenceGroup, DifferenceList } from "./contract.ts";
 import { type Focus, isPreselected } from "./focus.ts";
 import { keyTextOf, restorableKindOf, whyLeftOut } from "./left-out.ts";
+import { createLeftOutTally, type LeftOutDifference } from "./left-out-tally.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
-type GroupHead = Pick<DifferenceGroup, "id" | "action" | "kind" | "title" | "isPreselected">;
-export type SortedDifference =
-  | { reason: LeftOutReason }
-  | { id: number; line: DifferenceLine; group: GroupHead };
+type GroupHead = Pick<DifferenceGroup, "id" | "action" | "kind" | "title" | "isPreselected" | "fate">;
+export type SortedDifference = LeftOutDifference | { id: number; line: DifferenceLine; group: GroupHead };
 
 const labelCharsMax = 200;
 const itemsPerGroupMax = 100;
@@ -28,22 +27,31 @@ export async function* sortDifferences(
     const facts = survey.records.get(toKindAndIdentity(compared.kind, compared.id));
     if (facts?.isListed === false) continue;
     const line = facts?.identityNow ? pairedWith(facts.identityNow, compared, survey) : compared;
+    const fate = "fateOf" in focus ? focus.fateOf(line) : undefined;
+    if (fate === "newer") {
+      yield { reason: fate };
+      continue;
+    }
     const reason = whyLeftOut(line, { vaults: survey.vaults, owner: facts?.owner ?? null });
     const kind = restorableKindOf(line);
     if (reason !== null || kind === undefined) {
-      yield { reason: reason ?? "unsupported" };
+      yield {
+        reason: reason ?? "unsupported",
+        ...((fate === "lost" || fate === "unsure") && { lostLine: line }),
+      };
       continue;
     }
     const action = line.change === "added" ? "delete" : "restore";
     const title =
       kind === "kv" ? survey.folders.titleOf(keyTextOf(line)) : kindWords(kind, line.typeName).title;
     const isMeant = isPreselected(line, facts, focus);
-    const name = `${action} ${isMeant} ${title}`;
+    const name = `${action} ${isMeant} ${fate} ${title}`;
     const group = groups.get(name) ?? {
       id: groups.size,
       action,
       kind,
       isPreselected: isMeant,
+      ...(fate && { fate }),
       title: cleanText(title, labelCharsMax),
     };
     groups.set(name, group);
@@ -62,10 +70,17 @@ export async function toDifferenceList(
   { records }: DifferenceSurvey,
 ): Promise<DifferenceList> {
   const groups: DifferenceGroup[] = [];
-  const leftOut = new Map<LeftOutReason, number>();
+  const labelOf = (line: DifferenceLine): string =>
+    cleanText(
+      line.kind === "kv"
+        ? keyTextOf(line)
+        : (records.get(toKindAndIdentity(line.kind, line.id))?.label ?? line.id),
+      labelCharsMax,
+    );
+  const leftOut = createLeftOutTally(labelOf);
   for await (const difference of sorted) {
     if ("reason" in difference) {
-      leftOut.set(difference.reason, (leftOut.get(difference.reason) ?? 0) + 1);
+      leftOut.add(difference);
       continue;
     }
     const { id, line } = difference;
@@ -78,16 +93,11 @@ export async function toDifferenceList(
     };
     groups[group.id] = group;
     group[line.change === "touched" ? "changed" : line.change] += 1;
-    if (group.items.length === itemsPerGroupMax) continue;
-    const label =
-      line.kind === "kv"
-        ? keyTextOf(line)
-        : (records.get(toKindAndIdentity(line.kind, line.id))?.label ?? line.id);
-    group.items.push({ id, label: cleanText(label, labelCharsMax) });
+    if (group.items.length < itemsPerGroupMax) group.items.push({ id, label: labelOf(line) });
   }
   const share = Math.ceil(itemsMax / groups.length);
   return {
     groups: groups.map((group) => ({ ...group, items: group.items.slice(0, share) })),
-    leftOut: [...leftOut].map(([reason, count]) => ({ reason, count })),
+    ...leftOut.result(),
   };
 }

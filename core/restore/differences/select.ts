@@ -15,7 +15,9 @@ const invalid = (userMessage: string) =>
  * @throws AppError `invalid_input`
  */
 export function selectFrom(list: DifferenceList, input: DifferenceSelection, isOwnDatacenter: boolean) {
-  const restoreGroupIds = list.groups.filter(({ action }) => action === "restore").map(({ id }) => id);
+  const restoreGroupIds = list.groups
+    .filter(({ action, isPreselected }) => (input.view === undefined ? action === "restore" : isPreselected))
+    .map(({ id }) => id);
   const groups = new Set(input.groups ?? (input.items === undefined ? restoreGroupIds : []));
   const items = new Set(input.items);
   const except = new Set(input.except);

@@ -1,17 +1,23 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { noSuch } from "#core/kernel/errors.ts";
+import { conflict, noSuch } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { DifferenceFocus, DifferenceList, DifferenceSelection } from "./contract.ts";
 import { type Focus, parseWithin } from "./focus.ts";
 import { findLaterChanges } from "./later-changes.ts";
 import { sortDifferences, toDifferenceList } from "./list.ts";
+import { findLostWrites, type LostWrites } from "./lost-writes.ts";
 import { collectChoice, selectFrom } from "./select.ts";
 import { type DifferenceSurvey, surveyDifferences } from "./survey.ts";
 
 export type DifferenceService = ReturnType<typeof createDifferenceService>;
-type Deps = { comparisons: ComparisonService; contents: ContentsService; snapshots: SnapshotService };
+type Deps = {
+  comparisons: ComparisonService;
+  contents: ContentsService;
+  snapshots: SnapshotService;
+  outages: { forkOf: (dc: Datacenter, snapshotId: string) => Promise<number | null> };
+};
 type ListRequest = DifferenceFocus & { id: string };
 type Listed = { focus: Focus; list: DifferenceList };
 
@@ -19,7 +25,7 @@ type Listed = { focus: Focus; list: DifferenceList };
 const listsKept = 8;
 
 /** Turns a comparison into a list to select from, and a selection into the input of a plan. */
-export function createDifferenceService({ comparisons, contents, snapshots }: Deps) {
+export function createDifferenceService({ comparisons, contents, snapshots, outages }: Deps) {
   /** Keyed by the comparison's pair of archives, so that its lists are freed when the comparison expires. */
   const cache = new WeakMap<object, { survey: DifferenceSurvey; lists: Map<string, Promise<Listed>> }>();
 
@@ -34,7 +40,27 @@ export function createDifferenceService({ comparisons, contents, snapshots }: De
     return entry;
   }
 
-  async function focusOf({ id, within, changedIn }: ListRequest): Promise<Focus> {
+  async function lostWritesOf(id: string): Promise<LostWrites> {
+    const { a, b } = comparisons.get(id);
+    const { clusterId, datacenter, snapshotId } = a;
+    if (
+      clusterId === null ||
+      datacenter === null ||
+      snapshotId === null ||
+      b.snapshotId !== null ||
+      keyOf(a) !== keyOf(b)
+    )
+      throw conflict("To list lost writes, compare a snapshot with its own live datacenter.");
+    const [snapshot, live] = comparisons.archives(id);
+    return findLostWrites(
+      { index: await contents.indexOf(snapshot), raftIndex: a.raftIndex ?? 0 },
+      { index: await contents.indexOf(live), raftIndex: b.raftIndex ?? 0 },
+      await outages.forkOf({ clusterId, datacenter }, snapshotId),
+    );
+  }
+
+  async function focusOf({ id, within, changedIn, view }: ListRequest): Promise<Focus> {
+    if (view === "lost") return lostWritesOf(id);
     const isWithin = parseWithin(within);
     if (changedIn === undefined) return { isWithin, hasChangedSince: () => false };
     // The caller's permission was only checked for the sides of the comparison.
@@ -51,9 +77,9 @@ export function createDifferenceService({ comparisons, contents, snapshots }: De
   }
 
   async function read(request: ListRequest) {
-    const { id, within, changedIn } = request;
+    const { id, within, changedIn, view } = request;
     const { survey, lists } = await surveyOf(id);
-    const key = JSON.stringify([within, changedIn]);
+    const key = JSON.stringify([within, changedIn, view]);
     const sortedBy = (focus: Focus) => sortDifferences(comparisons.lines(id), survey, focus);
     const toListed = async (focus: Focus) => ({
       focus,

@@ -5,6 +5,7 @@ import {
   createSummaries,
 } from "#core/inspect/changes/index.ts";
 import { createComparisonService } from "#core/inspect/comparisons/index.ts";
+import { createOutages } from "#core/monitoring/datacenters/index.ts";
 import type { TestIntervals } from "../base.ts";
 import type { NotificationServices } from "./notifications.ts";
 import type { SnapshotServices } from "./snapshots.ts";
@@ -15,12 +16,14 @@ export type InspectionServices = ReturnType<typeof wireInspection>;
 /** What has changed between snapshots, and what is missing now. */
 export function wireInspection(deps: SnapshotServices & NotificationServices, options: TestIntervals) {
   const { contents, dataFolder, deletion, events, health, sendSummary, stores } = deps;
+  const outages = createOutages({ ...deps, store: stores.outageRows });
   const losses = createLosses({
     ...deps,
     store: stores.lossRows,
     summarize: (): Promise<void> => summarizer.work(),
     onDownloadEnd: (): void => summarizer.retryUnreadable(),
     onSearched: (id): void => summarizer.retry(id),
+    judgeHistory: outages.judgeHistory,
     datacenters: health.lastKnown,
     restoredIn: stores.restores.lastReplacing,
     restoredFrom: deps.ownWrites.restoredFrom,
@@ -50,5 +53,5 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     results: filesIn(dataFolder, "comparisons", "differences"),
   });
   const growth = createGrowth({ store: stores.changes, contents });
-  return { losses, changes, summarizer, comparisons, growth };
+  return { outages, losses, changes, summarizer, comparisons, growth };
 }

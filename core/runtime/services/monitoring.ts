@@ -1,10 +1,6 @@
 import { createSupervisor } from "#core/kernel/supervisor.ts";
 import { createAlertService, createSilences, createStatusReader } from "#core/monitoring/alerts/index.ts";
-import {
-  createDatacenterService,
-  createDatacenterStore,
-  createOutages,
-} from "#core/monitoring/datacenters/index.ts";
+import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
 import { createProtectionService, createProtectionStore } from "#core/monitoring/protection/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
 import { createProxyWatch } from "../api/proxy-watch.ts";
@@ -33,14 +29,12 @@ export function wireMonitoring(deps: Deps) {
   const supervisor = createSupervisor(deps);
   const alerts = createAlertService({ ...deps, supervisor, store: stores.alerts, facts: facts.recent });
   const silences = createSilences({ ...deps, store: stores.alerts, facts: facts.recent });
-  const outages = createOutages({ ...deps, store: stores.outageRows });
   const datacenters = createDatacenterService({
     ...deps,
     alerts,
-    outages,
     protection,
     store: createDatacenterStore(db),
     goodAmong: stores.changes.goodAmong,
   });
-  return { proxy, supervisor, facts, protection, alerts, silences, outages, datacenters };
+  return { proxy, supervisor, facts, protection, alerts, silences, datacenters };
 }

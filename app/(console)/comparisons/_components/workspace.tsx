@@ -42,7 +42,7 @@ type ColumnsProps = Props & { kinds: readonly KindDifference[]; kind: KindDiffer
 
 function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
   const wide = useWide();
-  const [isRestoring, setRestoring] = useState(params.restore);
+  const [isRestoring, setRestoring] = useState(params.restore || params.view !== null);
   const query = listQuery(comparison, kind, params);
   const hidden = isHidden(kind, params);
   const list = useInfiniteQuery(query);
@@ -61,7 +61,7 @@ function Columns({ comparison, params, kinds, kind, onChange }: ColumnsProps) {
       )}
       {isRestoring && (
         <Suspense>
-          <RestorePanel comparison={comparison} onClose={() => setRestoring(false)} />
+          <RestorePanel comparison={comparison} view={params.view} onClose={() => setRestoring(false)} />
         </Suspense>
       )}
       <div className={classes.columns}>

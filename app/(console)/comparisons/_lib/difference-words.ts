@@ -15,6 +15,7 @@ const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> 
   replicated: ["record from the primary datacenter", "records from the primary datacenter"],
   added: ["added ACL record, query or intention", "added ACL records, queries or intentions"],
   unsupported: ["record that needs a full restore", "records that need a full restore"],
+  newer: ["change that is newer than the snapshot", "changes that are newer than the snapshot"],
 };
 
 export function leftOutWords({ leftOut }: DifferenceList): string {
@@ -22,6 +23,14 @@ export function leftOutWords({ leftOut }: DifferenceList): string {
   const counts = leftOut.map(({ reason, count }) => countOf(count, ...leftOutNouns[reason]));
   return counts.length === 0 ? rule : `${rule} These won't be restored: ${allOf(counts)}.`;
 }
+
+/** `2 Vault keys: vault/a, vault/b` */
+export const leftOutWritesWords = ({ leftOut }: DifferenceList): string[] =>
+  leftOut.flatMap(({ reason, lost }) =>
+    lost === undefined
+      ? []
+      : `${countOf(lost.count, ...leftOutNouns[reason])}: ${[...new Set(lost.names)].join(", ")}${lost.count > lost.names.length ? ", …" : ""}`,
+  );
 
 /** `3 removed, 260 changed` */
 export const changeWords = (group: DifferenceGroup): string =>
@@ -66,8 +75,35 @@ function unnamedKeysWords(
     : "No keys are selected, because this change isn't limited to a folder, and other teams may have written some of them. Select the folders that you want to restore.";
 }
 
+const lostTitles = {
+  preselected: "Lost, and not written since",
+  lost: "Lost, but not preselected",
+  unsure: "May have been changed or deleted since: check before you restore",
+  rewritten: "Written again since the snapshot: restoring overwrites the newer value",
+  returned: "Deleted before the snapshot, and back now: delete again",
+  added: "Not in the snapshot, and may have been created since: check before you delete",
+};
+
+function lostSectionOf({ action, fate = "unsure", isPreselected }: DifferenceGroup): keyof typeof lostTitles {
+  if (action === "delete") return fate === "lost" ? "returned" : "added";
+  return isPreselected ? "preselected" : fate;
+}
+
+function toLostSections(groups: readonly DifferenceGroup[]) {
+  const sections = Object.entries(lostTitles).map(([name, title]) => ({
+    title,
+    groups: groups.filter((group) => lostSectionOf(group) === name),
+  }));
+  if (groups.length === 0) return { sections, hint: "There are no lost writes that this list can restore." };
+  const hint = groups.some(({ isPreselected }) => isPreselected)
+    ? "Only provably lost writes are selected. ACL records and deletions never are."
+    : "Nothing is preselected, because Snapkeep can't tell that any of these is safe to restore. Compare the values first.";
+  return { sections, hint };
+}
+
 /** The parts of the list, each with one checkbox for all its groups, and a hint about what isn't selected. */
 export function toSections(groups: readonly DifferenceGroup[], focus: DifferenceFocus) {
+  if (focus.view === "lost") return toLostSections(groups);
   const words =
     focusWords[focus.changedIn !== undefined ? "change" : focus.within === undefined ? "none" : "search"];
   const meant = groups.filter(({ isPreselected }) => isPreselected);

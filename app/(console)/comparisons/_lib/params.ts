@@ -1,4 +1,4 @@
-import { fieldParam, offParam, someOf, textParam } from "#app/_client/url-params.ts";
+import { fieldParam, offParam, oneOf, someOf, textParam } from "#app/_client/url-params.ts";
 
 /** null removes a parameter from the URL. */
 export type ChangeParams = (
@@ -29,6 +29,8 @@ export const compareParams = {
   key: textParam,
   /** Whether the list of what can be restored is open at first. */
   restore: offParam,
+  /** Opens that list with the writes that the datacenter has lost by going back in time. */
+  view: oneOf(["lost"]),
 };
 
 export type CompareParams = {
@@ -43,9 +45,21 @@ export type CompareParams = {
   churn: boolean;
   key: string | null;
   restore: boolean;
+  view: "lost" | null;
 };
 
 /** The parameters for a new pair of sides, without anything selected in the old comparison. */
 export function pairOf(a: string | null, b: string | null): Omit<CompareParams, "cluster" | "datacenter"> {
-  return { a, b, id: null, kind: null, pattern: "", changes: null, churn: false, key: null, restore: false };
+  return {
+    a,
+    b,
+    id: null,
+    kind: null,
+    pattern: "",
+    changes: null,
+    churn: false,
+    key: null,
+    restore: false,
+    view: null,
+  };
 }

@@ -8,7 +8,7 @@ import { dismissOffer } from "../actions.ts";
 
 type Props = { snapshotId: string; dc: Datacenter; opened: boolean; onClose: () => void };
 
-/** Ends the offer of a snapshot after an outage. */
+/** Ends the offer of a snapshot with lost writes. */
 export function DismissDialog({ snapshotId, dc, ...common }: Props) {
   const dismiss = useAction(dismissOffer, common.onClose);
   return (
@@ -21,9 +21,10 @@ export function DismissDialog({ snapshotId, dc, ...common }: Props) {
       onAct={() => dismiss.mutate({ clusterId: dc.clusterId, datacenter: dc.datacenter, snapshotId })}
     >
       <p className="t2">
-        Confirm that {datacenterLabel(dc)} needs nothing from snapshot{" "}
-        <span className="mono">{snapshotId}</span>, and that no revoked ACL token has come back. Snapkeep then
-        stops offering it, and retention can delete it. Nothing changes in Consul.
+        Confirm that {datacenterLabel(dc)} needs nothing more from this snapshot, and that no revoked ACL
+        token has come back. Snapkeep then stops offering it, and{" "}
+        <strong>retention can delete the snapshot</strong>. To keep it, pin it first. Nothing changes in
+        Consul.
       </p>
     </ActionDialog>
   );

@@ -17,7 +17,8 @@ import css from "./picked.module.css";
 
 type Props = { picked: PickedSnapshot; dc: Datacenter; focus: DifferenceFocus; onChoose: () => void };
 
-function compareWords({ within, changedIn }: DifferenceFocus): string {
+function compareWords({ within, changedIn, view }: DifferenceFocus): string {
+  if (view === "lost") return "Lists the writes of this snapshot that the datacenter may have lost.";
   if (!within) return "Lists what was deleted or changed since this snapshot.";
   return changedIn === undefined
     ? "Lists the differences, and selects the key or folder you searched for."

@@ -42,7 +42,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
               dc={dc}
               id={pickedId}
               url={url}
-              focus={focusOf(url, pages)}
+              focus={focusOf(url, pages, pickedId === page.offer?.snapshotId)}
               onKeep={() => setUrl({ snapshot: pickedId })}
               onSteps={hasSteps ? () => setUrl({ snapshot: null, row: null, key: null }) : null}
             />

@@ -6,6 +6,7 @@ import {
   IconBell,
   IconCamera,
   IconFlask,
+  IconHistory,
   IconMinus,
   IconPlus,
   IconQuestionMark,
@@ -50,6 +51,7 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
   restore: IconRestore,
   partialRestore: IconArrowBackUp,
   unchecked: IconQuestionMark,
+  lostWrites: IconHistory,
 };
 
 export function Row({ row, view }: Props) {

@@ -21,6 +21,8 @@ export type SearchDeps = ObserverDeps &
     summarize: () => Promise<void>;
     /** The search may have read an earlier index that the summary of this snapshot had to do without. */
     onSearched: (snapshotId: string) => void;
+    /** Finds out whether the datacenter went back in time before this snapshot. Retention waits for the search. */
+    judgeHistory: (dc: Datacenter, snapshotId: string) => Promise<void>;
     log: Logger;
   };
 
@@ -64,6 +66,7 @@ export function createSearch(deps: SearchDeps) {
     const { id } = taken;
     const index = await openIndex(deps, id);
     if (index === null) return false;
+    await unlessDamaged(deps.judgeHistory(dc, id), id);
     const snapshot = { ...taken, index };
     const observation = await unlessDamaged(observer.ofSnapshot(dc, snapshot, last), id);
     if (observation === null) return false;

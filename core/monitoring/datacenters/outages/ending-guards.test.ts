@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { endingOf, type Survival } from "./ending.ts";
+import { endingOf } from "./ending.ts";
 import { withEarlier } from "./standing.ts";
 
 const snapshot = (id: string, raftIndex: number) => ({
@@ -18,35 +18,43 @@ const outage = {
   ],
 };
 
-it.each<[string, Partial<Survival>, number[], string | null]>([
-  ["a majority is back", { oldIds: ["a", "d", "e"] }, [110], null],
-  ["it is back with older disks", { oldIds: ["a", "d", "e"], hasLowerIndex: true }, [], "behind good"],
-  ["the survivor was behind", { oldIds: ["a"] }, [], "behind good"],
-  ["one of two was current", { oldIds: ["a", "c"] }, [], null],
-  ["the index of one is unknown", { oldIds: ["a", "b"] }, [], "maybe_behind good"],
-  ["its stale snapshot is behind", { oldIds: ["a", "b"] }, [99], "behind good"],
-  ["its stale snapshot is current", { oldIds: ["a", "b"] }, [110], null],
-  ["the server of the newest snapshot was left out", { oldIds: ["c"] }, [110], "behind stale"],
-  ["the survivor was never seen", { oldIds: ["d"] }, [], "maybe_behind good"],
-  ["all servers are new", { oldIds: [] }, [101], "new_servers stale"],
-  ["they are new, and the stale snapshot adds nothing", { oldIds: [] }, [100], null],
-])("decides what an outage offers if %s", (_, survival, staleIndexes, offer) => {
-  const snapshots = {
-    good: snapshot("good", 100),
-    stale: staleIndexes.map((index) => snapshot("stale", index)),
-  };
-  const ending = endingOf(outage, { oldIds: [], hasLowerIndex: false, ...survival }, snapshots, "1.21.4");
-  expect(ending && `${ending.offer} ${ending.snapshotId}`).toBe(offer);
-});
+type Story = { stale?: number[]; wasLeaderless?: boolean; version?: string | null; serverIds?: string[] };
+const nothing = "nothing";
 
-it.each(["1.22.0", null])(
-  "offers a comparison after a current survivor on Consul %s, which can drop config entries",
-  (version) => {
-    const snapshots = { good: snapshot("good", 100), stale: [] };
-    expect(endingOf(outage, { oldIds: ["c"], hasLowerIndex: false }, snapshots, version)).toEqual({
-      offer: "maybe_behind",
-      snapshotId: "good",
-    });
+it.each<[string, string[], Story, string]>([
+  ["a majority is back", ["a", "d", "e"], { stale: [110] }, nothing],
+  ["a majority is back, and all of it was behind", ["a"], { serverIds: ["a"] }, "behind good at 90"],
+  ["the survivor was behind", ["a"], { wasLeaderless: false }, "behind good at 90"],
+  ["one of two was current", ["a", "c"], {}, nothing],
+  ["the index of one is unknown", ["a", "b"], {}, "maybe_behind good at null"],
+  ["its stale snapshots are behind", ["a", "b"], { stale: [99, 95] }, "behind good at 95"],
+  ["its stale snapshot is current", ["a", "b"], { stale: [110] }, nothing],
+  ["the server of the newest snapshot was left out", ["c"], { stale: [110] }, "behind stale at 100"],
+  ["the survivor was never seen", ["d"], {}, "maybe_behind good at null"],
+  ["servers were replaced out of sight", ["d"], { wasLeaderless: false }, nothing],
+  ["all servers are new", [], { stale: [101] }, "new_servers stale at null"],
+  ["they are new, and the stale snapshot adds nothing", [], { stale: [100] }, nothing],
+  ["a current survivor has Consul 1.22", ["c"], { version: "1.22.0" }, "a remark"],
+  ["its version is unknown", ["c"], { version: null }, "a remark"],
+  ["it gave a newer stale snapshot", ["b"], { version: "1.22.0", stale: [110] }, "maybe_behind stale at 110"],
+  [
+    "another one's index is unknown",
+    ["b", "d"],
+    { version: "1.22.0", stale: [110] },
+    "maybe_behind stale at null",
+  ],
+])(
+  "decides what an outage offers if %s",
+  (_, oldIds, { stale = [], version = "1.21.4", ...facts }, expected) => {
+    const snapshots = { good: snapshot("good", 100), stale: stale.map((index) => snapshot("stale", index)) };
+    const { offer, snapshotId, forkIndex, mayHaveDropped } = endingOf(
+      { ...outage, wasLeaderless: true, ...facts },
+      oldIds,
+      snapshots,
+      version,
+    );
+    const withoutOffer = mayHaveDropped ? "a remark" : nothing;
+    expect(offer === null ? withoutOffer : `${offer} ${snapshotId} at ${forkIndex}`).toBe(expected);
   },
 );
 

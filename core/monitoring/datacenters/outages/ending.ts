@@ -1,46 +1,55 @@
 import type { OfferKind } from "../names.ts";
 import {
+  forkOf,
   mayDropEntries,
   newerStaleOf,
   newestOf,
   type OutageSnapshots,
-  type RaftSnapshot,
   type Survivor,
   standingOf,
   withEarlier,
 } from "./standing.ts";
 
-/** The servers that have a leader after an outage. */
-export type Survival = {
-  /** Those that were servers of this datacenter before. */
-  oldIds: readonly string[];
-  /** Their raft index is below that of the last good snapshot. */
-  hasLowerIndex: boolean;
+export type OutageFacts = {
+  /** The servers before the outage. Empty if the token can't read them. */
+  serverIds: readonly string[];
+  survivors: readonly Survivor[];
+  /** A check found no leader after the first minute. An address that doesn't respond says nothing about the leader. */
+  wasLeaderless: boolean;
 };
-export type Ending = { offer: OfferKind; snapshotId: string };
-
-export const isMajority = (count: number, serverIds: readonly string[]): boolean =>
-  2 * count > serverIds.length;
+export type Ending = {
+  offer: OfferKind | null;
+  /** The latest snapshot of the earlier data. A later proof can still offer it. */
+  snapshotId: string | null;
+  /** The raft index from which the datacenter went on. */
+  forkIndex: number | null;
+  /** `peers.json` may have dropped config entries, and no snapshot is recent enough to offer for them. */
+  mayHaveDropped: boolean;
+};
 
 /**
- * Decides which snapshot has writes that the datacenter may lack after an outage. Every committed write is on a majority
- * of the servers, so nothing is lost if a majority is back. Fewer only get a leader through `peers.json`.
- * @returns null if there is nothing to offer
+ * Decides what an outage leaves to restore, as far as the servers' indexes tell. Their IDs prove nothing: a server keeps
+ * its ID without its raft folder, and an orderly replacement leaves few old ones. `proofs.ts` finds the rest.
+ * @param oldIds the servers that have a leader now, and that were servers of this datacenter before
  */
 export function endingOf(
-  { serverIds, survivors }: { serverIds: readonly string[]; survivors: readonly Survivor[] },
-  { oldIds, hasLowerIndex }: Survival,
+  { serverIds, survivors, wasLeaderless }: OutageFacts,
+  oldIds: readonly string[],
   snapshots: OutageSnapshots,
   consulVersion: string | null,
-): Ending | null {
-  const offering = (offer: OfferKind, snapshot: RaftSnapshot | null): Ending | null =>
-    snapshot && { offer, snapshotId: snapshot.id };
+): Ending {
+  const snapshotId = newestOf(snapshots)?.id ?? null;
+  const hasNewerStale = newerStaleOf(snapshots) !== null;
+  const nothing: Ending = { offer: null, snapshotId, forkIndex: null, mayHaveDropped: false };
   // Without a newer stale snapshot, `rebuilt.ts` already offers the right one.
-  if (oldIds.length === 0) return offering("new_servers", newerStaleOf(snapshots));
-  if (hasLowerIndex) return offering("behind", newestOf(snapshots));
-  if (isMajority(serverIds.filter((id) => oldIds.includes(id)).length, serverIds)) return null;
-  const remaining = oldIds.map((id) => withEarlier({ id, httpAddress: null, index: null }, survivors));
-  const standing = standingOf(remaining, snapshots);
-  if (standing === "current" && !mayDropEntries(consulVersion)) return null;
-  return offering(standing === "behind" ? "behind" : "maybe_behind", newestOf(snapshots));
+  if (oldIds.length === 0) return hasNewerStale ? { ...nothing, offer: "new_servers" } : nothing;
+  const returned = oldIds.map((id) => withEarlier({ id, httpAddress: null, index: null }, survivors));
+  const standing = standingOf(returned, snapshots);
+  const forked = { ...nothing, forkIndex: forkOf(returned, snapshots) };
+  if (standing === "behind") return { ...forked, offer: "behind" };
+  // A majority needs no peers.json.
+  if (2 * serverIds.filter((id) => oldIds.includes(id)).length > serverIds.length) return nothing;
+  if (standing === "unknown") return wasLeaderless ? { ...nothing, offer: "maybe_behind" } : nothing;
+  if (!mayDropEntries(consulVersion)) return nothing;
+  return hasNewerStale ? { ...forked, offer: "maybe_behind" } : { ...forked, mayHaveDropped: true };
 }

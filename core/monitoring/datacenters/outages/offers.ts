@@ -4,7 +4,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import type { Scope } from "#core/kernel/permission.ts";
 import type { OutageOffer } from "../contract.ts";
 import { newerStaleOf } from "./standing.ts";
-import type { Outage, OutageStore } from "./store.ts";
+import { isOpen, type Outage, type OutageStore } from "./store.ts";
 
 export type OfferDeps = { store: OutageStore; clock: SeenClock };
 type ReadHolds = (scope?: Scope) => Promise<LossHolds>;
@@ -21,11 +21,11 @@ export async function offersOf(
 ): Promise<OutageOffer[]> {
   const offers: OutageOffer[] = [];
   for (const outage of outages) {
-    const { offer: kind, snapshotId } = outage;
+    const { offer: kind, snapshotId, proof } = outage;
     if (kind === null || snapshotId === null || isExpired(outage, clock)) continue;
     const snapshot = await store.restorable(outage, snapshotId);
     if (snapshot !== null && !(await store.isRestored(outage, snapshotId)))
-      offers.push({ kind, snapshotId, takenAt: snapshot.takenAt });
+      offers.push({ kind, snapshotId, takenAt: snapshot.takenAt, ...(proof && { proof }) });
   }
   return offers;
 }
@@ -40,7 +40,7 @@ export const withOutageHolds =
     const heldIds = new Set<string | undefined>(
       (await offersOf(deps, outages)).map(({ snapshotId }) => snapshotId),
     );
-    for (const outage of outages.filter(({ offer }) => offer === null)) {
+    for (const outage of outages.filter(isOpen)) {
       const snapshots = await deps.store.snapshotsOf(outage);
       heldIds.add(snapshots.good?.id).add(newerStaleOf(snapshots)?.id);
     }

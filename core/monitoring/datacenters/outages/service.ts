@@ -1,27 +1,31 @@
 import type { Tx } from "#core/engine/db/index.ts";
+import type { IndexDeps } from "#core/inspect/changes/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { Aftermath, AlertOffer } from "#core/monitoring/alerts/index.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
-import type { OutageOffer } from "../contract.ts";
 import { type Quorum, survivorsOf } from "../quorum.ts";
 import { readQuorum } from "../read-quorum.ts";
 import type { Situation } from "../situation.ts";
-import { type OfferDeps, offersOf } from "./offers.ts";
-import type { Outage } from "./store.ts";
-import { createOutageTracker } from "./tracker.ts";
+import { offersOf } from "./offers.ts";
+import { possibleCauses, proofText } from "./proofs.ts";
+import { isOpen, type Outage } from "./store.ts";
+import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
+import { findWentBack } from "./went-back.ts";
 
 export type Outages = ReturnType<typeof createOutages>;
-type Deps = OfferDeps & {
+type Deps = {
   health: Pick<HealthMonitor, "lastReadings">;
-  clusters: Pick<ClusterService, "client" | "exists">;
+  clusters: Pick<ClusterService, "client">;
   log: Logger;
-};
+} & TrackerDeps &
+  IndexDeps;
 type Health = Datacenter & Pick<DatacenterHealth, "since" | "state">;
 
 /** An older list of servers isn't shown, because `peers.json` must not be filled from it. */
@@ -37,7 +41,7 @@ export function createOutages(deps: Deps) {
   let isStopped = false;
 
   function quorumOf(health: Health, maxAgeMs = quorumKeptMs): Quorum | null {
-    const asked = quorums.get(keyOf(health));
+    const asked = health.state === "no_leader" ? quorums.get(keyOf(health)) : undefined;
     return asked?.since === health.since && clock.monotonicMs() - asked.atMs < maxAgeMs ? asked.quorum : null;
   }
 
@@ -61,6 +65,9 @@ export function createOutages(deps: Deps) {
 
   async function round(): Promise<void> {
     await tracker.update();
+    // A server that comes back has been restarted.
+    for (const health of deps.health.lastReadings())
+      if (health.state === "unreachable") quorums.delete(keyOf(health));
     const due = deps.health
       .lastReadings()
       .filter((health) => health.state === "no_leader" && quorumOf(health, askEveryMs) === null);
@@ -82,8 +89,23 @@ export function createOutages(deps: Deps) {
       serverIds: [],
       survivors: [],
     };
-    const open = outages.find(({ offer }) => offer === null) ?? unsaved;
+    const open = outages.find(isOpen) ?? unsaved;
     return open === null ? undefined : { ...(await store.snapshotsOf(open)), survivors: open.survivors };
+  }
+
+  async function offersForAlerts(outages: readonly Outage[]): Promise<AlertOffer[]> {
+    const offers: AlertOffer[] = [];
+    for (const outage of outages)
+      for (const { kind, proof, ...snapshot } of await offersOf(deps, [outage]))
+        offers.push({
+          ...snapshot,
+          clusterId: outage.clusterId,
+          datacenter: outage.datacenter,
+          isCertain: kind === "behind",
+          isRecurring: proof?.isRecurring ?? false,
+          proofText: proof === undefined ? null : `${proofText(proof)} ${possibleCauses}`,
+        });
+    return offers;
   }
 
   return {
@@ -105,10 +127,27 @@ export function createOutages(deps: Deps) {
       await tracker.update();
       if (health.state === "no_leader") await askServers(health);
     },
-    async offersIn(dc: Datacenter): Promise<OutageOffer[]> {
-      await tracker.update();
-      return offersOf(deps, await store.list(dc));
+    /** The search for losses calls this once for each snapshot. */
+    async judgeHistory(dc: Datacenter, snapshotId: string): Promise<void> {
+      tracker.onSnapshot(dc);
+      const pair = await findWentBack(deps, dc, snapshotId);
+      if (pair !== null) await tracker.prove(dc, pair.earlier, pair.later);
     },
+    offers: async (): Promise<AlertOffer[]> => offersForAlerts(await store.list()),
+    async aftermathOf(dc: Datacenter, since: Date): Promise<Aftermath> {
+      await tracker.update();
+      // An alert can begin a little after its outage.
+      const recent = await store.between(dc, new Date(since.getTime() - minuteMs), new Date(clock.nowMs()));
+      return {
+        offers: await offersForAlerts(await store.list(dc)),
+        isInDoubt: tracker.isInDoubt(dc),
+        mayHaveDropped: recent.some(({ mayHaveDropped, offer }) => mayHaveDropped && offer === null),
+      };
+    },
+    /** The raft index from which a datacenter went on instead of continuing an offered snapshot, if that is known. */
+    forkOf: async (dc: Datacenter, offeredId: string): Promise<number | null> =>
+      (await store.list(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ?? null,
+    withFindings: store.withFindings,
     async dismiss(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
       if (!(await store.dismiss(dc, snapshotId, tx))) throw conflict("This snapshot is no longer offered.");
     },

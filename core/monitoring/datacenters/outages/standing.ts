@@ -29,14 +29,28 @@ export function newerStaleOf({ good, stale: [highest] }: OutageSnapshots): RaftS
 export const newestOf = (snapshots: OutageSnapshots): RaftSnapshot | null =>
   newerStaleOf(snapshots) ?? snapshots.good;
 
+const takenAtAddress = (snapshots: readonly RaftSnapshot[], address: string | null): RaftSnapshot[] =>
+  snapshots.filter(({ takenFrom }) => address !== null && takenFrom === address);
+
 /** One current survivor is enough, because raft prefers the longer log in an election. */
 export function standingOf(survivors: readonly Survivor[], snapshots: OutageSnapshots): Standing {
   const neededIndex = newestOf(snapshots)?.raftIndex ?? 0;
-  const staleIndexAt = (address: string | null): number | undefined =>
-    snapshots.stale.find(({ takenFrom }) => address !== null && takenFrom === address)?.raftIndex;
-  const indexes = survivors.flatMap(({ index, httpAddress }) => index ?? staleIndexAt(httpAddress) ?? []);
+  const indexes = survivors.flatMap(
+    ({ index, httpAddress }) => index ?? takenAtAddress(snapshots.stale, httpAddress)[0]?.raftIndex ?? [],
+  );
   if (indexes.some((index) => index >= neededIndex)) return "current";
   return indexes.length > 0 && indexes.length === survivors.length ? "behind" : "unknown";
+}
+
+/**
+ * The highest index of these servers, or null if one is unknown. Of a server's stale snapshots, the lowest counts: with
+ * a fork that is too high, a later hotfix would look like an old value.
+ */
+export function forkOf(survivors: readonly Survivor[], { stale }: OutageSnapshots): number | null {
+  const indexes = survivors.flatMap(
+    ({ index, httpAddress }) => index ?? takenAtAddress(stale, httpAddress).at(-1)?.raftIndex ?? [],
+  );
+  return indexes.length > 0 && indexes.length === survivors.length ? Math.max(...indexes) : null;
 }
 
 /**

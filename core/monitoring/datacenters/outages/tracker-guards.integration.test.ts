@@ -1,44 +1,97 @@
 import { expect, it } from "vitest";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
-import { createOutageStore } from "./store.ts";
-import { createOutageTracker, type Reading } from "./tracker.ts";
+import { allIds, openTracker, snapshotOf } from "#testing/fixtures/outage-rows.ts";
 
 const openFixture = prepareDeletionFixtures();
-const allIds = ["s1", "s2", "s3"];
-
-function snapshotOf(serverIds: string[], days: number, raftIndex: number) {
-  const Servers = serverIds.map((ID) => ({ ID, Address: `${ID}:8300`, Suffrage: 0 }));
-  const meta = { ID: "", Index: raftIndex, Term: 2, Version: 1, Size: 1, Configuration: { Servers } };
-  return { takenAt: daysAgo(days), raftIndex, metaJson: JSON.stringify(meta) };
-}
 
 it.each([
   ["a leader that no check has seen separates two outages", 3, allIds, "between"],
   ["a check from before the recovery begins no second outage", 4.5, ["s1"], "before"],
 ])("%s", async (_, checkedDaysAgo, serverIds, offeredId) => {
-  const { db, clock, addSnapshots } = await openFixture();
-  await db.prisma.outage.deleteMany();
-  const store = createOutageStore(db);
-  const reading: Reading = {
-    ...dc1,
-    state: "no_leader",
-    sinceMs: daysAgo(5).getTime(),
-    checkedAt: daysAgo(checkedDaysAgo).toISOString(),
-    serverIds: allIds,
-    raftIndex: null,
-    consulVersion: "1.8.7",
-  };
-  const health = { lastReadings: () => [reading] };
-  const tracker = createOutageTracker({ store, clock, health, clusters: { exists: async () => true } });
+  const { store, check, addSnapshots, offeredIds } = await openTracker(await openFixture());
   await addSnapshots({ before: snapshotOf(allIds, 6, 100) });
-  await tracker.update();
+  await check({ state: "no_leader", checkedAt: daysAgo(checkedDaysAgo).toISOString() });
   await addSnapshots({ between: snapshotOf(serverIds, 4, 110) });
-  await tracker.update();
-  await tracker.update();
+  await check();
+  await check();
   expect(await store.list()).toMatchObject([{ offer: null }]);
 
   await addSnapshots({ afterPeersJson: snapshotOf(["s1"], 2, 140) });
-  reading.state = "ok";
-  await tracker.update();
-  expect((await store.list()).map(({ snapshotId }) => snapshotId)).toEqual([offeredId]);
+  await check({ state: "ok" });
+  expect(await offeredIds()).toEqual([offeredId]);
+});
+
+it.each([
+  ["no_leader", 60, ["before"]],
+  ["no_leader", 59, []],
+  ["unreachable", 600, []],
+] as const)(
+  "a survivor with an unknown index after %s for %i seconds offers %j",
+  async (state, seconds, offered) => {
+    const { check, addSnapshots, offeredIds } = await openTracker(await openFixture());
+    await addSnapshots({ before: snapshotOf(allIds, 6, 100) });
+    await check({ state });
+    await check({ checkedAt: new Date(daysAgo(5).getTime() + seconds * 1_000).toISOString() });
+    await check({ state: "ok", servers: [], serverIds: ["s1", "s4", "s5"] });
+    expect(await offeredIds()).toEqual(offered);
+  },
+);
+
+it("a second outage before the next snapshot doesn't move the fork", async () => {
+  const { store, tracker, check, addSnapshots } = await openTracker(await openFixture());
+  await addSnapshots({ before: snapshotOf(allIds, 6, 100) });
+  for (const [days, index] of [
+    [5, 40],
+    [4, 70],
+  ] as const) {
+    await check({ state: "no_leader", sinceMs: daysAgo(days).getTime() });
+    await tracker.addSurvivors(dc1, [{ id: "s1", httpAddress: null, index }]);
+    await check({ state: "ok", servers: [], serverIds: ["s1"] });
+  }
+  expect(await store.list()).toMatchObject([{ offer: "behind", forkIndex: 40 }]);
+});
+
+it.each<[string, [seconds: number, raftIndex: number][], string[]]>([
+  [
+    "is proof after two checks",
+    [
+      [11, 99],
+      [16, 99],
+    ],
+    ["before"],
+  ],
+  [
+    "needs two different checks",
+    [
+      [11, 99],
+      [11, 99],
+    ],
+    [],
+  ],
+  [
+    "needs them in a row",
+    [
+      [11, 99],
+      [16, 100],
+      [21, 99],
+    ],
+    [],
+  ],
+  [
+    "proves nothing right after the snapshot",
+    [
+      [0, 99],
+      [11, 99],
+    ],
+    [],
+  ],
+])("a leader below the latest snapshot %s", async (_, checks, offered) => {
+  const { check, addSnapshots, offeredIds } = await openTracker(await openFixture());
+  await addSnapshots({ before: snapshotOf(allIds, 6, 100) });
+  const beforeMs = performance.now();
+  await check();
+  const afterMs = performance.now();
+  for (const [seconds, raftIndex] of checks)
+    await check({ raftIndex, indexAskedMs: seconds === 0 ? beforeMs : afterMs + seconds * 1_000 });
+  expect(await offeredIds()).toEqual(offered);
 });

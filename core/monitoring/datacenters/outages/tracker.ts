@@ -1,11 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
-import { endingOf, isMajority, type Survival } from "./ending.ts";
-import { isExpired, type OfferDeps } from "./offers.ts";
+import { endingOf } from "./ending.ts";
+import type { TakenSnapshot } from "./history-store.ts";
+import { createLeaderWatch } from "./leader-watch.ts";
+import { isExpired } from "./offers.ts";
+import { isExplained, type ProofDeps, type Sighting, saveProof } from "./proofs.ts";
 import { newestOf, type RaftSnapshot, type Survivor, withEarlier } from "./standing.ts";
-import type { Outage } from "./store.ts";
+import { isOpen, type Outage } from "./store.ts";
 
 export type Reading = Pick<
   ReturnType<HealthMonitor["lastReadings"]>[number],
@@ -16,15 +20,23 @@ export type Reading = Pick<
   | "servers"
   | "serverIds"
   | "raftIndex"
+  | "indexAskedMs"
   | "consulVersion"
 >;
-type TrackerDeps = OfferDeps & {
+export type TrackerDeps = ProofDeps & {
   health: { lastReadings: () => readonly Reading[] };
   clusters: Pick<ClusterService, "exists">;
 };
 
+/** The timeline shows an outage for as long as its alert. */
+const keptMs = 400 * dayMs;
+
 /** Stores an outage when the health check finds it, and later what it leaves to restore. */
-export function createOutageTracker({ store, health, clusters, clock }: TrackerDeps) {
+export function createOutageTracker(deps: TrackerDeps) {
+  const { store, health, clusters, clock } = deps;
+  const leaders = createLeaderWatch(deps);
+  /** The datacenters whose leader seems to be below their latest snapshot, until another check settles it. */
+  const doubtful = new Set<string>();
   /** While all is well, tracking needs no query. */
   let mayHaveRows = true;
   let lastTurn: Promise<unknown> = Promise.resolve();
@@ -35,34 +47,29 @@ export function createOutageTracker({ store, health, clusters, clock }: TrackerD
     return turn;
   }
 
-  /** Having been seen during the outage proves nothing: new servers respond before their first election, too. */
-  async function oldAmong(ids: readonly string[], outage: Outage): Promise<string[]> {
-    const oldIds: string[] = [];
-    for (const id of ids)
-      if (outage.serverIds.includes(id) || (await store.wasServer(outage, id))) oldIds.push(id);
-    return oldIds;
-  }
-
-  /** @returns null while it is unknown which servers have the leader. The next good snapshot always shows that. */
-  async function readSurvival(outage: Outage, reading: Reading, goodIndex: number): Promise<Survival | null> {
-    const next = await store.goodAfter(outage);
-    if (next !== null)
-      return { oldIds: await oldAmong(next.serverIds, outage), hasLowerIndex: next.raftIndex < goodIndex };
-    if (reading.servers === undefined) return null;
-    const oldIds = await oldAmong(reading.serverIds, outage);
-    // Either autopilot's index is a few seconds old, or the same servers are back with older disks.
-    const isInDoubt = isMajority(oldIds.length, outage.serverIds) && (reading.raftIndex ?? 0) < goodIndex;
-    return isInDoubt ? null : { oldIds, hasLowerIndex: false };
-  }
-
-  async function settle(stored: Outage, reading: Reading): Promise<void> {
-    const snapshots = await store.snapshotsOf(stored);
-    const serverIds = stored.serverIds.length > 0 ? stored.serverIds : (newestOf(snapshots)?.serverIds ?? []);
-    const outage = { ...stored, serverIds };
-    const survival = await readSurvival(outage, reading, snapshots.good?.raftIndex ?? 0);
-    if (survival === null) return;
-    const ending = endingOf(outage, survival, snapshots, reading.consulVersion);
-    await (ending === null ? store.remove(outage) : store.end(outage, ending, new Date(clock.seenMs())));
+  /** Having been seen during the outage doesn't make a server old: new ones respond before their first election, too. */
+  async function settle(outage: Outage, reading: Reading): Promise<void> {
+    // Without operator:read, only the next good snapshot shows which servers have the leader.
+    const ids = (await store.goodAfter(outage))?.serverIds ?? (reading.servers && reading.serverIds);
+    if (ids === undefined) return;
+    const snapshots = await store.snapshotsOf(outage);
+    const serverIds = outage.serverIds.length > 0 ? outage.serverIds : (newestOf(snapshots)?.serverIds ?? []);
+    const formerIds = [...serverIds, ...(await store.formerAmong(ids, outage))];
+    const oldIds = ids.filter((id) => formerIds.includes(id));
+    const ending = endingOf({ ...outage, serverIds }, oldIds, snapshots, reading.consulVersion);
+    // An open outage keeps its snapshots.
+    if (ending.offer === null && doubtful.has(keyOf(outage))) return;
+    // After an earlier outage has gone back, the servers' indexes are from another history than the snapshot's.
+    const earlier = await store.between(
+      outage,
+      new Date(snapshots.good?.takenAt ?? outage.since),
+      outage.since,
+    );
+    const isKnown = earlier.some(
+      ({ offer, snapshotId }) => offer !== null && snapshotId === ending.snapshotId,
+    );
+    await store.end(outage, isKnown && oldIds.length > 0 ? {} : ending, new Date(clock.seenMs()));
+    await store.removeEndedBefore(new Date(clock.seenMs() - keptMs));
   }
 
   /**
@@ -80,8 +87,14 @@ export function createOutageTracker({ store, health, clusters, clock }: TrackerD
     await store.begin({ ...reading, since }, (good ?? reading).serverIds);
   }
 
-  async function update(): Promise<void> {
-    const readings = new Map(health.lastReadings().map((reading) => [keyOf(reading), reading]));
+  async function noteLeaderless(outage: Outage, { state, checkedAt }: Reading): Promise<void> {
+    const lastedMs = Date.parse(checkedAt ?? "") - outage.since.getTime();
+    if (state === "no_leader" && lastedMs >= minuteMs && !outage.wasLeaderless)
+      await store.setLeaderless(outage);
+  }
+
+  async function followOutages(all: readonly Reading[]): Promise<void> {
+    const readings = new Map(all.map((reading) => [keyOf(reading), reading]));
     const troubled = [...readings.values()].filter((reading) => troubleOf(reading) !== null);
     if (troubled.length === 0 && !mayHaveRows) return;
     const outages = await store.list();
@@ -90,18 +103,54 @@ export function createOutageTracker({ store, health, clusters, clock }: TrackerD
     for (const outage of outages) {
       const reading = readings.get(keyOf(outage));
       const isRemoved = reading === undefined && !(await clusters.exists(outage.clusterId));
-      if (isRemoved || isExpired(outage, clock)) await store.remove(outage);
-      else if (outage.offer === null && reading !== undefined) {
+      if (isRemoved) await store.remove(outage);
+      else if (isExpired(outage, clock)) await store.close(outage);
+      else if (isOpen(outage) && reading !== undefined) {
         const hasEnded = reading.state === "ok" || (await goodBetween(outage.since, reading)) !== null;
         if (hasEnded) await settle(outage, reading);
-        else openKeys.add(keyOf(outage));
+        else {
+          openKeys.add(keyOf(outage));
+          await noteLeaderless(outage, reading);
+        }
       }
     }
     for (const reading of troubled) if (!openKeys.has(keyOf(reading))) await begin(reading);
   }
 
+  async function prove(dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> {
+    if (await isExplained(deps, dc, snapshot, later)) return;
+    // The outage ends first, because only it knows the fork.
+    const reading = health.lastReadings().find((candidate) => keyOf(candidate) === keyOf(dc));
+    doubtful.delete(keyOf(dc));
+    for (const outage of await store.between(dc, snapshot.takenAt, later.takenAt))
+      if (reading !== undefined && isOpen(outage)) await settle(outage, reading);
+    mayHaveRows = true;
+    await saveProof(deps, dc, snapshot, later);
+  }
+
+  async function judgeLeader(reading: Reading): Promise<void> {
+    const below = await leaders.judge(reading);
+    const { raftIndex, serverIds } = reading;
+    const sighting = {
+      raftIndex: raftIndex ?? 0,
+      serverIds,
+      takenAt: new Date(clock.nowMs()),
+      durationMs: 0,
+    };
+    if (below?.isCertain === false) doubtful.add(keyOf(reading));
+    else doubtful.delete(keyOf(reading));
+    if (below?.isCertain && (await clusters.exists(reading.clusterId)))
+      await prove(reading, below.snapshot, sighting);
+  }
+
+  async function update(): Promise<void> {
+    const readings = health.lastReadings();
+    for (const reading of readings) await judgeLeader(reading);
+    await followOutages(readings);
+  }
+
   async function addSurvivors(dc: Datacenter, running: readonly Survivor[]): Promise<void> {
-    const outage = (await store.list(dc)).find(({ offer }) => offer === null);
+    const outage = (await store.list(dc)).find(isOpen);
     if (outage === undefined) return;
     const byId = new Map(outage.survivors.map((survivor) => [survivor.id, survivor]));
     for (const survivor of running)
@@ -112,6 +161,10 @@ export function createOutageTracker({ store, health, clusters, clock }: TrackerD
 
   return {
     update: (): Promise<void> => inTurn(update),
+    prove: (dc: Datacenter, snapshot: TakenSnapshot, later: Sighting): Promise<void> =>
+      inTurn(() => prove(dc, snapshot, later)),
+    onSnapshot: leaders.onSnapshot,
+    isInDoubt: (dc: Datacenter): boolean => doubtful.has(keyOf(dc)),
     addSurvivors: (dc: Datacenter, running: readonly Survivor[]): Promise<void> =>
       inTurn(() => addSurvivors(dc, running)),
   };

@@ -12,12 +12,13 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { DifferenceFocus, DifferenceGroup } from "#core/restore/differences/contract.ts";
+import type { DifferenceFocus, DifferenceList } from "#core/restore/differences/contract.ts";
 import { countChosen, firstChoice, toSelection } from "../../_lib/difference-choice.ts";
 import { leftOutWords, reviewWords, toSections } from "../../_lib/difference-words.ts";
 import { planDifferences } from "../../actions.ts";
 import { restorableQuery } from "../../queries.ts";
 import { GroupList } from "./group-list.tsx";
+import { LeftOutWrites } from "./left-out-writes.tsx";
 import css from "./restore.module.css";
 
 type Props = { comparison: Comparison; target: Datacenter | null; focus: DifferenceFocus };
@@ -33,9 +34,7 @@ export function RestoreList(props: Props) {
     );
   if (data === undefined) return <SkeletonList rows={3} height={36} />;
   // With another focus, the same IDs stand for other groups.
-  return (
-    <Choices key={JSON.stringify(props.focus)} {...props} groups={data.groups} note={leftOutWords(data)} />
-  );
+  return <Choices key={JSON.stringify(props.focus)} {...props} list={data} />;
 }
 
 /** The footer sticks to the end of a side pane, which can be below the screen. */
@@ -43,13 +42,8 @@ function reveal(footer: HTMLElement | null): void {
   footer?.scrollIntoView({ block: "nearest" });
 }
 
-function Choices({
-  comparison: { id, a, b },
-  target,
-  focus,
-  groups,
-  note,
-}: Props & { groups: DifferenceGroup[]; note: string }) {
+function Choices({ comparison: { id, a, b }, target, focus, list }: Props & { list: DifferenceList }) {
+  const { groups } = list;
   const { sections, hint } = toSections(groups, focus);
   const [choice, setChoice] = useState(() => firstChoice(groups));
   const [token, setToken] = useState("");
@@ -71,7 +65,8 @@ function Choices({
       {sections.map((section) => (
         <GroupList key={section.title} {...section} choice={choice} onChange={setChoice} />
       ))}
-      <p className={css.note}>{note}</p>
+      <LeftOutWrites list={list} />
+      <p className={css.note}>{leftOutWords(list)}</p>
       {groups.length > 0 && (
         <div ref={reveal} className={css.footer}>
           <p className="fs12 t2">{reviewWords(groups, focus)}</p>

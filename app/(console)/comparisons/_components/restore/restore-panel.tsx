@@ -9,13 +9,16 @@ import { restoreTargetOf } from "../../_lib/live-datacenter.ts";
 import css from "./restore.module.css";
 import { RestoreList } from "./restore-list.tsx";
 
+type Props = { comparison: Comparison; view: "lost" | null; onClose: () => void };
+
 /** The list on the page of a comparison, where the user also chooses the target. */
-export function RestorePanel({ comparison, onClose }: { comparison: Comparison; onClose: () => void }) {
+export function RestorePanel({ comparison, view, onClose }: Props) {
   const [target, setTarget] = useState(restoreTargetOf(comparison));
+  const title = view === null ? "Restore differences" : "Restore lost writes";
   return (
-    <Panel aria-label="Restore differences">
+    <Panel aria-label={title}>
       <PanelHeader
-        title="Restore differences"
+        title={title}
         sub="from A"
         actions={
           <Button size="xs" variant="ghost" autoFocus onClick={onClose}>
@@ -23,10 +26,12 @@ export function RestorePanel({ comparison, onClose }: { comparison: Comparison; 
           </Button>
         }
       />
-      <div className={css.part}>
-        <DatacenterSelect label="Target datacenter" value={target} onChange={setTarget} />
-      </div>
-      <RestoreList comparison={comparison} target={target} focus={{}} />
+      {view === null && (
+        <div className={css.part}>
+          <DatacenterSelect label="Target datacenter" value={target} onChange={setTarget} />
+        </div>
+      )}
+      <RestoreList comparison={comparison} target={target} focus={view === null ? {} : { view }} />
     </Panel>
   );
 }

@@ -1,0 +1,163 @@
+import { isFoundCopy, notReplacedSql, raftIdsOf } from "#core/backup/snapshots/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { shareServer } from "#core/kernel/consul-servers.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { OutageSnapshots, RaftSnapshot } from "./standing.ts";
+
+export type OutageKey = Datacenter & { since: Date };
+/** A verified snapshot that Snapkeep took. `seenMs` is its start by a clock that nobody can set. */
+export type TakenSnapshot = Pick<RaftSnapshot, "id" | "raftIndex" | "serverIds"> & {
+  takenAt: Date;
+  seenMs: number;
+  durationMs: number;
+};
+
+/** During a long outage, a schedule takes the same stale snapshot again and again. */
+const staleRowsMax = 100;
+/** More snapshots of a datacenter than these never run at once. */
+const overlappingMax = 10;
+export const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+const raftColumns = {
+  id: true,
+  takenAt: true,
+  raftIndex: true,
+  metaJson: true,
+  answeredBy: true,
+  knownLeader: true,
+  requestLine: true,
+} as const;
+
+/** What the snapshots and restores of a datacenter say about its outages. */
+export function createHistoryStore({ prisma }: Database) {
+  type SnapshotFilter =
+    | { id: string }
+    | { OR: ({ state: "stale" } | { mode: "file" })[]; takenAt: { gt: Date } };
+
+  async function raftSnapshots(outage: OutageKey, filter: SnapshotFilter): Promise<RaftSnapshot[]> {
+    const rows = await prisma.snapshot.findMany({
+      where: { ...only(outage), state: { in: ["verified", "stale"] }, ...filter },
+      orderBy: [{ raftIndex: "desc" }, { takenAt: "desc" }],
+      take: staleRowsMax,
+      select: raftColumns,
+    });
+    // The usual choice for a restore already considers found copies.
+    return rows
+      .filter((row) => !isFoundCopy(row))
+      .map(({ id, takenAt, raftIndex, metaJson, answeredBy, knownLeader }) => ({
+        id,
+        takenAt: takenAt.toISOString(),
+        raftIndex: Number(raftIndex),
+        serverIds: raftIdsOf(metaJson),
+        takenFrom: knownLeader === false || takenAt >= outage.since ? answeredBy : null,
+      }));
+  }
+
+  const restorable = async (outage: OutageKey, id: string): Promise<RaftSnapshot | null> =>
+    (await raftSnapshots(outage, { id }))[0] ?? null;
+
+  async function lastGood(outage: OutageKey, side: "<=" | ">"): Promise<RaftSnapshot | null> {
+    const [row] = await prisma.$queryRawUnsafe<{ id: string }[]>(
+      `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified' AND "mode" <> 'file'
+        AND "takenAt" ${side} ? AND ${notReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
+      outage.clusterId,
+      outage.datacenter,
+      outage.since,
+    );
+    return row === undefined ? null : restorable(outage, row.id);
+  }
+
+  async function takenSnapshots(
+    dc: Datacenter,
+    filter: { id: string } | { seenAt: { lt: Date } },
+  ): Promise<TakenSnapshot[]> {
+    const rows = await prisma.snapshot.findMany({
+      where: { ...only(dc), state: "verified", NOT: { mode: "file" }, ...filter },
+      orderBy: { seenAt: "desc" },
+      take: overlappingMax,
+      select: { id: true, takenAt: true, seenAt: true, durationMs: true, raftIndex: true, metaJson: true },
+    });
+    return rows.map(({ id, takenAt, seenAt, durationMs, raftIndex, metaJson }) => ({
+      id,
+      takenAt,
+      seenMs: (seenAt ?? takenAt).getTime(),
+      durationMs: durationMs ?? 0,
+      raftIndex: Number(raftIndex),
+      serverIds: raftIdsOf(metaJson),
+    }));
+  }
+
+  return {
+    taken: async (dc: Datacenter, id: string): Promise<TakenSnapshot | undefined> =>
+      (await takenSnapshots(dc, { id }))[0],
+    /** The latest snapshot that had ended by this running time. Of two that overlap, either can have the later data. */
+    async endedBefore(dc: Datacenter, untilMs: number): Promise<TakenSnapshot | undefined> {
+      const started = await takenSnapshots(dc, { seenAt: { lt: new Date(untilMs) } });
+      return started.find(({ seenMs, durationMs }) => seenMs + durationMs <= untilMs);
+    },
+    /** Whether a restore or a rollback that hasn't failed ran at any time from the start of a snapshot on. */
+    async hasRestoreBetween(dc: Datacenter, { id, takenAt }: TakenSnapshot, until: Date): Promise<boolean> {
+      const restores = await prisma.restore.findMany({
+        where: {
+          ...only(dc),
+          state: { in: ["running", "interrupted", "succeeded", "unknown"] },
+          firstByteSentAt: { not: null },
+          OR: [{ safetySnapshotId: id }, { finishedAt: null }, { finishedAt: { gte: takenAt } }],
+        },
+        select: { safetySnapshotId: true, firstByteSentAt: true, answeredAt: true, consulStatus: true },
+      });
+      return restores.some(({ safetySnapshotId, firstByteSentAt, answeredAt, consulStatus }) => {
+        // A safety snapshot comes right before its restore, whatever the clock says.
+        if (safetySnapshotId === id) return true;
+        const wasAppliedBefore = consulStatus === 200 && answeredAt !== null && answeredAt <= takenAt;
+        return !wasAppliedBefore && firstByteSentAt !== null && firstByteSentAt <= until;
+      });
+    },
+    restorable,
+    goodAfter: (outage: OutageKey) => lastGood(outage, ">"),
+    async snapshotsOf(outage: OutageKey & { serverIds: readonly string[] }): Promise<OutageSnapshots> {
+      const good = await lastGood(outage, "<=");
+      const oldIds = [...outage.serverIds, ...(good?.serverIds ?? [])];
+      const stale = await raftSnapshots(outage, {
+        // A user can also upload the stale snapshot. Only its servers prove that a file is from here.
+        OR: oldIds.length === 0 ? [{ state: "stale" }] : [{ state: "stale" }, { mode: "file" }],
+        takenAt: { gt: new Date(good?.takenAt ?? 0) },
+      });
+      const isOfOldServers = ({ serverIds }: RaftSnapshot): boolean =>
+        oldIds.length === 0 || shareServer(serverIds, oldIds);
+      return { good, stale: stale.filter(isOfOldServers) };
+    },
+    /** Those of these servers that an earlier snapshot lists. Autopilot removes a server that is down from later ones. */
+    async formerAmong(serverIds: readonly string[], { since, ...dc }: OutageKey): Promise<string[]> {
+      const formerIds: string[] = [];
+      for (const id of serverIds) {
+        const where = { ...only(dc), takenAt: { lte: since }, metaJson: { contains: `"${id}"` } };
+        if (await prisma.snapshot.findFirst({ where, select: { id: true } })) formerIds.push(id);
+      }
+      return formerIds;
+    },
+    /**
+     * Whether it was restored completely, or another snapshot with its index was. A partial restore doesn't count: it may
+     * leave records out, and doesn't delete a revoked token that has come back.
+     */
+    async isRestored(outage: OutageKey, offeredId: string): Promise<boolean> {
+      const restores = await prisma.restore.findMany({
+        where: { ...only(outage), state: "succeeded", firstByteSentAt: { gte: outage.since } },
+        select: { id: true, snapshotId: true, returnOf: true },
+      });
+      const rolledBackIds = restores.map(({ returnOf }) => returnOf);
+      const restoredIds = restores
+        .filter(({ id }) => !rolledBackIds.includes(id))
+        .map(({ snapshotId }) => snapshotId);
+      // An index can be used again after the outage, but only in a later term.
+      const position = await prisma.snapshot.findUnique({
+        where: { id: offeredId },
+        select: { raftIndex: true, raftTerm: true },
+      });
+      return (
+        position !== null &&
+        (await prisma.snapshot.count({ where: { ...only(outage), id: { in: restoredIds }, ...position } })) >
+          0
+      );
+    },
+  };
+}

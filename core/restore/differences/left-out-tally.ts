@@ -1,0 +1,44 @@
+import { kindWords } from "#core/engine/archive/names.ts";
+import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import type { DifferenceList, LeftOutReason } from "./contract.ts";
+import { restorableKindOf } from "./left-out.ts";
+
+/** `lostLine`: the datacenter went back, and this difference may be one of its lost writes. */
+export type LeftOutDifference = { reason: LeftOutReason; lostLine?: DifferenceLine };
+
+const namesMax = 10;
+const tokensMax = 200;
+/** Their owners write these again. */
+const selfHealing: readonly LeftOutReason[] = ["locks", "replicated"];
+/** The ID ends up in a shell command. */
+const accessorId = /^[\da-f-]{36}$/i;
+
+/** Counts what the list leaves out, and names the lost writes among it. */
+export function createLeftOutTally(labelOf: (line: DifferenceLine) => string) {
+  const entries = new Map<LeftOutReason, DifferenceList["leftOut"][number]>();
+  const returnedTokens: NonNullable<DifferenceList["returnedTokens"]> = [];
+  return {
+    add({ reason, lostLine: line }: LeftOutDifference): void {
+      const entry = entries.get(reason) ?? { reason, count: 0 };
+      entries.set(reason, entry);
+      entry.count += 1;
+      if (line === undefined || selfHealing.includes(reason)) return;
+      // Agents keep their own records up to date, but nobody registers an external service again.
+      if (reason === "catalog" && line.kind !== "service") return;
+      const isToken = line.kind === "acl-token" && line.change === "added" && reason !== "unsupported";
+      if (isToken && accessorId.test(line.id) && returnedTokens.length < tokensMax) {
+        returnedTokens.push({ label: labelOf(line), command: `consul acl token delete -id ${line.id}` });
+        return;
+      }
+      const hasName = reason === "catalog" || restorableKindOf(line) !== undefined;
+      const name = hasName ? labelOf(line) : kindWords(line.kind, line.typeName).title;
+      entry.lost ??= { count: 0, names: [] };
+      entry.lost.count += 1;
+      if (entry.lost.names.length < namesMax) entry.lost.names.push(name);
+    },
+    result: (): Omit<DifferenceList, "groups"> => ({
+      leftOut: [...entries.values()],
+      ...(returnedTokens.length > 0 && { returnedTokens }),
+    }),
+  };
+}

@@ -1,0 +1,113 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { compareHistories } from "#core/engine/archive/changes/index.ts";
+import { differencesOf, replay, toHistory, type Write } from "#testing/data/raft-history.ts";
+import { isPreselected } from "./focus.ts";
+import { findLostWrites } from "./lost-writes.ts";
+
+const anyWrite: fc.Arbitrary<Write> = fc.record({
+  kind: fc.constantFrom("kv", "kv", "config-entry", "acl-token"),
+  name: fc.constantFrom("a", "b", "c", "d"),
+  value: fc.option(fc.nat(3), { freq: 4 }),
+});
+const anyWrites = fc.array(anyWrite, { maxLength: 25, size: "max" });
+const write =
+  (kind: Write["kind"]) =>
+  (name: string, value: number | null): Write => ({ kind, name, value });
+const [key, entry, token] = [write("kv"), write("config-entry"), write("acl-token")];
+
+async function contradictionsOf(earlier: Write[], later: Write[]): Promise<number> {
+  return (await compareHistories(await toHistory(replay(earlier)), await toHistory(replay(later))))
+    .contradictions;
+}
+
+async function judge(snapshotWrites: Write[], liveWrites: Write[], survivorIndex: number | null) {
+  const [snapshot, live] = [replay(snapshotWrites), replay(liveWrites)];
+  const focus = await findLostWrites(await toHistory(snapshot), await toHistory(live), survivorIndex);
+  return differencesOf(snapshot, live).map((difference) => ({
+    ...difference,
+    focus,
+    fate: focus.fateOf(difference.line),
+    isSelected: isPreselected(difference.line, undefined, focus),
+  }));
+}
+
+it("a history that only moves forward gives no proof", async () => {
+  await fc.assert(
+    fc.asyncProperty(anyWrites, anyWrites, async (first, more) => {
+      expect(await contradictionsOf(first, [...first, ...more])).toBe(0);
+    }),
+  );
+});
+
+it("after any fork, old versions are preselected, and nothing that was written since", async () => {
+  const story = fc.record({
+    history: anyWrites,
+    hotfixes: anyWrites,
+    forkAt: fc.nat(),
+    snapshotAt: fc.nat(),
+    repeats: fc.array(fc.boolean()),
+    isForkKnown: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(story, async ({ history, hotfixes, forkAt, snapshotAt, repeats, isForkKnown }) => {
+      const fork = forkAt % (history.length + 1);
+      const saved = history.slice(0, history.length - (snapshotAt % 4));
+      // A job repeats some lost writes, with the same values at the same indexes.
+      const later = hotfixes.map((hotfix, at) => (repeats[at] && history[fork + at]) || hotfix);
+      const live = [...history.slice(0, fork), ...later];
+      const shared = Math.min(fork, saved.length);
+      for (const { old, now, line, fate, isSelected } of await judge(
+        saved,
+        live,
+        isForkKnown ? fork : null,
+      )) {
+        const isLost = now === undefined ? (old?.created ?? 0) > shared : now.modified <= shared;
+        expect(isSelected).toBe(isForkKnown && isLost && old !== undefined && line.kind !== "acl-token");
+        if (isLost) expect(fate).toBeOneOf(["lost", "unsure"]);
+      }
+    }),
+    { numRuns: 300 },
+  );
+});
+
+const idle = key("absent", null);
+
+it.each<[string, Write[], Write[], boolean]>([
+  ["an old value", [key("a", 1), key("a", 2)], [key("a", 1), idle], true],
+  ["a deleted key that is back", [key("a", 1), key("a", null)], [key("a", 1), idle, key("a", 2)], true],
+  ["a table that lacks its last write", [token("a", 1), token("b", 1)], [token("a", 1), idle], true],
+  ["a lost key, which looks like a deletion", [idle, key("a", 1)], [idle, idle], false],
+  ["an entry in another letter case", [entry("web", 1)], [entry("web", 1), entry("Web", 2)], false],
+])("judges %s", async (_, earlier, later, isProof) => {
+  expect((await contradictionsOf(earlier, later)) > 0).toBe(isProof);
+});
+
+it("a survivor's index that the records contradict is no fork", async () => {
+  const [saved, live] = [
+    [key("a", 1), idle, key("a", 2)],
+    [key("a", 1), key("a", 3), idle],
+  ];
+  expect(await judge(saved, live, 3)).toMatchObject([{ fate: "unsure", isSelected: false }]);
+});
+
+it("what is simply newer is left out, but an absent config entry may have been dropped", async () => {
+  const saved = [key("a", 1), key("b", 1), entry("web", 1)];
+  const live = [...saved, key("a", 2), key("b", null), entry("web", null), key("c", 1)];
+  expect((await judge(saved, live, 5)).map(({ fate }) => fate)).toEqual([
+    "newer",
+    "newer",
+    "unsure",
+    "newer",
+  ]);
+});
+
+it("a lock's key and an entry that would lose items stay unselected", async () => {
+  const { line, focus, isSelected } =
+    (await judge([idle, key("a", 1)], [idle], 1))[0] ?? expect.unreachable();
+  expect(isSelected).toBe(true);
+  expect(
+    isPreselected({ ...line, before: line.before && { ...line.before, lockIndex: 1 } }, undefined, focus),
+  ).toBe(false);
+  expect(isPreselected(line, { identityNow: null, deletesItems: true }, focus)).toBe(false);
+});

@@ -1,0 +1,73 @@
+// After a datacenter went back, a snapshot and the live data share their history up to a raft index, the fork. Above it,
+// both have used the same indexes for different writes. So only the fork tells an old value from a later hotfix.
+import {
+  compareHistories,
+  createNameSet,
+  type History,
+  listKeys,
+  recordsOf,
+  rootFolder,
+  versionOf,
+} from "#core/engine/archive/changes/index.ts";
+import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import { restorableKinds } from "#core/restore/partial/contract.ts";
+import { toKindAndIdentity } from "#core/restore/partial/index.ts";
+import type { Fate } from "./contract.ts";
+import { restorableKindOf } from "./left-out.ts";
+
+export type LostWrites = {
+  /** Without it, nothing is preselected: a manual restore is usually deliberate. */
+  hasFork: boolean;
+  /** `newer`: the snapshot has nothing that the datacenter has missed. */
+  fateOf: (line: DifferenceLine) => Fate | "newer";
+};
+
+/** @param survivorIndex the highest raft index of the servers that came back from an outage, if all are known */
+export async function findLostWrites(
+  snapshot: History,
+  live: History,
+  survivorIndex: number | null,
+): Promise<LostWrites> {
+  const { highestFork } = await compareHistories(snapshot, live);
+  // A survivor that is ahead of the snapshot has later writes, which must stay.
+  const fork = Math.min(survivorIndex ?? 0, snapshot.raftIndex);
+  const hasFork = survivorIndex !== null && fork <= highestFork;
+  const [low, high] = hasFork ? [fork, fork] : [0, highestFork];
+  const wasCreatedLater = await findCreatedAfter(high, [snapshot, live]);
+
+  function fateOf(line: DifferenceLine): Fate | "newer" {
+    const { kind, before, after } = line;
+    if (before === null) return wasCreatedLater(line) ? "newer" : hasFork ? "lost" : "unsure";
+    if (before.modifyIndex === null || after?.modifyIndex === null) return "unsure";
+    if (after === null) {
+      if (wasCreatedLater(line)) return "lost";
+      // peers.json can drop a config entry from before the fork.
+      return before.modifyIndex > low || kind === "config-entry" ? "unsure" : "newer";
+    }
+    if (after.modifyIndex <= low) return after.modifyIndex < before.modifyIndex ? "lost" : "unsure";
+    if (before.modifyIndex <= low) return "newer";
+    return after.modifyIndex > high ? "rewritten" : "unsure";
+  }
+  return { hasFork, fateOf };
+}
+
+/** @returns a test for a record that only one side has */
+async function findCreatedAfter(raftIndex: number, sides: readonly History[]) {
+  const keys = createNameSet();
+  const records = new Set<string>();
+  for (const { index } of sides) {
+    for await (const block of listKeys(index, rootFolder))
+      for (const { bytes, start, end, createIndex } of block)
+        if (createIndex > raftIndex) keys.add(bytes, start, end);
+    for (const kind of restorableKinds)
+      for await (const { identity, fields } of recordsOf(index, kind))
+        if (versionOf(fields).created > raftIndex) records.add(toKindAndIdentity(kind, identity));
+  }
+  return (line: DifferenceLine): boolean => {
+    const { kind, id, before, after } = line;
+    if (kind === "kv") return keys.has(Buffer.from(id, "base64url"));
+    if (restorableKindOf(line) !== undefined) return records.has(toKindAndIdentity(kind, id));
+    // The list only names these, so their last write is close enough.
+    return ((before ?? after)?.modifyIndex ?? Number.POSITIVE_INFINITY) > raftIndex;
+  };
+}

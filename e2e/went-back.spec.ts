@@ -1,0 +1,74 @@
+import { startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
+import { expectGoodLooks } from "./support/accessible.ts";
+import { takeCompared } from "./support/acts.ts";
+import { partsOf } from "./support/datacenter-page.ts";
+import { expect, test, watchConsole } from "./support/fixtures.ts";
+import { signUp, startSnapkeep } from "./support/snapkeep.ts";
+
+test("a restore from the command line is noticed, and its lost writes come back without undoing a hotfix", async ({
+  browser,
+}) => {
+  const consul = await startConsulServer({ acl: { management: "bootstrapped" } });
+  const target = consul.target();
+  const snapkeep = await startSnapkeep({
+    CONSUL_HTTP_ADDR: target.httpAddress,
+    CONSUL_HTTP_TOKEN: target.token ?? "",
+  });
+  const context = await browser.newContext({
+    baseURL: snapkeep.baseUrl,
+    storageState: await signUp(snapkeep),
+  });
+  const page = await context.newPage();
+  const errors = watchConsole(page);
+  const keys = ["shop/password", "web/url", "vault/logical/shop"];
+  try {
+    for (const key of [...keys, "vault/core/keyring", "vault/core/seal-config"])
+      await writeKey(target, key, "old");
+    const { AccessorID } = await callConsul<{ AccessorID: string }>(target, "PUT", "/v1/acl/token", {
+      Description: "contractor",
+    });
+    const lastWeek = await fetchArchive(target);
+    for (const key of keys) await writeKey(target, key, "rotated");
+    await callConsul(target, "DELETE", `/v1/acl/token/${AccessorID}`);
+    await takeCompared(page, "after the rotation");
+    await callConsul(target, "PUT", "/v1/snapshot", lastWeek);
+    for (const key of ["web/url", "orders/1"]) await writeKey(target, key, "hotfix");
+    await takeCompared(page, "after the hotfix");
+
+    await page.goto("/alerts");
+    await expect(page.getByRole("main")).toContainText("dc1 went back in time.");
+    await page.goto("/audit");
+    await expect(page.getByRole("main")).toContainText(/found that .*dc1.* went back in time/);
+    await page.goto("/");
+    const { headline, timeline } = partsOf(page);
+    await expect(headline).toContainText("dc1 may be missing writes");
+    await expectGoodLooks(page, "the offer");
+    await page.getByRole("link", { name: "Review lost writes…" }).click();
+    const list = page.getByLabel("Restore lost writes");
+    await expect(list).toContainText("Nothing is preselected");
+    await expect(list.getByRole("list", { name: /^Written again/ })).toContainText("web/");
+    await expect(list).toContainText(`consul acl token delete -id ${AccessorID}`);
+    await expect(list).toContainText("1 Vault key: vault/logical/shop");
+    await expect(list).not.toContainText("orders/");
+    await expectGoodLooks(page, "the lost writes");
+    await list.getByRole("checkbox", { name: /^May have been changed/ }).check();
+    await list.getByRole("button", { name: "Review 1 change" }).click();
+    await page.getByLabel("Reason").fill("the wrong file was restored");
+    await page.getByRole("button", { name: "Restore 1 key in dc1" }).click();
+    await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
+    expect(await Promise.all(keys.map((key) => readKey(target, key)))).toEqual(["rotated", "hotfix", "old"]);
+
+    await page.goto("/");
+    await page.getByRole("button", { name: "Dismiss…" }).click();
+    await expect(page.getByRole("dialog")).toContainText("retention can delete the snapshot");
+    await page.getByRole("dialog").getByRole("button", { name: "Dismiss", exact: true }).click();
+    await expect(headline).toContainText("dc1 is backed up");
+    await expect(timeline).toContainText("The datacenter went back in time");
+    expect(errors).toEqual([]);
+  } finally {
+    await context.close();
+    await snapkeep.stop();
+    await consul.stop();
+  }
+});

@@ -1,0 +1,6 @@
+-- AlterTable
+ALTER TABLE "Outage" ADD COLUMN "wasLeaderless" BOOLEAN NOT NULL DEFAULT false;
+ALTER TABLE "Outage" ADD COLUMN "forkIndex" BIGINT;
+ALTER TABLE "Outage" ADD COLUMN "mayHaveDropped" BOOLEAN NOT NULL DEFAULT false;
+ALTER TABLE "Outage" ADD COLUMN "proofJson" TEXT;
+ALTER TABLE "Outage" ADD COLUMN "isClosed" BOOLEAN NOT NULL DEFAULT false;
