@@ -1,5 +1,6 @@
+import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { createLogger } from "./logger.ts";
 import { createRounds } from "./rounds.ts";
 
@@ -28,4 +29,17 @@ it("continues after a failed round, one at a time, until it is stopped", async (
   const before = begun;
   await sleep(30);
   expect(begun).toBe(before);
+});
+
+it("a stop aborts the running round, and logs no failure", async () => {
+  const log = createLogger("silent");
+  const warn = vi.spyOn(log, "warn");
+  async function workUntilAborted(): Promise<void> {
+    await once(rounds.signal, "abort");
+    rounds.signal.throwIfAborted();
+  }
+  const rounds = createRounds(workUntilAborted, { ...options, log });
+  rounds.start();
+  await rounds.stop();
+  expect(warn).not.toHaveBeenCalled();
 });

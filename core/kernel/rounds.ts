@@ -1,3 +1,4 @@
+import { AppError, isAppError } from "./errors.ts";
 import type { Logger } from "./logger.ts";
 import { noteFailure, type RunRound, supervision } from "./round-state.ts";
 import type { WorkerName } from "./worker-names.ts";
@@ -12,8 +13,15 @@ type Options = {
   failure: string;
 };
 
+/** The reason with which a stop aborts work that can be repeated. */
+export const abandoned = (): AppError =>
+  new AppError({ code: "stopping", userMessage: "Snapkeep stopped before this finished.", retryable: true });
+
+export const isAbandoned = (error: unknown): boolean => isAppError(error) && error.code === "stopping";
+
 /** Repeats work at an interval. If the last round is still running, the next one is skipped. */
 export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs, log, failure }: Options) {
+  const stopping = new AbortController();
   let interval: NodeJS.Timeout | undefined;
   let first: NodeJS.Timeout | undefined;
   let round: Promise<void> | null = null;
@@ -23,6 +31,7 @@ export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs,
     try {
       await work();
     } catch (error) {
+      if (isAbandoned(error)) return;
       noteFailure();
       log.warn({ err: error }, failure);
     }
@@ -35,6 +44,8 @@ export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs,
   }
 
   return {
+    /** Aborted by `stop`. A long round then returns or throws the reason, which isn't a failure. */
+    signal: stopping.signal,
     isStarted: (): boolean => interval !== undefined,
     start(): void {
       if (interval !== undefined) return;
@@ -43,8 +54,9 @@ export function createRounds(work: () => unknown, { name, everyMs, firstAfterMs,
       if (firstAfterMs === 0) begin();
       else if (firstAfterMs !== undefined) first = setTimeout(begin, firstAfterMs).unref();
     },
-    /** Starts no further round, and waits for the running one. */
+    /** Starts no further round, aborts the running one, and waits for it. */
     async stop(): Promise<void> {
+      stopping.abort(abandoned());
       clearTimeout(first);
       clearInterval(interval);
       interval = undefined;

@@ -42,7 +42,6 @@ type Round = { held: Held; rules: RetentionRecord; swept: Swept };
 /** Deletes the snapshots that no rule keeps, one datacenter after the other, and records the result. */
 export function createSweep(deps: SweepDeps) {
   const { store, retention, snapshots, clock, log } = deps;
-  let isStopping = false;
   /** When holds were last ignored. A snapshot that failed before that may succeed now. */
   let relievedAt = new Date(0);
   const isRestoring = async (held: Held): Promise<boolean> =>
@@ -58,7 +57,7 @@ export function createSweep(deps: SweepDeps) {
     const rounds: Round[] = [];
     for (const held of await retention.datacenters()) {
       const rules = held.retention;
-      if (isStopping || rules === null || !rules.enabled || retention.beginsAt(rules) > now) continue;
+      if (signal.aborted || rules === null || !rules.enabled || retention.beginsAt(rules) > now) continue;
       if (await isRestoring(held)) continue;
       const round = { held, rules, swept: { deleted: 0, freedBytes: 0, kept: 0, text: null } };
       rounds.push(round);
@@ -144,7 +143,7 @@ export function createSweep(deps: SweepDeps) {
       const first = (id: string): number => (holds.get(id)?.includes("copy") ? 1 : 0);
       going.sort((a, b) => first(a.id) - first(b.id) || a.takenAt - b.takenAt);
       for (const { id, archiveBytes } of going.slice(0, atOnce)) {
-        if (isStopping || left.size >= failuresMost || freedBytes >= mostBytes) return freedBytes;
+        if (signal.aborted || left.size >= failuresMost || freedBytes >= mostBytes) return freedBytes;
         // A restore can start at any time, and a long history takes minutes to delete.
         if (await isRestoring(held)) return freedBytes;
         try {
@@ -172,21 +171,14 @@ export function createSweep(deps: SweepDeps) {
     log.info({ datacenter, deleted, kept, left: text }, "retention");
   }
 
-  const rounds = createRounds(runRound, {
+  const { start, stop, signal } = createRounds(runRound, {
     name: "retention",
     everyMs: checkEveryMs,
     log,
     failure: "retention check failed",
   });
 
-  return {
-    runRound,
-    start: rounds.start,
-    async stop(): Promise<void> {
-      isStopping = true;
-      await rounds.stop();
-    },
-  };
+  return { runRound, start, stop };
 }
 
 const diskSpaceWords =

@@ -38,11 +38,9 @@ type Deps = InDestinationDeps & {
 export function createDestinationBackups(deps: Deps) {
   const { store, drivers, backupStates: states, clock, log } = deps;
   const folder = path.join(deps.dataFolder, "backups");
-  const stopping = new AbortController();
   const lanes = createOneJobPerKey();
   const turns = createJobQueue(1);
-  const alone = <T>(work: () => Promise<T>) =>
-    turns.run({ system: "database", signal: stopping.signal }, work);
+  const alone = <T>(work: () => Promise<T>) => turns.run({ system: "database", signal: rounds.signal }, work);
   const inDestination = createInDestination(
     { ...deps, images: { read: (work, signal) => alone(() => deps.images.read(work, signal)) } },
     folder,
@@ -69,7 +67,7 @@ export function createDestinationBackups(deps: Deps) {
   /** @returns whether the location could be used. */
   async function visit(destination: DestinationRecord): Promise<boolean> {
     const owner = await alone(() => readOwner({ ...deps, hasBackups }));
-    const driver = await drivers.open(destination, stopping.signal);
+    const driver = await drivers.open(destination, rounds.signal);
     const gets = getsDatabase(destination);
     const work = gets ? inDestination.backUp : inDestination.clear;
     if (!(await work({ destination, driver, owner }).finally(() => driver.close()))) return false;
@@ -90,7 +88,7 @@ export function createDestinationBackups(deps: Deps) {
     try {
       if (!(await isDue(destination)) || !(await visit(destination))) return;
     } catch (error) {
-      if (stopping.signal.aborted) return;
+      if (rounds.signal.aborted) return;
       // If objects can't be overwritten, the next series uses other names.
       if (toAppError(error).code === "conflict") inDestination.forget(id);
       states.noteFault(id, toAppError(error).userMessage);
@@ -107,7 +105,7 @@ export function createDestinationBackups(deps: Deps) {
 
   async function visitAll(): Promise<void> {
     for (const destination of await store.destinations()) {
-      if (stopping.signal.aborted || lanes.isBusy(destination.id)) continue;
+      if (rounds.signal.aborted || lanes.isBusy(destination.id)) continue;
       const terms = inDestination.termsOf(destination);
       const visited = lanes.startUnlessBusy(destination.id, () => visitIfDue(destination, terms));
       // Usually one at a time, because each backup in progress has a file on this host.
@@ -153,7 +151,6 @@ export function createDestinationBackups(deps: Deps) {
       rounds.start();
     },
     async stop(): Promise<void> {
-      stopping.abort();
       await rounds.stop();
       await lanes.idle();
     },

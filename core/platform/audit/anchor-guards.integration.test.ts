@@ -100,22 +100,53 @@ it("a file that can't be written doesn't count as anchored", async () => {
   expect(await openAnchors().anchorNow()).toBe(false);
 });
 
+const { signal } = new AbortController();
+
 it("a wrong anchor is found although an older one follows it", async () => {
   writeFileSync(file, line(3, otherHash) + line(2));
-  const { broken } = await verifyChain({ ...host(), readAnchors: openAnchors().read });
+  const { broken } = await verifyChain({ ...host(), readAnchors: openAnchors().read, signal });
   expect(broken).toMatchObject({ kind: "anchor", entry: 3 });
 });
 
 it("a wrong anchor is found although the fast query fails", async () => {
   writeFileSync(file, line(3, otherHash));
   const failing = { ...store, chainLines: () => Promise.reject(new Error("The connection was lost.")) };
-  const { broken } = await verifyChain({ ...host(), store: failing, readAnchors: openAnchors().read });
+  const { broken } = await verifyChain({
+    ...host(),
+    store: failing,
+    readAnchors: openAnchors().read,
+    signal,
+  });
   expect(broken).toMatchObject({ kind: "anchor", entry: 3 });
 });
 
 it("entries that another process archives during a verification don't count as deleted", async () => {
   const earlier = [{ ...(await store.bounds()), first: 1, segments: [] }];
   const overtaken = { ...store, bounds: async () => earlier.pop() ?? store.bounds() };
-  const { state } = await verifyChain({ ...host(), store: overtaken, readAnchors: openAnchors().read });
+  const { state } = await verifyChain({
+    ...host(),
+    store: overtaken,
+    readAnchors: openAnchors().read,
+    signal,
+  });
   expect(state).toBe("intact");
+});
+
+it("a check that is abandoned between two batches reads no more, and calls nothing intact", async () => {
+  await fixture.audit.write(actOf(), "ok");
+  const stopping = new AbortController();
+  let batchCount = 0;
+  const chainLines: typeof store.chainLines = (first, through) => {
+    batchCount += 1;
+    stopping.abort();
+    return store.chainLines(first, through, 1);
+  };
+  const check = verifyChain({
+    ...host(),
+    store: { ...store, chainLines },
+    readAnchors: openAnchors().read,
+    signal: stopping.signal,
+  });
+  await expect(check).rejects.toMatchObject({ name: "AbortError" });
+  expect(batchCount).toBe(1);
 });

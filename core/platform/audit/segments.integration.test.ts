@@ -90,6 +90,7 @@ describe("archiving", () => {
     const deps = { store: createAuditStore(fixture.db, seals), folder: fixture.archives };
     const segments = createSegments({
       ...deps,
+      signal: new AbortController().signal,
       seals: { ...seals, segment: () => randomUUID() },
       clock: { nowMs: () => fixture.now.ms, monotonicMs: () => 0 },
       folderFiles: createFolderFiles(deps),

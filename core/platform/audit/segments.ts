@@ -32,16 +32,17 @@ type Deps = {
   folderFiles: FolderFiles;
   /** The last entry that every receiver has. Later ones must stay in the database. */
   sentThrough: () => Promise<number>;
+  signal: AbortSignal;
   entriesPerSegment?: number;
 };
 
 /**
  * Moves complete old segments to files. The file is written, read back and verified before its record is created, and
- * only then the database allows deleting the rows. So every entry is always in at least one place. After a crash, the
- * next run finishes the work: it writes a file without a record again and deletes rows that are also in a file.
+ * only then the database allows deleting the rows. So every entry is always in at least one place. After a crash or
+ * a stop, the next run finishes the work: it writes a file without a record again and deletes rows that are also in a file.
  */
 export function createSegments(deps: Deps) {
-  const { store, seals, clock, folder, folderFiles } = deps;
+  const { store, seals, clock, folder, folderFiles, signal } = deps;
   const size = deps.entriesPerSegment ?? segmentEntries;
 
   async function removeArchived(segments: readonly SegmentRow[]): Promise<number> {
@@ -53,6 +54,7 @@ export function createSegments(deps: Deps) {
       const bytes = await readFile(path.join(folder, archiveName(firstEntry, lastEntry))).catch(() => null);
       if (bytes === null || sha256(bytes) !== fileSha256) continue;
       for (let from = firstEntry; from <= lastEntry; from += removeBatch) {
+        signal.throwIfAborted();
         removed += await store.removeEntries(from, Math.min(from + removeBatch - 1, lastEntry));
         await nextTurn();
       }
@@ -67,7 +69,7 @@ export function createSegments(deps: Deps) {
     const [end] = await store.chainRows(lastEntry, lastEntry, 1);
     if (end === undefined || timeOf(end) >= cutoff || lastEntry > (await deps.sentThrough())) return null;
     const rows: StoredRow[] = [];
-    for await (const batch of batches(store)(firstEntry, lastEntry)) rows.push(...batch);
+    for await (const batch of batches(store, signal)(firstEntry, lastEntry)) rows.push(...batch);
     const previousHash = before?.lastHash ?? firstPreviousHash;
     const changed = await firstChanged(rows, { firstEntry, previousHash }, seals);
     // A broken segment isn't archived, so that it can be examined.

@@ -3,6 +3,7 @@ import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ActSubject, Caller } from "#core/kernel/operation.ts";
+import { abandoned, isAbandoned } from "#core/kernel/rounds.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
 import { createSeals, type EarlierKey } from "./canonical.ts";
 import { knownClusters } from "./clusters.ts";
@@ -72,7 +73,16 @@ export function createAuditService(deps: AuditDeps) {
   const settings = deps.anchors ?? nowhere;
   const anchors = createAnchors({ store, seals, clock, log, settings, folder, folderFiles });
   const feeds = createFeeds({ store, clock, log, receivers: deps.receivers ?? [] });
-  const segments = createSegments({ ...deps, store, seals, folderFiles, sentThrough: feeds.sentThrough });
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  const segments = createSegments({
+    ...deps,
+    signal,
+    store,
+    seals,
+    folderFiles,
+    sentThrough: feeds.sentThrough,
+  });
   let verifying: Promise<ChainReport> | null = null;
   let lastReport: ChainReport | null = null;
   let restsUntilMs = 0;
@@ -156,6 +166,7 @@ export function createAuditService(deps: AuditDeps) {
           folder,
           folderFiles,
           readAnchors: anchors.read,
+          signal,
         });
         restsUntilMs = clock.monotonicMs() + restPerCheck * lastReport.durationMs;
         return lastReport;
@@ -175,15 +186,20 @@ export function createAuditService(deps: AuditDeps) {
         (last ?? 0) - (lastReport?.lastEntry ?? lastReport?.archivedThrough ?? 0),
       );
       if (mayCheck && unchecked > 0 && verifying === null && clock.monotonicMs() >= restsUntilMs)
-        void service
-          .verify()
-          .catch((error: unknown) => log.error({ err: error }, "hash chain could not be verified"));
+        void service.verify().catch((error: unknown) => {
+          if (!isAbandoned(error)) log.error({ err: error }, "hash chain could not be verified");
+        });
       return { report: lastReport, unchecked, isChecking: verifying !== null };
     },
     export: (filter: z.output<typeof auditFilter>, format: ExportFormat) =>
       exportRows({ list, get, facets, activity, ...reads }, filter, format),
     segments: segments.list,
     archive: (keepDays: number) => inTurn(() => segments.archive(keepDays)),
+    /** Abandons checking and archiving, whether a round, a page or a user has started it. Entries can still be written. */
+    async stopChecks(): Promise<void> {
+      stopping.abort(abandoned());
+      await archiving;
+    },
   };
   return service;
 }

@@ -397,3 +397,18 @@ describe("anchors outside", () => {
     expect(taken).toEqual([2]);
   });
 });
+
+it("a stop abandons a running check, which leaves no report, and entries can still be written", async () => {
+  await write(3);
+  const check = fixture.audit.verify().catch((error: unknown) => error);
+  // The check begins in the next microtask.
+  await Promise.resolve();
+  await fixture.audit.stopChecks();
+  expect(await check).toMatchObject({ code: "stopping" });
+  await write(1, 4);
+  expect(await fixture.audit.chainNow({ mayCheck: false })).toEqual({
+    report: null,
+    unchecked: 4,
+    isChecking: false,
+  });
+});

@@ -21,13 +21,17 @@ type Deps = {
   folder: string;
   folderFiles: FolderFiles;
   readAnchors: () => Promise<KnownAnchors>;
+  /** Ends the check without a report. */
+  signal: AbortSignal;
 };
 /** Checks the whole chain: archive files, rows, head, anchors. Reports the first problem in the log. */
 export async function verifyChain(deps: Deps): Promise<ChainReport> {
-  const { store, clock } = deps;
+  const { store, clock, signal } = deps;
+  signal.throwIfAborted();
   const startedMs = clock.monotonicMs();
   const readErrors: string[] = [];
   const noteUnread: NoteUnread = (what, error) => {
+    signal.throwIfAborted();
     deps.log.error({ err: error, what }, "audit log could not be read for its check");
     readErrors.push(readErrorText(what, error));
     return null;
@@ -105,6 +109,7 @@ async function firstFault(
   }
   const walk: Walk = { entry: 0, hash: firstPreviousHash };
   for (const segment of bounds.segments.filter(isArchived)) {
+    deps.signal.throwIfAborted();
     const fault = await checkSegment(deps, segment, { walk, bounds, anchored, ...findings });
     if (fault !== null) return fault;
     walk.entry = segment.lastEntry;
@@ -114,7 +119,7 @@ async function firstFault(
 }
 
 async function checkRows(
-  { store, seals }: Deps,
+  { store, seals, signal }: Deps,
   bounds: Bounds,
   walk: Walk,
   anchored: Map<number, string>,
@@ -124,10 +129,11 @@ async function checkRows(
   if (strange !== null)
     return { entry: strange, kind: "inserted", words: "This entry is older than the start of the log." };
   const through = isGenuine(bounds, seals) ? Math.min(bounds.head?.entry ?? 0, bounds.last) : bounds.last;
-  const rowsOf = batches(store);
+  const rowsOf = batches(store, signal);
   // Batches end at anchors, to compare there. After the first problem, the rows are examined.
   const stops = [...anchored.keys()].sort((one, other) => one - other);
   while (walk.entry < through) {
+    signal.throwIfAborted();
     while (stops[0] !== undefined && stops[0] <= walk.entry) stops.shift();
     const end = Math.min(through, stops[0] ?? through);
     // After an error, the loop below reads these rows again, and tells a bad row from a failed read.
@@ -160,9 +166,10 @@ async function checkRows(
 }
 
 /** Reads in batches, with pauses for other work. */
-export function batches(store: AuditStore): RowsOf {
+export function batches(store: AuditStore, signal: AbortSignal): RowsOf {
   return async function* rowsOf(first, through) {
     for (let next = first; next <= through; ) {
+      signal.throwIfAborted();
       const rows = await readable(store, next, through);
       const last = rows.at(-1);
       if (last === undefined) return;

@@ -34,6 +34,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
 
   async function runRound(): Promise<void> {
     for (const schedule of await store.schedules(null)) {
+      rounds.signal.throwIfAborted();
       if (!schedule.enabled) continue;
       try {
         await runIfDue(schedule);

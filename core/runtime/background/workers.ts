@@ -24,8 +24,8 @@ export function createWorkers(deps: Deps) {
 
   /** The groups stop in this order, and the workers of a group stop together. */
   const groups: Worker[][] = [
-    // A check of alerts can be waiting for a health round.
-    [deps.health],
+    // A check of alerts can be waiting for a health round, and a check of the chain would slow down all that follows.
+    [deps.health, { stop: audit.stopChecks }],
     [notInRehearsal({ start: scheduleClock.start, stop: scheduleClock.halt })],
     // These start jobs, so they stop before the jobs do.
     [

@@ -57,7 +57,6 @@ export function createIntegrity(deps: IntegrityDeps) {
    * since that check, and would be read again in every round.
    */
   const damagedFiles = new Map<string, ArchiveFacts>();
-  const stopping = new AbortController();
   const outsideTransaction = new AsyncResource("integrity");
   /** The work of the next round. The first one compares the sizes, and later ones only if that has failed. */
   let steps = new Set([compareSizes]);
@@ -125,9 +124,9 @@ export function createIntegrity(deps: IntegrityDeps) {
     // The check is dated at its start, so that a damaged file that is replaced during the check is verified again.
     const readAt = new Date(clock.nowMs());
     const archive = { id, store: archives, stateSha256: row.stateSha256 ?? "" };
-    const result = await readWhole(archive, { signal: stopping.signal, fingerprintKey }).catch(
+    const result = await readWhole(archive, { signal: rounds.signal, fingerprintKey }).catch(
       (error: unknown) => {
-        stopping.signal.throwIfAborted();
+        rounds.signal.throwIfAborted();
         // An unreadable sector is the most common kind of damage.
         if (isAppError(error) && error.code === "storage_failed") return error.userMessage;
         if (toErrno(error) === "EIO")
@@ -161,7 +160,7 @@ export function createIntegrity(deps: IntegrityDeps) {
   async function compareSizes(): Promise<void> {
     const idsToVerify: string[] = [];
     for await (const rows of store.keptIds(sizesAtOnce)) {
-      if (stopping.signal.aborted) return;
+      if (rounds.signal.aborted) return;
       await Promise.all(
         rows.map(async ({ id, archiveBytes, state }) => {
           const facts = await archives.stat(id);
@@ -176,7 +175,7 @@ export function createIntegrity(deps: IntegrityDeps) {
       );
     }
     // One at a time: after the archive folder returns, there can be thousands, and each check needs a thread.
-    for (const id of idsToVerify) if (!stopping.signal.aborted) await check(id);
+    for (const id of idsToVerify) if (!rounds.signal.aborted) await check(id);
   }
 
   /**
@@ -186,7 +185,7 @@ export function createIntegrity(deps: IntegrityDeps) {
   async function recheckUnusable(): Promise<void> {
     for await (const rows of store.unusable())
       for (const row of rows) {
-        if (stopping.signal.aborted) return;
+        if (rounds.signal.aborted) return;
         const facts = await archives.stat(row.id);
         if (facts === null || (!isMissing(row) && isDeepStrictEqual(damagedFiles.get(row.id), facts)))
           continue;
@@ -200,7 +199,7 @@ export function createIntegrity(deps: IntegrityDeps) {
   async function verifyDueArchives(): Promise<void> {
     if (deps.bytesPerDay <= 0 || !(await mountCheck.isThere())) return;
     let bytesLeft = (deps.bytesPerDay * everyMs) / (24 * 3_600_000);
-    while (bytesLeft > 0 && !stopping.signal.aborted && !(await deps.isRestoring())) {
+    while (bytesLeft > 0 && !rounds.signal.aborted && !(await deps.isRestoring())) {
       const nowMs = clock.nowMs();
       const next = await store.longestUnread(new Date(nowMs - freshMs), new Date(nowMs));
       if (next === null) return;
@@ -234,7 +233,6 @@ export function createIntegrity(deps: IntegrityDeps) {
     checkSize,
     start: rounds.start,
     async stop(): Promise<void> {
-      stopping.abort();
       await rounds.stop();
       await settling;
       await Promise.allSettled(checking.values());
