@@ -34,7 +34,7 @@ export type Column<Row> = {
   span?: (row: Row) => number;
   /** The cell in a last row of totals. */
   foot?: ReactNode;
-  /** The rows arrive sorted by this column. */
+  /** The rows arrive sorted by this column. Only a heading that sorts shows this with an arrow. */
   sorted?: Direction | undefined;
   /** What `SortableTable` sorts by. Rows with null come last in both directions. */
   sortBy?: (row: Row) => string | number | null;

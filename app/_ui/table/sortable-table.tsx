@@ -5,9 +5,10 @@ import { fieldParam } from "#app/_client/url-params.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import filterBar from "../controls/filter-bar.module.css";
 import { formatNumber } from "../text/format.ts";
-import { filterRows, nextSort, readSort, sortRows } from "./arrange.ts";
+import { filterRows, readSort, sortRows } from "./arrange.ts";
 import type { Column } from "./column.ts";
 import { DataTable, type TableProps } from "./data-table.tsx";
+import { withSortHeading } from "./sort-heading.tsx";
 import css from "./table.module.css";
 
 type Props<Row> = TableProps<Row> & {
@@ -39,18 +40,8 @@ export function SortableTable<Row>({ defaultSort, filter, toolbar, name, ...tabl
   const rows = filter ? filterRows(sorted, words, filter.text) : sorted;
   const heads = table.columns.map((column): Column<Row> => {
     if (!column.sortBy) return column;
-    const next = nextSort(column, sort);
-    const heading = (
-      <button
-        key="sort"
-        type="button"
-        className={css.heading}
-        onClick={() => setSort(next === defaultSort ? "" : next)}
-      >
-        {column.head}
-      </button>
-    );
-    return { ...column, heading, sorted: sort?.column === column ? sort.direction : undefined };
+    const direction = sort?.column === column ? sort.direction : undefined;
+    return withSortHeading(column, direction, (next) => setSort(next === defaultSort ? "" : next));
   });
   // Once the field has text, it stays, so that it doesn't vanish while its last letter is deleted.
   const [wasFiltered, setWasFiltered] = useState(false);

@@ -6,6 +6,7 @@ import {
   maxStaleMsDefault,
   noteCharsMax,
   snapshotModes,
+  snapshotSorts,
   snapshotSources,
   snapshotStates,
   takePhases,
@@ -85,6 +86,8 @@ export const snapshotRow = z.object({
   knownLeader: z.boolean().nullable(),
   lastContactMs: z.number().nullable(),
   archiveBytes: z.number().nullable(),
+  /** How long the attempt or the upload took. */
+  durationMs: z.number().nullish(),
   /** Since when the archive only exists as copies and is downloaded when needed. null: it is here. */
   awayAt: z.string().nullable(),
   /** Compared with the datacenter's previous archive. */
@@ -192,7 +195,9 @@ export const snapshotFilter = z.object({
 });
 
 export const listInput = snapshotFilter.extend({
-  /** The opaque `nextCursor` or `previousCursor` of another page. */
+  /** By default `-taken`. Rows without the value come last, and by duration so do files and failed attempts. */
+  sort: z.enum(snapshotSorts).optional(),
+  /** The opaque `nextCursor` or `previousCursor` of another page with the same `sort`. */
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });
@@ -202,7 +207,7 @@ export const snapshotPage = z.object({
   rows: z.array(snapshotRow),
   /** Every row that matches the filter, over all pages. */
   total: z.number(),
-  /** How many newer rows come before this page: "Rows 51 to 100 of 868". */
+  /** How many rows come before this page: "Rows 51 to 100 of 868". */
   offset: z.number(),
   nextCursor: z.string().nullable(),
   previousCursor: z.string().nullable(),

@@ -45,6 +45,11 @@ export type SnapshotMode = (typeof snapshotModes)[number];
 export const takePhases = ["waiting", "asking", "streaming", "verifying", "storing", "done"] as const;
 export type TakePhase = (typeof takePhases)[number];
 
+/** The orders of the history. A minus means descending. */
+export const snapshotSorts = ["-taken", "taken", "-size", "size", "-duration", "duration"] as const;
+export type SnapshotSort = (typeof snapshotSorts)[number];
+export const defaultSort = "-taken";
+
 export const noteCharsMax = 500;
 /** The limit per API token, datacenter and hour, because a script in a loop would fill the disk. */
 export const savesPerHourMax = 100;
@@ -62,3 +67,25 @@ export function isNearLimit({ transfer }: { transfer: { ms: number; limitMs: num
 
 /** The period of the charts, unless a filter sets one. */
 export const chartDays = 14;
+
+type Measured = {
+  mode: SnapshotMode;
+  archiveBytes: number | null;
+  durationMs?: number | null | undefined;
+  lastContactMs: number | null;
+  knownLeader: boolean | null;
+};
+
+export const measureNames = ["size", "duration", "staleness"] as const;
+export type Measure = (typeof measureNames)[number];
+
+/** The figures that the history compares, in bytes and ms. `measureSql` has the same rules for the database. */
+export const measureOf: Record<Measure, (snapshot: Measured) => number | null> = {
+  size: ({ archiveBytes }) => archiveBytes,
+  // The time that an upload or a failure took says nothing about how long snapshots take.
+  duration: ({ mode, archiveBytes, durationMs = null }) =>
+    mode === "file" || archiveBytes === null ? null : durationMs,
+  // Without a leader, 0 doesn't mean that the server is up to date.
+  staleness: ({ lastContactMs, knownLeader }) =>
+    lastContactMs === 0 && knownLeader === false ? null : lastContactMs,
+};

@@ -34,7 +34,7 @@ export function createSnapshotOperations(deps: {
 
   return {
     "snapshots.list": operation({
-      api: ["GET /snapshots", "List snapshots, newest first"],
+      api: ["GET /snapshots", "List snapshots, by default newest first"],
       input: listInput,
       output: snapshotPage,
       permission: "snapshot.read",

@@ -15,10 +15,10 @@ export type DayGroup = {
   cut: boolean;
 };
 
-/** Groups rows by day, newest first. */
+/** Groups rows that are sorted by time. */
 export function groupByDay(
   rows: readonly SnapshotRow[],
-  edges: { newer: boolean; older: boolean },
+  edges: { hasPrevious: boolean; hasNext: boolean },
   times: Times,
 ): DayGroup[] {
   const groups: DayGroup[] = [];
@@ -34,8 +34,8 @@ export function groupByDay(
   }
   const first = groups[0];
   const last = groups.at(-1);
-  if (first && edges.newer) first.cut = true;
-  if (last && edges.older) last.cut = true;
+  if (first && edges.hasPrevious) first.cut = true;
+  if (last && edges.hasNext) last.cut = true;
   return groups;
 }
 

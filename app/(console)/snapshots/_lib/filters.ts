@@ -1,7 +1,7 @@
 import { fieldParam, flagParam, oneOf, textParam } from "#app/_client/url-params.ts";
 import { rangeInput } from "#app/_ui/text/time-range.ts";
 import type { ListInput } from "#core/backup/snapshots/contract.ts";
-import { snapshotSources } from "#core/backup/snapshots/names.ts";
+import { type SnapshotSort, snapshotSorts, snapshotSources } from "#core/backup/snapshots/names.ts";
 import { parseRange } from "./range.ts";
 import { filterStates } from "./vocabulary.ts";
 
@@ -14,6 +14,7 @@ export const filterParams = {
   source: oneOf(snapshotSources),
   pinned: flagParam,
   taken: textParam,
+  sort: oneOf(snapshotSorts),
   cursor: textParam,
 };
 
@@ -25,6 +26,7 @@ export type HistoryFilters = {
   source: (typeof snapshotSources)[number] | null;
   pinned: boolean | null;
   taken: string | null;
+  sort: SnapshotSort | null;
   cursor: string | null;
 };
 
@@ -42,6 +44,7 @@ export function toListInput(filters: HistoryFilters, nowMs: number): ListInput {
     ...(filters.source === null ? {} : { source: filters.source }),
     ...(filters.pinned === true ? { pinned: true } : {}),
     ...rangeInput(range),
+    ...(filters.sort === null ? {} : { sort: filters.sort }),
     ...(filters.cursor === null ? {} : { cursor: filters.cursor }),
     limit: rowsPerPage,
   };
@@ -49,11 +52,11 @@ export function toListInput(filters: HistoryFilters, nowMs: number): ListInput {
 
 /** True if a filter is set, so an empty list doesn't mean an empty history. */
 export function isFiltered(filters: HistoryFilters): boolean {
-  const { cursor: _page, q, pinned, ...rest } = filters;
+  const { cursor: _page, sort: _order, q, pinned, ...rest } = filters;
   return q.trim() !== "" || pinned === true || Object.values(rest).some((value) => value !== null);
 }
 
-export const noFilters: HistoryFilters = {
+export const noFilters: Partial<HistoryFilters> = {
   q: "",
   clusterId: null,
   datacenter: null,

@@ -64,12 +64,12 @@ describe("the day's heading", () => {
       row("2026-07-22T01:00:00Z"),
       row("2026-07-22T00:00:00Z"),
     ];
-    const groups = groupByDay(rows, { newer: false, older: false }, times);
+    const groups = groupByDay(rows, { hasPrevious: false, hasNext: false }, times);
     expect(groups.map((group) => group.day)).toEqual(["2026-07-23", "2026-07-22"]);
     expect(groups.map(dayWords)).toEqual(["1 taken, 1 failed", "2 taken, all verified"]);
   });
   it("says that it counts only one page if the day continues on another", () => {
-    const [group] = groupByDay([row("2026-07-23T02:00:00Z")], { newer: false, older: true }, times);
+    const [group] = groupByDay([row("2026-07-23T02:00:00Z")], { hasPrevious: false, hasNext: true }, times);
     expect(group && dayWords(group)).toBe("1 taken (on this page)");
   });
 });

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { askRecords, openTestDatabase } from "#testing/test-records.ts";
+import { snapshotSorts } from "../names.ts";
 
 const nowMs = Date.now();
 let snapkeep: TestRuntime;
@@ -24,6 +25,7 @@ const all = Array.from({ length: 6_000 }, (_, n) => {
     pinned: n % 100 === 0,
     byName: n % 7 === 0 ? "ada" : "grace",
     failureText: isFailed ? "No cluster leader" : null,
+    durationMs: n % 11 === 0 ? null : n % 37,
     raftIndex: 700_000 + n,
     archiveBytes: isFailed ? null : 1000 + n,
     archiveSha256: isFailed
@@ -217,4 +219,34 @@ it("filters narrow the page together", async () => {
   expect(wanted.length).toBeGreaterThan(3);
   expect(found.rows.map(({ id }) => id)).toEqual(wanted);
   expect(found.total).toBe(wanted.length);
+});
+
+it.each(snapshotSorts)("the order %s holds over all pages and back, with empty values last", async (sort) => {
+  const sign = sort.startsWith("-") ? -1 : 1;
+  const rankOf = (row: (typeof all)[number]): number => {
+    if (sort.endsWith("taken")) return 0;
+    const value = sort.endsWith("size") || row.state === "failed" ? row.archiveBytes : row.durationMs;
+    return value === null ? 1e9 : sign * value;
+  };
+  const matches = new Set(plainSearch("ada"));
+  const wanted = all
+    .filter(({ id, datacenter }) => matches.has(id) && datacenter === "dc1")
+    .sort((a, b) => rankOf(a) - rankOf(b) || sign * (a.takenAt.getTime() - b.takenAt.getTime()))
+    .map(({ id }) => id);
+  const input = { q: "ada", datacenter: "dc1", sort, limit: 100 };
+  let cursor: string | undefined;
+  for (const [step, offset] of [0, 100, 200, 300, 400, 300, 200, 100, 0].entries()) {
+    const page = await snapkeep.execute("snapshots.list", { ...input, cursor });
+    expect(page.rows.map(({ id }) => id)).toEqual(wanted.slice(offset, offset + 100));
+    expect(page).toMatchObject({ offset, total: wanted.length });
+    cursor = (step < 4 ? page.nextCursor : page.previousCursor) ?? undefined;
+  }
+});
+
+it("a cursor of 1.4.0 still works, and no cursor works in another order", async () => {
+  const cursor = Buffer.from(`older ${all[9]?.takenAt.toISOString()} ${all[9]?.id}`).toString("base64url");
+  expect((await snapkeep.execute("snapshots.list", { cursor })).rows[0]?.id).toBe(all[10]?.id);
+  await expect(snapkeep.execute("snapshots.list", { cursor, sort: "size" })).rejects.toMatchObject({
+    code: "invalid_input",
+  });
 });

@@ -2,18 +2,16 @@ import type { z } from "zod";
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { findDownloadName } from "#core/kernel/download-name.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { keptStates, type listInput } from "../contract.ts";
+import { keptStates, type listInput, type Measure, type SnapshotSort } from "../contract.ts";
+import type { Cursor, Position } from "./page-cursor.ts";
 
 /** A piece of SQL with its values. */
 export type Sql = { text: string; params: (string | number | Date)[] };
-/** A position between rows of the history. */
-export type Position = { takenAt: Date; id: string };
-export type Cursor = Position & { direction: "older" | "newer" };
-type Filter = Omit<z.output<typeof listInput>, "cursor" | "limit">;
+type Filter = Omit<z.output<typeof listInput>, "cursor" | "limit" | "sort">;
 
-const sql = (text: string, ...params: Sql["params"]): Sql => ({ text, params });
+export const sql = (text: string, ...params: Sql["params"]): Sql => ({ text, params });
 
-function allOf(parts: readonly Sql[]): Sql {
+export function allOf(parts: readonly Sql[]): Sql {
   if (parts.length === 0) return sql("TRUE");
   return sql(parts.map(({ text }) => `(${text})`).join(" AND "), ...parts.flatMap(({ params }) => params));
 }
@@ -24,11 +22,11 @@ function anyOf(parts: readonly Sql[]): Sql {
 }
 
 const everyRow = allOf([]);
-/** The index contains all filtered columns. The rows are ten times as large. Counting every row needs neither. */
-const from = (dialect: SqlDialect, { text }: Sql): string =>
-  text === everyRow.text
-    ? `FROM "Snapshot"`
-    : `FROM "Snapshot" ${dialect.indexedBy("Snapshot_search_idx")} WHERE ${text}`;
+/** The index has all filtered columns, but no ranks. The rows are ten times as large. Counting every row needs neither. */
+function from(dialect: SqlDialect, { text }: Sql, sort: SnapshotSort): string {
+  if (text === everyRow.text) return `FROM "Snapshot"`;
+  return `FROM "Snapshot" ${rankSql[sort] === null ? dialect.indexedBy("Snapshot_search_idx") : ""} WHERE ${text}`;
+}
 /** As defined in the index. */
 const searched = [
   { column: "note", isNullable: false },
@@ -76,26 +74,66 @@ function textSql(dialect: SqlDialect, q: string): Sql {
   ]);
 }
 
-/** First an index range, then the exact condition. SQLite wouldn't use the index for a plain OR. */
-function beyondSql({ takenAt, id, direction }: Cursor): Sql {
-  const sign = direction === "older" ? "<" : ">";
-  return sql(`"takenAt" ${sign}= ? AND ("takenAt" ${sign} ? OR "id" ${sign} ?)`, takenAt, takenAt, id);
+/** The same as `measureOf`. */
+export const measureSql: Record<Measure, string> = {
+  size: `"archiveBytes"`,
+  duration: `CASE WHEN "mode" <> 'file' AND "archiveBytes" IS NOT NULL THEN "durationMs" END`,
+  staleness: `CASE WHEN "lastContactMs" > 0 OR "knownLeader" IS NOT FALSE THEN "lastContactMs" END`,
+};
+
+/** What an order compares before time and ID. An empty value gets the rank that comes last. */
+const rankSql: Record<SnapshotSort, string | null> = {
+  "-taken": null,
+  taken: null,
+  "-size": `coalesce(${measureSql.size}, -1)`,
+  size: `coalesce(${measureSql.size}, ${Number.MAX_SAFE_INTEGER})`,
+  "-duration": `coalesce(${measureSql.duration}, -1)`,
+  duration: `coalesce(${measureSql.duration}, ${Number.MAX_SAFE_INTEGER})`,
+};
+
+/** The rows of a list, and their order. */
+type Listing = { matching: Sql; sort: SnapshotSort };
+
+const descends = (sort: SnapshotSort, isBackwards = false): boolean => sort.startsWith("-") !== isBackwards;
+
+function beyondSql(sort: SnapshotSort, { rank, takenAt, id, isBackwards }: Cursor): Sql {
+  const sign = descends(sort, isBackwards) ? "<" : ">";
+  // First an index range, then the exact condition. SQLite wouldn't use the index for a plain OR.
+  const byTime = sql(
+    `"takenAt" ${sign}= ? AND ("takenAt" ${sign} ? OR "id" ${sign} ?)`,
+    takenAt,
+    takenAt,
+    id,
+  );
+  const ranked = rankSql[sort];
+  if (ranked === null) return byTime;
+  return anyOf([sql(`${ranked} ${sign} ${rank}`), allOf([sql(`${ranked} = ${rank}`), byTime])]);
 }
 
-/** The ids behind a cursor, in its direction's order. */
-export function idsSql(dialect: SqlDialect, matching: Sql, cursor: Cursor | null, limit: number): Sql {
-  const condition = cursor === null ? matching : allOf([beyondSql(cursor), matching]);
-  const order = cursor?.direction === "newer" ? `"takenAt", "id"` : `"takenAt" DESC, "id" DESC`;
-  return sql(`SELECT "id" ${from(dialect, condition)} ORDER BY ${order} LIMIT ${limit}`, ...condition.params);
-}
-
-/** The number of matches, and how many of them are newer than the first row of a page. null: it is the first page. */
-export function countsSql(dialect: SqlDialect, matching: Sql, first: Position | null): Sql {
-  const newer = first === null ? null : beyondSql({ ...first, direction: "newer" });
-  const offset = newer === null ? "0" : `count(*) FILTER (WHERE ${newer.text})`;
+/** The IDs and ranks behind a cursor, in its direction's order. */
+export function idsSql(
+  dialect: SqlDialect,
+  { matching, sort }: Listing,
+  cursor: Cursor | null,
+  limit: number,
+): Sql {
+  const condition = cursor === null ? matching : allOf([beyondSql(sort, cursor), matching]);
+  const direction = descends(sort, cursor?.isBackwards) ? "DESC" : "ASC";
+  const order = [rankSql[sort] ?? [], `"takenAt"`, `"id"`].flat().map((key) => `${key} ${direction}`);
   return sql(
-    `SELECT count(*) AS "total", ${offset} AS "offset" ${from(dialect, matching)}`,
-    ...(newer?.params ?? []),
+    `SELECT "id", CAST(${rankSql[sort] ?? 0} AS TEXT) AS "rank" ${from(dialect, condition, sort)}
+      ORDER BY ${order.join(", ")} LIMIT ${limit}`,
+    ...condition.params,
+  );
+}
+
+/** The number of matches, and how many of them come before the first row of a page. null: it is the first page. */
+export function countsSql(dialect: SqlDialect, { matching, sort }: Listing, first: Position | null): Sql {
+  const before = first === null ? null : beyondSql(sort, { ...first, isBackwards: true });
+  const offset = before === null ? "0" : `count(*) FILTER (WHERE ${before.text})`;
+  return sql(
+    `SELECT count(*) AS "total", ${offset} AS "offset" ${from(dialect, matching, sort)}`,
+    ...(before?.params ?? []),
     ...matching.params,
   );
 }

@@ -20,7 +20,7 @@ import { datacenterOf, sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
-import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { isMissing, isRemoteOnly, measureOf } from "#core/backup/snapshots/names.ts";
 import { contactWords } from "../../_lib/contact-words.ts";
 import { modeWords } from "../../_lib/vocabulary.ts";
 import { DrillMark } from "../drill-mark.tsx";
@@ -38,13 +38,13 @@ const sourceIcons: Record<SnapshotSource, IconType> = {
   safety: IconShieldCheck,
 };
 
-/** The content of a cell: null for unknown, 0 for zero. */
-export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
+/** The content of a cell: null for unknown, 0 for zero. @param hasDay a heading above the row names its day */
+export function cellContent(key: ColumnKey, row: SnapshotRow, hasDay: boolean): ReactNode {
   switch (key) {
     case "state":
       return <StateText state={snapshotState(row)} detail={stateDetail(row)} />;
     case "taken":
-      return <TakenCell row={row} />;
+      return <TakenCell row={row} hasDay={hasDay} />;
     case "datacenter":
       return <span className={classes.datacenter}>{datacenterColumn.cell(row)}</span>;
     case "raftIndex":
@@ -57,6 +57,8 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
       return contactOf(row);
     case "size":
       return row.archiveBytes === null ? null : formatBytes(row.archiveBytes);
+    case "duration":
+      return measureOf.duration(row) === null ? null : formatDuration(row.durationMs);
     case "change":
       return <ChangeCell row={row} />;
     case "records":
@@ -89,7 +91,7 @@ function stateDetail(row: SnapshotRow): ReactNode {
   );
 }
 
-function TakenCell({ row }: { row: SnapshotRow }) {
+function TakenCell({ row, hasDay }: { row: SnapshotRow; hasDay: boolean }) {
   const times = useTimes();
   const name = `Open snapshot of ${datacenterOf(row)}, ${times.title(row.takenAt)}`;
   return (
@@ -101,9 +103,10 @@ function TakenCell({ row }: { row: SnapshotRow }) {
         aria-label={name}
         data-opens
       >
+        {!hasDay && `${times.date(row.takenAt)} `}
         <Time at={row.takenAt} as="time" />
       </Link>
-      <Ago at={row.takenAt} className={`t3 ${classes.age}`} />
+      {hasDay && <Ago at={row.takenAt} className={`t3 ${classes.age}`} />}
     </>
   );
 }
@@ -120,8 +123,7 @@ function leaderOf({ knownLeader, leader, leaderName }: SnapshotRow): ReactNode {
 }
 
 function contactOf(row: SnapshotRow): ReactNode {
-  // Without a leader, 0 doesn't mean that the server is up to date.
-  if (row.lastContactMs === null || (row.lastContactMs === 0 && row.knownLeader === false)) return null;
+  if (measureOf.staleness(row) === null) return null;
   if (isContactLoud(row)) return <StateBadge state="stale" word={contactWords(row)} />;
   return <span className="t2">{formatDuration(row.lastContactMs)}</span>;
 }

@@ -3,13 +3,14 @@ import type { PhoneSlot } from "#app/_ui/table/column.ts";
 /** The columns of the history in order. */
 export const columns = [
   { key: "state", label: "State", from: 0, fixed: true, phone: "value" },
-  { key: "taken", label: "Taken", from: 0, fixed: true, phone: "side" },
+  { key: "taken", label: "Taken", from: 0, fixed: true, sorts: true, phone: "side" },
   { key: "datacenter", label: "Datacenter", from: 0, fixed: true, phone: "title" },
   { key: "lastContact", label: "Staleness", from: 0, fixed: true, numeric: true, phone: "fact" },
   { key: "leader", label: "Leader", from: 0, fixed: true, phone: "fact" },
   { key: "mode", label: "Mode", from: null, phone: "hidden" },
   { key: "raftIndex", label: "Raft index", from: null, numeric: true, phone: "hidden" },
-  { key: "size", label: "Size", from: 740, numeric: true, phone: "value" },
+  { key: "size", label: "Size", from: 740, numeric: true, sorts: true, phone: "value" },
+  { key: "duration", label: "Duration", from: 1_100, numeric: true, sorts: true, phone: "fact" },
   { key: "change", label: "Growth", from: null, numeric: true, phone: "hidden" },
   { key: "records", label: "Changes", from: 1_000, numeric: true, phone: "fact" },
   { key: "verified", label: "Verified", from: null, phone: "hidden" },
@@ -24,6 +25,8 @@ type ColumnSpec = {
   from: number | null;
   phone: PhoneSlot;
   numeric?: boolean;
+  /** The server sorts by its key. */
+  sorts?: boolean;
   /** Can't be hidden, because it identifies the row or says how current its data is. */
   fixed?: boolean;
 };

@@ -5,7 +5,7 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { lazy, Suspense, useRef } from "react";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import type { SnapshotPage, SnapshotRow, SnapshotSort } from "#core/backup/snapshots/contract.ts";
 import type { ColumnChoices } from "./columns.ts";
 import classes from "./history-panel.module.css";
 import { HistoryTable } from "./history-table.tsx";
@@ -19,6 +19,8 @@ const BulkBar = lazy(() => import("./bulk-bar.tsx").then((module) => ({ default:
 
 type Props = {
   list: UseQueryResult<SnapshotPage>;
+  sort: SnapshotSort;
+  onSort: (sort: string) => void;
   wide: boolean;
   choices: ColumnChoices;
   selection: Selection;
@@ -29,14 +31,15 @@ type Props = {
 };
 
 /** The rows with the selection bar above and the pages below. */
-export function HistoryPanel({ list, wide, choices, selection, acts, onOpen, onPage, onClear }: Props) {
+export function HistoryPanel(props: Props) {
+  const { list, sort, onSort, wide, choices, selection, acts, onOpen, onPage, onClear } = props;
   const area = useRef<HTMLElement>(null);
   const page = list.data;
   const rows = page?.rows ?? [];
   useRowKeys({ area, rows, onSelect: (row) => selection.toggle(row, false), onOpen });
   if (page === undefined) return list.isError ? null : <RowsWaiting />;
   if (page.total === 0) return <NoMatch onClear={onClear} />;
-  const edges = { newer: page.previousCursor !== null, older: page.nextCursor !== null };
+  const edges = { hasPrevious: page.previousCursor !== null, hasNext: page.nextCursor !== null };
   return (
     <Panel ref={area} className={`${pageFill} ${classes.panel}`} aria-label="Snapshots">
       {selection.rows.length > 0 && (
@@ -47,6 +50,8 @@ export function HistoryPanel({ list, wide, choices, selection, acts, onOpen, onP
       <HistoryTable
         rows={rows}
         edges={edges}
+        sort={sort}
+        onSort={onSort}
         choices={choices}
         selection={selection}
         acts={acts}

@@ -1,15 +1,16 @@
 "use client";
 
 import { IconPinned } from "@tabler/icons-react";
-import { useRef } from "react";
+import { useRef, useState } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { withSortHeading } from "#app/_ui/table/sort-heading.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
-import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import type { SnapshotRow, SnapshotSort } from "#core/backup/snapshots/contract.ts";
 import { dayWords, groupByDay } from "../../_lib/day-groups.ts";
 import { cellContent } from "./cells.tsx";
 import { type ColumnChoices, columns, type Column as HistoryColumn, visibleColumns } from "./columns.ts";
@@ -20,7 +21,9 @@ import { wideCell } from "./wide-cell.tsx";
 
 type Props = {
   rows: SnapshotRow[];
-  edges: { newer: boolean; older: boolean };
+  edges: { hasPrevious: boolean; hasNext: boolean };
+  sort: SnapshotSort;
+  onSort: (sort: string) => void;
   choices: ColumnChoices;
   selection: Selection;
   acts: RowActs;
@@ -33,11 +36,16 @@ type Props = {
 /** The width of the table before it is measured. */
 const assumedWidth = 1_198;
 
-export function HistoryTable({ rows, edges, choices, selection, acts, wide, stale }: Props) {
+export function HistoryTable({ rows, edges, sort, onSort, choices, selection, acts, wide, stale }: Props) {
   const ref = useRef<HTMLDivElement>(null);
   const width = useWidth(ref);
   const times = useTimes();
-  const shown = wide ? visibleColumns(choices, width || assumedWidth) : columns;
+  const sortKey = sort.replace("-", "");
+  const direction = sort === sortKey ? "ascending" : "descending";
+  // While the next order loads, the rows still have the last one.
+  const [isByDay, setByDay] = useState(sortKey === "taken");
+  if (!stale && isByDay !== (sortKey === "taken")) setByDay(!isByDay);
+  const shown = wide ? visibleColumns({ ...choices, [sortKey]: true }, width || assumedWidth) : columns;
   const groups = groupByDay(rows, edges, times).map((group) => ({
     key: group.day,
     rows: group.rows,
@@ -56,10 +64,15 @@ export function HistoryTable({ rows, edges, choices, selection, acts, wide, stal
         stale={stale}
         columns={[
           selectColumn(rows, selection, times),
-          ...shown.map((column) => toColumn(column, shown, times)),
+          ...shown.map((column: HistoryColumn) => {
+            const plain = toColumn(column, shown, times, isByDay);
+            return column.sorts
+              ? withSortHeading(plain, column.key === sortKey ? direction : undefined, onSort)
+              : plain;
+          }),
           pinColumn,
         ]}
-        groups={groups}
+        {...(isByDay ? { groups } : { rows })}
         rowKey={({ id }) => id}
         look={({ id }) => ({ selected: selection.has(id) })}
         actions={(row) => <RowMenu row={row} acts={acts} />}
@@ -72,19 +85,21 @@ function toColumn(
   { key, label, numeric = false, phone }: HistoryColumn,
   shown: readonly HistoryColumn[],
   times: Times,
+  isByDay: boolean,
 ): Column<SnapshotRow> {
   const wideAt = (row: SnapshotRow) => {
     const wide = wideCell(row);
     return wide?.keys.includes(key) ? wide : null;
   };
   return {
+    id: key,
     head: key === "taken" ? `${label} (${times.city})` : label,
     numeric,
     columnClass: key === "note" ? classes.rest : undefined,
     phone,
-    sorted: key === "taken" ? "descending" : undefined,
+    sortFirst: "descending",
     span: (row) => wideAt(row)?.keys.filter((one) => shown.some((column) => column.key === one)).length ?? 1,
-    cell: (row) => wideAt(row)?.content ?? cellContent(key, row),
+    cell: (row) => wideAt(row)?.content ?? cellContent(key, row, isByDay),
   };
 }
 

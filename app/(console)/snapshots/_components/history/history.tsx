@@ -12,6 +12,7 @@ import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { defaultSort } from "#core/backup/snapshots/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { filterParams, type HistoryFilters, isFiltered, noFilters, toListInput } from "../../_lib/filters.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
@@ -36,7 +37,7 @@ const DeleteDialog = lazy(() =>
 
 const noRows: SnapshotRow[] = [];
 
-/** All snapshots, newest first. The URL contains the filters but not the selection. */
+/** All snapshots. The URL contains the filters and the order, but not the selection. */
 export function History() {
   const [filters, setFilters] = useUrlState(filterParams);
   const wide = useWide();
@@ -46,7 +47,7 @@ export function History() {
   const empty = list.data?.total === 0 && !isFiltered(filters);
 
   function change(next: Partial<HistoryFilters>) {
-    // A cursor is only valid for its filter. Typing in the search adds no history entries.
+    // A cursor is only valid for its filter and order. Typing in the search adds no history entries.
     const typing = Object.keys(next).length === 1 && "q" in next;
     setFilters({ cursor: null, ...next }, typing ? "replace" : "push");
   }
@@ -105,6 +106,8 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
       {wide && <LateCharts charts={charts} filters={filters} />}
       <HistoryPanel
         list={list}
+        sort={filters.sort ?? defaultSort}
+        onSort={(sort) => onChange({ sort: sort === defaultSort ? null : filterParams.sort.read(sort) })}
         wide={wide}
         choices={choices}
         selection={selection}

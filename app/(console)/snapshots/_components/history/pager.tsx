@@ -5,6 +5,7 @@ import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
+import classes from "./history-panel.module.css";
 
 type Props = { page: SnapshotPage; onPage: (cursor: string | null) => void };
 
@@ -18,10 +19,15 @@ export function Pager({ page, onPage }: Props) {
         Rows {formatNumber(first)} to {formatNumber(last)} of {formatNumber(page.total)}
       </span>
       <span className="grow" />
+      {page.rows.some(({ recordChanges }) => recordChanges !== null) && (
+        <span className={classes.legend}>
+          Changes: records added (+), changed (~) and removed (−) since the previous snapshot
+        </span>
+      )}
       <nav aria-label="Pages" className="row">
         <ActionIcon
           size="xs"
-          aria-label="Newer rows"
+          aria-label="Previous page"
           disabled={page.previousCursor === null}
           onClick={() => onPage(page.previousCursor)}
         >
@@ -29,7 +35,7 @@ export function Pager({ page, onPage }: Props) {
         </ActionIcon>
         <ActionIcon
           size="xs"
-          aria-label="Older rows"
+          aria-label="Next page"
           disabled={page.nextCursor === null}
           onClick={() => onPage(page.nextCursor)}
         >

@@ -15,6 +15,7 @@ const valueKeys: readonly ColumnKey[] = [
   "leader",
   "lastContact",
   "size",
+  "duration",
   "change",
   "records",
 ];

@@ -1,0 +1,33 @@
+import { AppError } from "#core/kernel/errors.ts";
+import { defaultSort, type SnapshotSort } from "../names.ts";
+
+/** A position between rows of the history. `rank` is the whole number that the order compares first. */
+export type Position = { rank: number; takenAt: Date; id: string };
+export type Cursor = Position & { isBackwards: boolean };
+
+/** Links contain cursors, so the directions keep their names from the default order. */
+export function writeCursor({ isBackwards, takenAt, id, rank }: Cursor, sort: SnapshotSort): string {
+  const words = [
+    isBackwards ? "newer" : "older",
+    takenAt.toISOString(),
+    id,
+    ...(sort === defaultSort ? [] : [sort, rank]),
+  ];
+  return Buffer.from(words.join(" ")).toString("base64url");
+}
+
+/** @throws AppError `invalid_input`, also for a cursor of another order. */
+export function parseCursor(text: string, sort: SnapshotSort): Cursor {
+  const words = Buffer.from(text, "base64url").toString("utf8").split(" ");
+  const [direction, time = "", id = "", cursorSort = defaultSort, rankText = "0"] = words;
+  const [takenAt, rank] = [new Date(time), Number(rankText)];
+  const hasPosition = !Number.isNaN(takenAt.getTime()) && id !== "" && Number.isSafeInteger(rank);
+  if ((direction !== "older" && direction !== "newer") || !hasPosition || cursorSort !== sort) {
+    throw new AppError({
+      code: "invalid_input",
+      field: "cursor",
+      userMessage: "Invalid page. Go back to the first page.",
+    });
+  }
+  return { isBackwards: direction === "newer", rank, takenAt, id };
+}
