@@ -10,7 +10,7 @@ const long = "**/*.long.integration.test.ts";
 const onBoth = [
   "core/**/*guards",
   "core/platform/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
-  "core/backup/snapshots/history/large-history",
+  "core/backup/snapshots/history/{large-history,trends}",
   "core/runtime/database/moved-database",
   // Only its first story, unless TEST_LONG is set.
   "core/runtime/never-lose",

@@ -1,7 +1,5 @@
 import type {
-  ChartsInput,
   ListInput,
-  SnapshotCharts,
   SnapshotDetail,
   SnapshotPage,
   SnapshotRow,
@@ -47,9 +45,3 @@ export const runningSnapshots = (status: SnapshotStatus | undefined): SnapshotRo
 export const snapshotStatusQuery = apiQuery<SnapshotStatus>("snapshots", "/snapshots/status", {
   every: (status) => (runningSnapshots(status).length > 0 ? busyMs : pollInterval(quietMs)),
 });
-
-/** Of a list's filters, only datacenter and time apply to its charts. */
-export const snapshotChartsQuery = ({ clusterId, datacenter, from, to }: ChartsInput) =>
-  apiListQuery<SnapshotCharts>("snapshots", "/snapshots/charts", {
-    input: { clusterId, datacenter, from, to },
-  });

@@ -34,6 +34,7 @@ import { releasedLosses } from "./api/released/losses.ts";
 import { releasedPick } from "./api/released/picked-snapshot.ts";
 import { createRemovalOperations } from "./api/released/removals.ts";
 import { createSchedulesAnswerOperations } from "./api/released/schedules-answer.ts";
+import { createChartsOperations } from "./api/released/snapshot-charts.ts";
 import { createSummaryOperations } from "./api/released/snapshot-summary.ts";
 import { named } from "./execution/named.ts";
 import type { Services } from "./services.ts";
@@ -64,6 +65,7 @@ export function createOperations(deps: OperationDeps) {
     ...releasedPick(today, deps),
     ...releasedKeptSnapshots(today, deps),
     ...createRemovalOperations(deps),
+    ...createChartsOperations(deps),
     ...createSummaryOperations(deps),
     ...createSchedulesAnswerOperations(deps),
   });

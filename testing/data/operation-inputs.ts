@@ -94,6 +94,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "snapshots.get": snapshot,
     "snapshots.origin": snapshot,
     "snapshots.status": {},
+    "snapshots.trends": {},
     "snapshots.charts": {},
     "snapshots.summary": {},
     "snapshots.take": dc,

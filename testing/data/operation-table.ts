@@ -86,6 +86,7 @@ export const operationTable: Record<OperationName, Line> = {
   "snapshots.origin": ["none", "snapshot.get", all, "target", "contents"],
   "snapshots.get": ["none", "snapshot.get", all, "target"],
   "snapshots.status": ["none", "snapshot.summary", all, "somewhere"],
+  "snapshots.trends": ["none", "snapshot.summary", all, "somewhere"],
   "snapshots.charts": ["none", "snapshot.summary", all, "somewhere"],
   "snapshots.summary": ["none", "snapshot.summary", all, "somewhere"],
   "snapshots.take": ["long-act", "snapshot.take", operator, "target", "snapshot"],

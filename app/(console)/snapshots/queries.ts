@@ -1,5 +1,6 @@
-import { apiPath, apiQuery } from "#app/_client/api-query.ts";
+import { apiListQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
 import type { WhyKept } from "#core/backup/retention/contract.ts";
+import type { ChartsInput, Measure, SnapshotTrends } from "#core/backup/snapshots/contract.ts";
 import type { Activity } from "#core/platform/audit/contract.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 
@@ -14,3 +15,9 @@ export const whyKeptQuery = (id: string) =>
 /** Whether a file is from the datacenter of its label. */
 export const originQuery = (id: string) =>
   apiQuery<Origin>("snapshots", apiPath`/snapshots/${id}/origin`, { every: false });
+
+/** Of a list's filters, only cluster, datacenter and time apply to its chart. The compact chart shows the size. */
+export const trendsQuery = ({ clusterId, datacenter, from, to }: ChartsInput, measure: Measure | null) =>
+  apiListQuery<SnapshotTrends>("snapshots", "/snapshots/trends", {
+    input: { clusterId, datacenter, from, to, measure: measure ?? "size" },
+  });

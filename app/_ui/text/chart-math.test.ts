@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createZone } from "#core/kernel/zone.ts";
-import { linearScale, linePath, nearestPoint, timeTicks } from "./chart-math.ts";
+import { linearScale, linePath, nearest, timeTicks } from "./chart-math.ts";
 
 const hour = 3_600_000;
 const berlin = createZone("Europe/Berlin");
@@ -35,11 +35,12 @@ describe("ticks", () => {
   });
 });
 
-it("the hover finds the point nearest in time", () => {
-  const points = [
-    { atMs: 0, value: 1 },
-    { atMs: 10, value: 2 },
+it("a pointer finds a peak beside a low, and otherwise the mark below it", () => {
+  const marks = [
+    { x: 0, y: 0 },
+    { x: 2, y: 100 },
+    { x: 40, y: 100 },
   ];
-  expect(nearestPoint(points, 6)?.value).toBe(2);
-  expect(nearestPoint([], 6)).toBeNull();
+  expect(nearest(marks, { x: 2, y: 5 })).toBe(marks[0]);
+  expect(nearest(marks, { x: 38, y: 5 })).toBe(marks[2]);
 });

@@ -31,7 +31,13 @@ export function extent(values: readonly number[]): [number, number] {
   return low > high ? [0, 0] : [low, high];
 }
 
-const tickSteps = [
+/** The smallest of 1, 2, 5, 10, 20 … that is at least `least`. */
+export function roundStep(least: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, least)));
+  return power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
+}
+
+export const tickSteps = [
   1 * minuteMs,
   5 * minuteMs,
   15 * minuteMs,
@@ -47,7 +53,12 @@ const tickSteps = [
   7 * dayMs,
   14 * dayMs,
   30 * dayMs,
+  61 * dayMs,
+  91 * dayMs,
+  183 * dayMs,
 ];
+
+const yearMs = 365 * dayMs;
 
 /** Round times of the zone for the axis, about `most` at the most. */
 export function timeTicks(
@@ -56,7 +67,9 @@ export function timeTicks(
   most: number,
   zone: Zone,
 ): { stepMs: number; at: number[] } {
-  const stepMs = tickSteps.find((step) => (toMs - fromMs) / step <= most) ?? 90 * dayMs;
+  const stepMs =
+    tickSteps.find((step) => (toMs - fromMs) / step <= most) ??
+    roundStep((toMs - fromMs) / most / yearMs) * yearMs;
   const at: number[] = [];
   const last = zone.toLocal(toMs);
   for (let tick = Math.ceil(zone.toLocal(fromMs) / stepMs) * stepMs; tick <= last; tick += stepMs)
@@ -68,11 +81,10 @@ export function timeTicks(
   return { stepMs, at };
 }
 
-/** The point nearest in time, for the hover. */
-export function nearestPoint(points: readonly Point[], atMs: number): Point | null {
-  let best: Point | null = null;
-  for (const point of points) {
-    if (best === null || Math.abs(point.atMs - atMs) < Math.abs(best.atMs - atMs)) best = point;
-  }
-  return best;
+type Pixel = { x: number; y: number };
+
+/** The mark that a pointer means. Height counts less, so that a pointer can follow a line from above it. */
+export function nearest<Mark extends Pixel>(marks: readonly Mark[], pointer: Pixel): Mark | undefined {
+  const distanceOf = ({ x, y }: Pixel): number => Math.hypot(x - pointer.x, (y - pointer.y) / 4);
+  return marks.toSorted((a, b) => distanceOf(a) - distanceOf(b))[0];
 }

@@ -4,6 +4,7 @@ import type { ErrorCode } from "#core/kernel/errors.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import {
   maxStaleMsDefault,
+  measureNames,
   noteCharsMax,
   snapshotModes,
   snapshotSorts,
@@ -269,16 +270,47 @@ export type SnapshotStatus = z.infer<typeof snapshotStatus>;
 
 export const chartsInput = snapshotFilter.pick({ clusterId: true, datacenter: true, from: true, to: true });
 export type ChartsInput = z.infer<typeof chartsInput>;
-const datacenterName = datacenterSummary.pick({ clusterId: true, clusterName: true, datacenter: true });
-export const snapshotCharts = z.object({
-  /** All datacenters with a snapshot, without the filter. */
+
+export const trendsInput = chartsInput.extend({
+  /** The figure whose highs and lows a long history keeps. */
+  measure: z.enum(measureNames).default("size"),
+});
+
+const trendPoint = snapshotRow.pick({ id: true, takenAt: true, state: true }).extend({
+  isFile: z.boolean(),
+  /** In bytes. */
+  size: z.number().nullable(),
+  /** Both in ms. */
+  duration: z.number().nullable(),
+  staleness: z.number().nullable(),
+});
+export type TrendPoint = z.infer<typeof trendPoint>;
+
+/** Files can lack a cluster or a datacenter. */
+const trend = snapshotRow.pick({ clusterId: true, clusterName: true, datacenter: true }).extend({
+  /** Oldest first. */
+  points: z.array(trendPoint),
+  /** Whether snapshots between the highs and lows are left out. */
+  isThinned: z.boolean(),
+  /** The full restores that have sent data to the datacenter, whatever their result. */
+  restores: z.array(z.object({ id: z.string(), sentAt: z.string(), state: z.string() })),
+});
+export type Trend = z.infer<typeof trend>;
+
+export const datacenterName = datacenterSummary.pick({
+  clusterId: true,
+  clusterName: true,
+  datacenter: true,
+});
+export const snapshotTrends = z.object({
+  /** All datacenters with a snapshot or a file, without the filter. */
   datacenters: z.array(datacenterName),
-  /** How many of them match the filter. Without `from`, it starts 14 days ago. */
+  /** How many trends match the filter. */
   matching: z.number(),
   /** The first three of those. */
-  charted: z.array(datacenterName.extend(datacenterSummary.pick({ days: true, sizes: true }).shape)),
+  trends: z.array(trend),
 });
-export type SnapshotCharts = z.infer<typeof snapshotCharts>;
+export type SnapshotTrends = z.infer<typeof snapshotTrends>;
 
 export const snapshotRef = z.object({ id: z.string().min(1).max(60) });
 export const pinInput = snapshotRef.extend({

@@ -65,8 +65,8 @@ export function isNearLimit({ transfer }: { transfer: { ms: number; limitMs: num
   return transfer !== null && transfer.ms * 2 > transfer.limitMs;
 }
 
-/** The period of the charts, unless a filter sets one. */
-export const chartDays = 14;
+/** More lanes would be too flat, and there are only three colors. */
+export const chartedMax = 3;
 
 type Measured = {
   mode: SnapshotMode;

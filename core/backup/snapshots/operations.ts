@@ -3,17 +3,17 @@ import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
 import {
-  chartsInput,
   listInput,
   noteInput,
   pinInput,
   saveInput,
-  snapshotCharts,
   snapshotDetail,
   snapshotPage,
   snapshotRef,
   snapshotStatus,
+  snapshotTrends,
   takeInput,
+  trendsInput,
 } from "./contract.ts";
 import type { SnapshotService } from "./service.ts";
 import { datacenterTarget, snapshotTarget } from "./targets.ts";
@@ -63,16 +63,19 @@ export function createSnapshotOperations(deps: {
       target: () => history,
       run: ({ reach }) => snapshots.status(reach),
     }),
-    "snapshots.charts": operation({
-      api: ["GET /snapshots/charts", "Get the sizes and results of 30 days for up to three datacenters"],
-      input: chartsInput,
-      output: snapshotCharts,
+    "snapshots.trends": operation({
+      api: [
+        "GET /snapshots/trends",
+        "Get size, duration and staleness over time for up to three datacenters",
+      ],
+      input: trendsInput,
+      output: snapshotTrends,
       permission: "snapshot.read",
       sharesRun: true,
       audit: "none",
       auditAction: "snapshot.summary",
       target: () => history,
-      run: ({ reach }, input) => snapshots.charts(reach, input),
+      run: ({ reach }, input) => snapshots.trends(reach, input),
     }),
     "snapshots.take": operation({
       api: ["POST /snapshots", "Take a snapshot", { status: 202 }],

@@ -12,6 +12,7 @@ import { createPageStore } from "./queries/page-store.ts";
 import { createRetentionStore } from "./queries/retention-store.ts";
 import { hasArchive, newestFirst, notReplacedSql } from "./queries/row-filters.ts";
 import { createSummaryStore } from "./queries/summary-store.ts";
+import { createTrendStore } from "./queries/trend-store.ts";
 
 export type SnapshotRecord = Snapshot;
 export type SnapshotStore = ReturnType<typeof createSnapshotStore>;
@@ -23,6 +24,7 @@ export function createSnapshotStore(db: Database) {
 
   return {
     ...createSummaryStore(db),
+    ...createTrendStore(db),
     ...createPageStore(db),
     ...createRetentionStore(db),
     ...createIntegrityStore(db),

@@ -1,7 +1,13 @@
 import { fieldParam, flagParam, oneOf, textParam } from "#app/_client/url-params.ts";
 import { rangeInput } from "#app/_ui/text/time-range.ts";
 import type { ListInput } from "#core/backup/snapshots/contract.ts";
-import { type SnapshotSort, snapshotSorts, snapshotSources } from "#core/backup/snapshots/names.ts";
+import {
+  type Measure,
+  measureNames,
+  type SnapshotSort,
+  snapshotSorts,
+  snapshotSources,
+} from "#core/backup/snapshots/names.ts";
 import { parseRange } from "./range.ts";
 import { filterStates } from "./vocabulary.ts";
 
@@ -16,6 +22,7 @@ export const filterParams = {
   taken: textParam,
   sort: oneOf(snapshotSorts),
   cursor: textParam,
+  chart: oneOf(measureNames),
 };
 
 export type HistoryFilters = {
@@ -28,6 +35,8 @@ export type HistoryFilters = {
   taken: string | null;
   sort: SnapshotSort | null;
   cursor: string | null;
+  /** What the expanded chart shows. null: it is compact. */
+  chart: Measure | null;
 };
 
 export const rowsPerPage = 50;
@@ -52,7 +61,7 @@ export function toListInput(filters: HistoryFilters, nowMs: number): ListInput {
 
 /** True if a filter is set, so an empty list doesn't mean an empty history. */
 export function isFiltered(filters: HistoryFilters): boolean {
-  const { cursor: _page, sort: _order, q, pinned, ...rest } = filters;
+  const { cursor: _page, sort: _order, chart: _chart, q, pinned, ...rest } = filters;
   return q.trim() !== "" || pinned === true || Object.values(rest).some((value) => value !== null);
 }
 

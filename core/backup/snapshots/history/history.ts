@@ -10,11 +10,13 @@ import type {
   SnapshotPage,
   SnapshotStatus,
   SnapshotSummary,
+  trendsInput,
 } from "../contract.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { createDiskSpace } from "../storing/disk-space.ts";
 import { toSnapshotRow } from "./rows.ts";
 import { chartsOf, readLatest, summarize, withSlack } from "./summary.ts";
+import { trendsOf } from "./trends.ts";
 
 /** Reads the history of snapshots: lists, summaries, and the latest ones of a datacenter. It changes nothing. */
 export function createHistory(deps: {
@@ -59,6 +61,8 @@ export function createHistory(deps: {
         recent: recent.map((snapshot) => toSnapshotRow(snapshot, progressOf(snapshot.id))),
       };
     },
+    trends: (reach: Reach, filter: z.output<typeof trendsInput>) =>
+      trendsOf(store, clock.nowMs(), reach, filter),
     charts: (reach: Reach, filter: ChartsInput) => chartsOf(store, clock.nowMs(), reach, filter),
     async latest(sizesMost: number) {
       const latest = await readLatest(store, clock.nowMs(), sizesMost);

@@ -2,8 +2,8 @@ import { compareDatacenters } from "#core/kernel/compare-names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import type { ChartsInput, DatacenterSummary, SnapshotCharts, SnapshotSummary } from "../contract.ts";
-import { chartDays } from "../names.ts";
+import type { ChartsInput, DatacenterSummary, SnapshotSummary } from "../contract.ts";
+import { chartedMax } from "../names.ts";
 import type { Span } from "../queries/summary-sql.ts";
 import type { SnapshotStore } from "../store.ts";
 import { toSnapshotRow } from "./rows.ts";
@@ -13,8 +13,8 @@ const days = 30;
 const slackMs = 60_000;
 /** More points than this don't show on a line of 400 pixels. */
 const sizesMax = 400;
-/** More lanes would be too flat, and there are only three colors. */
-const chartedMax = 3;
+/** The period of `chartsOf`, unless a filter sets one. */
+const chartDays = 14;
 
 /** The last days, including today. */
 function historySpan(nowMs: number): Span {
@@ -22,13 +22,13 @@ function historySpan(nowMs: number): Span {
   return [new Date(endMs - days * dayMs), new Date(endMs)];
 }
 
-/** The history of the first few datacenters that match the filter. */
+/** Thirty days of the first few datacenters that match the filter. */
 export async function chartsOf(
   store: SnapshotStore,
   nowMs: number,
   reach: Reach,
   { clusterId, datacenter, from, to }: ChartsInput,
-): Promise<SnapshotCharts> {
+) {
   const span = historySpan(nowMs);
   const fromMs = Math.max(
     span[0].getTime(),

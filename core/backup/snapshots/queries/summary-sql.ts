@@ -6,7 +6,7 @@ import type { Sql } from "./page-sql.ts";
 export type Span = readonly [Date, Date];
 
 /** All datacenters with rows. Jumps from one to the next in the index instead of reading all rows. */
-const withDatacenters = `WITH RECURSIVE
+export const withDatacenters = `WITH RECURSIVE
     "cluster"("id") AS (
       SELECT min("clusterId") FROM "Snapshot"
       UNION ALL

@@ -1,37 +1,96 @@
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { Point } from "#app/_ui/text/chart-math.ts";
-import type { SnapshotCharts } from "#core/backup/snapshots/contract.ts";
+import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import type { Trend, TrendPoint } from "#core/backup/snapshots/contract.ts";
+import { type Measure, measureNames } from "#core/backup/snapshots/names.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 
-export type Span = { fromMs: number; toMs: number };
+export const measures: Record<Measure, { title: string; format: (value: number | null) => string }> = {
+  size: { title: "Archive size", format: formatBytes },
+  duration: { title: "Duration", format: formatDuration },
+  staleness: { title: "Staleness", format: formatDuration },
+};
+
+export type MarkKind = "snapshot" | "file" | "stale" | "failed" | "unusable" | "restore";
+
+/** A snapshot or a restore in the chart. */
+export type Mark = {
+  kind: MarkKind;
+  href: string;
+  atMs: number;
+  value: number | null;
+  title: string;
+  /** `size 9.1 KB, duration 40 ms` */
+  figures: string;
+};
 
 export type Lane = {
   key: string;
   name: string;
+  /** Oldest first. */
+  marks: Mark[];
+  /** The marks that have a value. */
   points: Point[];
-  /** The last of each UTC day. */
-  staleAt: number[];
-  failedAt: number[];
+  /** The same without files, which may be from other servers. */
+  line: Point[];
 };
 
-/** The lanes of a time range, without datacenters that have no snapshot in it. */
-export function toLanes(datacenters: SnapshotCharts["charted"], span: Span): Lane[] {
-  const inside = (ms: number): boolean => ms >= span.fromMs && ms <= span.toMs;
-  return datacenters
-    .map((one) => {
-      const sizes = one.sizes
-        .map((size) => ({ ...size, atMs: Date.parse(size.takenAt) }))
-        .filter((size) => inside(size.atMs))
-        .sort((a, b) => a.atMs - b.atMs);
-      const times = (of: "staleAt" | "failedAt"): number[] =>
-        one.days.flatMap((day) => (day[of] === null ? [] : [Date.parse(day[of])])).filter(inside);
-      return {
-        key: keyOf(one),
-        name: datacenterLabel(one),
-        points: sizes.map((size) => ({ atMs: size.atMs, value: size.archiveBytes })),
-        staleAt: times("staleAt"),
-        failedAt: times("failedAt"),
-      };
-    })
-    .filter((lane) => lane.points.length > 0 || lane.failedAt.length > 0);
+const titles: Record<MarkKind, string> = {
+  snapshot: "Snapshot",
+  file: "File",
+  stale: "Stale snapshot",
+  failed: "Failed snapshot",
+  unusable: "Corrupt or missing archive",
+  restore: "Restore",
+};
+
+export function toLane(trend: Trend, measure: Measure): Lane {
+  const toPoints = (snapshots: readonly TrendPoint[]): Point[] =>
+    snapshots.flatMap(({ takenAt, [measure]: value }) =>
+      value === null ? [] : [{ atMs: Date.parse(takenAt), value }],
+    );
+  const marks = [
+    ...trend.points.map((point) => snapshotMark(point, measure)),
+    ...trend.restores.map(restoreMark),
+  ];
+  return {
+    key: keyOf(trend),
+    name:
+      trend.clusterId === null && trend.datacenter !== null
+        ? `${trend.datacenter} (no cluster)`
+        : datacenterOf(trend),
+    marks: marks.sort((a, b) => a.atMs - b.atMs),
+    points: toPoints(trend.points),
+    line: toPoints(trend.points.filter(({ isFile }) => !isFile)),
+  };
 }
+
+function kindOf({ state, isFile }: TrendPoint): MarkKind {
+  if (state === "failed" || state === "stale") return state;
+  if (state === "corrupt") return "unusable";
+  return isFile ? "file" : "snapshot";
+}
+
+function snapshotMark(point: TrendPoint, measure: Measure): Mark {
+  const kind = kindOf(point);
+  return {
+    kind,
+    href: `/snapshots/${point.id}`,
+    atMs: Date.parse(point.takenAt),
+    value: point[measure],
+    title: titles[kind],
+    figures: measureNames
+      .filter((name) => point[name] !== null)
+      .map((name) => `${name} ${measures[name].format(point[name])}`)
+      .join(", "),
+  };
+}
+
+const restoreMark = ({ id, sentAt, state }: Trend["restores"][number]): Mark => ({
+  kind: "restore",
+  href: `/restores/${id}`,
+  atMs: Date.parse(sentAt),
+  value: null,
+  title: `${titles.restore} (${state})`,
+  figures: "",
+});

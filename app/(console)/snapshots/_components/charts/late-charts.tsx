@@ -3,19 +3,23 @@
 import { type ComponentProps, lazy } from "react";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import type { SnapshotTrends } from "#core/backup/snapshots/contract.ts";
 import classes from "./charts.module.css";
 
 const ChartsPanel = lazy(() =>
   import("./charts-panel.tsx").then((module) => ({ default: module.ChartsPanel })),
 );
 
+type Props = Omit<ComponentProps<typeof ChartsPanel>, "answer"> & { answer: SnapshotTrends | undefined };
+
 /** Loaded after the rows, because the rows matter more. */
-export function LateCharts(props: ComponentProps<typeof ChartsPanel>) {
+export function LateCharts({ answer, ...props }: Props) {
   const space = <Panel className={classes.waiting} aria-hidden="true" />;
-  if (props.charts === undefined) return space;
+  if (answer === undefined) return space;
+  if (props.expanded === null && answer.trends.every(({ points }) => points.length < 2)) return null;
   return (
     <LazyContent fallback={space}>
-      <ChartsPanel {...props} />
+      <ChartsPanel answer={answer} {...props} />
     </LazyContent>
   );
 }

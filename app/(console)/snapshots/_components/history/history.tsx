@@ -3,7 +3,7 @@
 import { type UseQueryResult, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useCallback, useMemo, useState } from "react";
-import { snapshotChartsQuery, snapshotListQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import { useStored } from "#app/_client/use-stored.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { useWide } from "#app/_client/use-wide.ts";
@@ -15,7 +15,9 @@ import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.
 import { defaultSort } from "#core/backup/snapshots/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { filterParams, type HistoryFilters, isFiltered, noFilters, toListInput } from "../../_lib/filters.ts";
+import { parseRange } from "../../_lib/range.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
+import { trendsQuery } from "../../queries.ts";
 import { LateCharts } from "../charts/late-charts.tsx";
 import { TakeHost } from "../take/take-host.tsx";
 import { DropArea } from "../upload/drop-area.tsx";
@@ -87,7 +89,7 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
   const router = useRouter();
   const [choices, setChoices] = useStored("snapkeep.history.columns", readChoices);
   const [doomed, setDoomed] = useState<readonly SnapshotRow[]>([]);
-  const charts = useQuery(snapshotChartsQuery(toListInput(filters, nowMs))).data;
+  const trends = useQuery(trendsQuery(toListInput(filters, nowMs), filters.chart));
   const selection = useSelection(list.data?.rows ?? noRows);
   const acts = useRowActs(setDoomed);
   const open = useCallback((row: SnapshotRow) => router.push(`/snapshots/${row.id}`), [router]);
@@ -97,13 +99,19 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
       <FilterBar
         filters={filters}
         onChange={onChange}
-        datacenters={charts?.datacenters ?? []}
+        datacenters={trends.data?.datacenters ?? []}
         total={list.data?.total ?? null}
         nowMs={nowMs}
         choices={choices}
         onChoices={setChoices}
       />
-      {wide && <LateCharts charts={charts} filters={filters} />}
+      <LateCharts
+        toMs={parseRange(filters.taken, nowMs)?.toMs ?? null}
+        answer={trends.data}
+        isStale={trends.isPlaceholderData}
+        expanded={filters.chart}
+        onExpand={(chart) => onChange({ chart, cursor: filters.cursor })}
+      />
       <HistoryPanel
         list={list}
         sort={filters.sort ?? defaultSort}

@@ -1,0 +1,34 @@
+import { extent, type Point, roundStep, tickSteps } from "#app/_ui/text/chart-math.ts";
+import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
+import type { Measure } from "#core/backup/snapshots/names.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+
+export type Tick = { value: number; label: string };
+
+const stepsMax = 3;
+
+/** Times start at 0. Sizes cover at least 1 %, so that a change of a few bytes doesn't look steep. */
+export function domainOf(points: readonly Point[], measure: Measure): [number, number] {
+  const [low, high] = extent(points.map(({ value }) => value));
+  if (measure !== "size") return [0, Math.max(1, high)];
+  const margin = Math.max(0, high * 0.01 - (high - low)) / 2;
+  return [low - margin, high + margin];
+}
+
+/** Round values that enclose the points, with their units. */
+export function valueTicks(points: readonly Point[], measure: Measure): Tick[] {
+  if (points.length === 0) return [];
+  const [low, high] = domainOf(points, measure);
+  const least = (high - low) / stepsMax;
+  const isMinutes = measure !== "size" && high > minuteMs;
+  const step = (isMinutes && tickSteps.find((ms) => ms >= least)) || roundStep(least);
+  const first = Math.floor(low / step);
+  return Array.from({ length: Math.ceil(high / step) - first + 1 }, (_, n) => {
+    const value = (first + n) * step;
+    const label =
+      measure === "size"
+        ? formatBytes(value, { digits: 3 }).replace(/(\.\d*[1-9])0* |\.0+ /, "$1 ")
+        : formatDuration(value);
+    return { value, label };
+  });
+}

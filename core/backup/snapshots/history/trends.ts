@@ -1,0 +1,40 @@
+import type { z } from "zod";
+import { compareDatacenters } from "#core/kernel/compare-names.ts";
+import { covers } from "#core/kernel/permission.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import { chartedMax, type SnapshotTrends, type trendsInput } from "../contract.ts";
+import type { Span } from "../queries/summary-sql.ts";
+import type { SnapshotStore } from "../store.ts";
+import { withSlack } from "./summary.ts";
+
+/** The history of the first few datacenters that match the list's filter. Unlike summaries, it includes files. */
+export async function trendsOf(
+  store: SnapshotStore,
+  nowMs: number,
+  reach: Reach,
+  filter: z.output<typeof trendsInput>,
+): Promise<SnapshotTrends> {
+  // A snapshot that a wrong clock has dated years ahead would squeeze all others into one pixel.
+  const span: Span = [new Date(filter.from ?? 0), new Date(filter.to ?? withSlack(nowMs))];
+  const scopes = (await store.trendScopes(span))
+    .filter((scope) => reach === null || reach.some((grant) => covers(grant, scope)))
+    .sort((a, b) => Number(a.clusterId === null) - Number(b.clusterId === null) || compareDatacenters(a, b));
+  const matching = scopes.filter(
+    ({ drawnId, clusterId, datacenter }) =>
+      drawnId !== null &&
+      clusterId === (filter.clusterId ?? clusterId) &&
+      datacenter === (filter.datacenter ?? datacenter),
+  );
+  const trends = matching.slice(0, chartedMax).map(async (scope) => ({
+    ...scope,
+    ...(await store.trendPoints(scope, span, filter.measure)),
+    restores: await store.restoresInto(scope, span),
+  }));
+  return {
+    datacenters: scopes.flatMap(({ clusterId, clusterName, datacenter }) =>
+      clusterId === null || datacenter === null ? [] : [{ clusterId, clusterName, datacenter }],
+    ),
+    matching: matching.length,
+    trends: await Promise.all(trends),
+  };
+}

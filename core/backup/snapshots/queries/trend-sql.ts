@@ -1,0 +1,94 @@
+import type { SqlDialect } from "#core/engine/db/index.ts";
+import type { Scope } from "#core/kernel/permission.ts";
+import type { Measure } from "../names.ts";
+import { allOf, isKeptSql, measureSql, type Sql, sql } from "./page-sql.ts";
+import { type Span, withDatacenters } from "./summary-sql.ts";
+
+const inSpan = `"takenAt" >= ? AND "takenAt" < ?`;
+const isDrawn = `${inSpan} AND (${isKeptSql} OR "state" = 'failed')`;
+const ofDatacenter = `FROM "Snapshot" WHERE "clusterId" = "dc"."id" AND "datacenter" = "dc"."datacenter"`;
+
+/** Each datacenter and each incomplete label of files, with a row to draw in the period if it has one. */
+export const trendScopesSql = (span: Span): Sql =>
+  sql(
+    `${withDatacenters} SELECT "id" AS "clusterId", "datacenter",
+      (SELECT "clusterName" ${ofDatacenter} ORDER BY "takenAt" DESC LIMIT 1) AS "clusterName",
+      (SELECT "id" ${ofDatacenter} AND ${isDrawn} LIMIT 1) AS "drawnId"
+      FROM "dc" WHERE "datacenter" IS NOT NULL
+    UNION ALL ${labelsWhere(`"clusterId" IS NULL`)}
+    UNION ALL ${labelsWhere(`"clusterId" IN (SELECT "id" FROM "cluster") AND "datacenter" IS NULL`)}`,
+    ...span,
+    ...span,
+    ...span,
+  );
+
+const labelsWhere = (condition: string): string =>
+  `SELECT "clusterId", "datacenter", max("clusterName"), min("id") FILTER (WHERE ${isDrawn})
+    FROM "Snapshot" WHERE ${condition} GROUP BY "clusterId", "datacenter"`;
+
+/** Rows that look alike in a chart. If they are too many, each part of their period keeps its first row in each order. */
+export type Series = { rows: Sql; orders: readonly string[] };
+
+/** Each series is thinned alone, so that a few files or failures never vanish among thousands of snapshots. */
+export function seriesOf({ clusterId, datacenter }: Scope, measure: Measure): Series[] {
+  const inScope = Object.entries({ clusterId, datacenter }).map(([column, name]) =>
+    name === null ? sql(`"${column}" IS NULL`) : sql(`"${column}" = ?`, name),
+  );
+  const value = measureSql[measure];
+  return [
+    ...[`"mode" <> 'file'`, `"mode" = 'file'`].map((origin) => ({
+      rows: allOf([...inScope, sql(`${origin} AND ${isKeptSql} AND ${value} IS NOT NULL`)]),
+      orders: [value, `${value} DESC`],
+    })),
+    ...["failed", "stale", "corrupt"].map((state) => ({
+      rows: allOf([...inScope, sql(`"state" = '${state}'`)]),
+      orders: [`"takenAt" DESC`],
+    })),
+  ];
+}
+
+export type Edge = [id: string, takenAt: string];
+
+/** The oldest or the newest rows of a series, each as an `Edge`. */
+export const edgeSql = (
+  dialect: SqlDialect,
+  { rows }: Series,
+  span: Span,
+  direction: "ASC" | "DESC",
+  limit: number,
+): Sql =>
+  sql(
+    `SELECT ${dialect.jsonText(dialect.jsonArray('"id"', dialect.jsonTime('"takenAt"')))} AS "json"
+      FROM "Snapshot" WHERE ${rows.text} AND ${inSpan} ORDER BY "takenAt" ${direction} LIMIT ${limit}`,
+    ...rows.params,
+    ...span,
+  );
+
+/** For each of `partsOf`, a JSON array with the first ID in each order, or nulls. */
+export function extremesSql(dialect: SqlDialect, { rows, orders }: Series, parts: string): Sql {
+  const [from, to] = [0, 1].map((end) => dialect.toTime(`"part"."value" ->> ${end}`));
+  const firstIds = orders.map(
+    (order) => `(SELECT "Snapshot"."id" FROM "Snapshot"
+      WHERE ${rows.text} AND "takenAt" >= ${from} AND "takenAt" < ${to} ORDER BY ${order} LIMIT 1)`,
+  );
+  return sql(
+    `SELECT ${dialect.jsonText(dialect.jsonArray(...firstIds))} AS "json" FROM ${dialect.elements("?", "part")}`,
+    ...orders.flatMap(() => rows.params),
+    parts,
+  );
+}
+
+/** These snapshots, oldest first, each as a `TrendPoint` with the database's form of its time. */
+export function pointsSql(dialect: SqlDialect, ids: readonly string[]): Sql {
+  const point = dialect.jsonObject({
+    id: '"id"',
+    takenAt: dialect.jsonTime('"takenAt"'),
+    state: '"state"',
+    isFile: dialect.jsonFlag(`"mode" = 'file'`),
+    ...measureSql,
+  });
+  return sql(
+    `SELECT ${dialect.jsonText(point)} AS "json" FROM "Snapshot" WHERE "id" IN (${dialect.texts("?")}) ORDER BY "takenAt", "id"`,
+    JSON.stringify(ids),
+  );
+}
