@@ -1,3 +1,4 @@
+import type { Locator } from "@playwright/test";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
@@ -60,4 +61,19 @@ test("a failed snapshot stays in the history with Consul's message", async ({ pa
   });
   await page.goto("/snapshots?q=nope");
   await expect(page.getByRole("row").filter({ hasText: "nope" })).toContainText("No path to datacenter");
+});
+
+test("ages and the last hour follow the server, although the browser is three hours ahead", async ({
+  page,
+}) => {
+  const id = await take(page, { datacenter: "dc1" });
+  await page.clock.install({ time: Date.now() + 3 * 3_600_000 });
+  const expectAfterTicks = async (address: string, locator: Locator, text: RegExp) => {
+    await Promise.all([page.goto(address), page.waitForResponse("**/stream/changes?*")]);
+    await page.clock.runFor(2_000);
+    await expect(page.getByRole("main").locator("[aria-busy=true]")).toHaveCount(0);
+    await expect(locator).toContainText(text);
+  };
+  await expectAfterTicks("/snapshots", page.locator(`[data-row-id="${id}"] time`).nth(1), /^\d+ (s|min)$/);
+  await expectAfterTicks("/audit?time=1h", page.getByRole("table"), /dc1/);
 });

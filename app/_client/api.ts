@@ -1,5 +1,6 @@
 import type { PublicError } from "#core/kernel/errors.ts";
 import { backgroundHeader } from "#core/platform/access/names.ts";
+import { noteServerTime, timeHeader } from "./server-clock.ts";
 import { endSession, sessionEnded } from "./session-end.ts";
 
 /** An error from the server: its message for users, and the ID of the request in the log. */
@@ -47,6 +48,7 @@ type GetInit = {
 /** Reads `path` as JSON. Throws ApiError; a lost session leads to the sign-in page, or keeps a half-written form. */
 export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
   const { url, ...request } = toRequest(path);
+  const askedMs = Date.now();
   const response = await fetch(url, {
     ...request,
     credentials: "same-origin",
@@ -64,6 +66,8 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
   if (!response.ok) throw await toApiError(response);
   const answer = (await response.json()) as T;
   answeredMs = Date.now();
+  const serverMs = Number(response.headers.get(timeHeader));
+  if (serverMs > 0) noteServerTime(serverMs, askedMs);
   return answer;
 }
 

@@ -1,15 +1,9 @@
 import "server-only";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
-import {
-  type DataTag,
-  dehydrate,
-  HydrationBoundary,
-  hashKey,
-  type InfiniteData,
-  QueryClient,
-} from "@tanstack/react-query";
+import { type DataTag, dehydrate, hashKey, type InfiniteData, QueryClient } from "@tanstack/react-query";
 import { cache, type ReactNode } from "react";
 import type { ApiQueryKey } from "#app/_client/api-query.ts";
+import { PrefetchedData } from "#app/_client/prefetched-data.tsx";
 import { loadQuery, type QueryToLoad } from "./load-query.ts";
 import { getRuntime } from "./runtime.ts";
 
@@ -45,7 +39,7 @@ export async function Prefetch({ queries, children }: Props) {
   const state = dehydrate(client, {
     shouldDehydrateQuery: ({ queryHash, state: { status } }) => status === "success" && named.has(queryHash),
   });
-  return <HydrationBoundary state={state}>{children}</HydrationBoundary>;
+  return <PrefetchedData state={state}>{children}</PrefetchedData>;
 }
 
 /** The result of a query that decides which others the page needs; undefined if it takes too long. */

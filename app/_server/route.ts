@@ -1,4 +1,5 @@
 import "server-only";
+import { timeHeader } from "#app/_client/server-clock.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { type Problem, toProblem } from "#core/kernel/problem.ts";
 import { requestContext } from "./request.ts";
@@ -29,6 +30,7 @@ export function json(
   extra: Headers = new Headers(),
 ): Response {
   extra.set("cache-control", "no-store");
+  extra.set(timeHeader, String(Date.now()));
   extra.set("x-request-id", context.requestId);
   return Response.json(data, { status, headers: extra });
 }

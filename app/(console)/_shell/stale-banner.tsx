@@ -1,6 +1,7 @@
 "use client";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
+import { toServerMs } from "#app/_client/server-clock.ts";
 import { type Staleness, watchStaleness } from "#app/_client/staleness.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
@@ -15,7 +16,8 @@ export function StaleBanner() {
   return (
     <div className={css.banner}>
       <Note tone="warn" role="status" title="This page may be out of date.">
-        {staleness.reason} The data is from <Time at={staleness.sinceMs} />. Retrying automatically.
+        {staleness.reason} The data is from <Time at={toServerMs(staleness.sinceMs)} />. Retrying
+        automatically.
       </Note>
     </div>
   );

@@ -1,5 +1,6 @@
 "use client";
 import { createContext, useContext } from "react";
+import { toServerMs } from "#app/_client/server-clock.ts";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 import { toLocalTimes } from "./server-times.ts";
 import { useTimes } from "./time.tsx";
@@ -10,7 +11,8 @@ export const WrittenAt = createContext(0);
 /** A sentence of the server, with its times in the page's zone. The names in a phrase stay as they are. */
 export function LocalTimes({ text }: { text: string | Phrase }) {
   const times = useTimes();
-  const writtenAt = useContext(WrittenAt) || null;
+  const loadedMs = useContext(WrittenAt);
+  const writtenAt = loadedMs === 0 ? null : toServerMs(loadedMs);
   if (typeof text === "string") return toLocalTimes(text, times, writtenAt);
   return text.map((part) => (part.isName ? part.text : toLocalTimes(part.text, times, writtenAt))).join("");
 }

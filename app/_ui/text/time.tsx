@@ -1,5 +1,6 @@
 "use client";
-import { createContext, type ReactNode, useContext, useMemo, useSyncExternalStore } from "react";
+import { createContext, type ReactNode, useContext, useMemo, useState, useSyncExternalStore } from "react";
+import { noteServerTime, toServerMs } from "#app/_client/server-clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Moment } from "#core/kernel/time-words.ts";
 import { formatAge, formatDuration } from "./format.ts";
@@ -14,7 +15,7 @@ const listeners = new Set<() => void>();
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   timer ??= setInterval(() => {
-    current = Date.now();
+    current = toServerMs(Date.now());
     for (const notify of listeners) notify();
   }, 1_000);
   return () => {
@@ -33,6 +34,10 @@ type ProviderProps = { nowMs: number; timeZone: string; children: ReactNode };
 
 /** Starts with the time and the zone that the server has used, so that the first render matches the HTML. */
 export function TimeProvider({ nowMs, timeZone, children }: ProviderProps) {
+  // Once, and before the children render, because their data is dated by it.
+  useState(
+    () => typeof window !== "undefined" && noteServerTime(nowMs, Date.now() - Math.round(performance.now())),
+  );
   return (
     <ServerNow value={nowMs}>
       <InZone timeZone={useZoneChoice().shown ?? timeZone}>{children}</InZone>
@@ -59,7 +64,7 @@ export function useTicking(toText: (now: number) => string): string {
   );
 }
 
-/** The current time in ms, updated every `stepMs` (at least a second). */
+/** The server's current time in ms, updated every `stepMs` (at least a second). */
 export function useNow(stepMs = 1_000): number {
   return Number(useTicking((now) => String(Math.floor(now / stepMs) * stepMs)));
 }
