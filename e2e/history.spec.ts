@@ -77,3 +77,22 @@ test("ages and the last hour follow the server, although the browser is three ho
   await expectAfterTicks("/snapshots", page.locator(`[data-row-id="${id}"] time`).nth(1), /^\d+ (s|min)$/);
   await expectAfterTicks("/audit?time=1h", page.getByRole("table"), /dc1/);
 });
+
+test("a bar shows while the next page loads, and the audit log asks for its check at once", async ({
+  page,
+}) => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route("**/audit?_rsc=*", (route) => released.then(() => route.continue()));
+  await Promise.all([page.goto("/snapshots"), page.waitForResponse("**/stream/changes?*")]);
+  const bar = page.getByRole("progressbar", { name: "Loading page" });
+  await page.getByRole("link", { name: "Audit log" }).click();
+  await expect(bar).toBeVisible();
+  // Without intervals, only the opening of the page can send the request.
+  await page.evaluate("window.setInterval = () => 0");
+  await Promise.all([page.waitForRequest("**/api/v1/audit/chain"), release()]);
+  await expect(page).toHaveURL("/audit");
+  await expect(bar).toHaveCount(0);
+});

@@ -217,9 +217,9 @@ async function askedAfterLoad(
     // All earlier requests have been reported when this one is answered.
     await page.evaluate(() => fetch("/healthz").then(({ ok }) => ok));
     expect(errors, "errors in the browser's console").toEqual([]);
-    // The page of a datacenter asks for live checks, which rendering it must not start.
+    // The page of a datacenter and the audit log ask for checks, which rendering them must not start.
     // On a slow host, the frame already asks whether Snapkeep still responds.
-    return paths.filter((one) => one.startsWith("/api/v1/") && !/\/(check|session)$/.test(one));
+    return paths.filter((one) => one.startsWith("/api/v1/") && !/\/(check|chain|session)$/.test(one));
   } finally {
     await closeContextOf(page);
   }

@@ -31,6 +31,7 @@ const sources = [
   "scripts/sqlite-chooser",
   "proxy.ts",
   "instrumentation.ts",
+  "instrumentation-client.ts",
   "package.json",
   "package-lock.json",
   "next.config.js",

@@ -9,6 +9,7 @@ import { type KnownClusters, noteClusters } from "#app/_client/datacenter-label.
 import { AfterUpgrade } from "./after-upgrade.tsx";
 import { BottomTabs } from "./bottom-tabs.tsx";
 import { JobWatcher } from "./job-watcher.tsx";
+import { LoadingBar } from "./loading-bar.tsx";
 import { SessionEnd } from "./session-end.tsx";
 import css from "./shell.module.css";
 import { Shortcuts } from "./shortcuts.tsx";
@@ -52,6 +53,7 @@ export function Shell({ children, ...knownClusters }: KnownClusters & { children
         </div>
         <BottomTabs />
       </div>
+      <LoadingBar />
       <JobWatcher />
       <Shortcuts />
       <SessionEnd />

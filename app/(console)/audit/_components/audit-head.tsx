@@ -17,7 +17,8 @@ import type { AuditUrl } from "./use-audit-url.ts";
 
 /** The title of the page, the state of the hash chain, and the buttons to verify and export. */
 export function AuditHead({ url }: { url: AuditUrl }) {
-  const chain = useQuery(chainQuery);
+  // Rendering the page starts no check, so the browser asks for one.
+  const chain = useQuery({ ...chainQuery, refetchOnMount: "always" });
   const verify = useVerify();
   const { report: last = null, unchecked = 0 } = chain.data ?? {};
   // The check at the first start finds an empty log, which says nothing about later entries.

@@ -1,0 +1,16 @@
+"use client";
+import { useEffect, useOptimistic } from "react";
+import { navigationEvent } from "#app/_client/navigation-event.ts";
+import css from "./loading-bar.module.css";
+
+/** Shows that a click has registered while the next page loads. */
+export function LoadingBar() {
+  // React resets this when the navigation's transition ends, however it ends.
+  const [isLoading, setLoading] = useOptimistic(false);
+  useEffect(() => {
+    const show = () => setLoading(true);
+    window.addEventListener(navigationEvent, show);
+    return () => window.removeEventListener(navigationEvent, show);
+  }, [setLoading]);
+  return isLoading && <div className={css.bar} role="progressbar" aria-label="Loading page" />;
+}
