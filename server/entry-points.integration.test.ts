@@ -35,7 +35,7 @@ const fileRoutes = filesNamed("route.ts")
 const endpointRoutes = (await listEndpoints()).map(
   ({ method, path: url }) => [method, `/api/v1${url.replaceAll(/\{\w+\}/g, "x1")}`] as const,
 );
-const openReads = ["/api/auth/callback/x1"];
+const openReads = ["/api/auth/callback/x1", "/manual/sections.json"];
 const routes = [...fileRoutes, ...endpointRoutes, ["GET", "/api/v1/openapi.json"] as const];
 const reads = routes.filter(([method, url]) => method === "GET" && !openReads.includes(url));
 const changes = routes.filter(([method]) => method !== "GET" && method !== "HEAD");
@@ -98,6 +98,7 @@ describe("the lists of this test", () => {
       "GET /api/v1/session",
       "POST /api/v1/setup",
       "POST /api/v1/sign-in",
+      "GET /manual/sections.json",
     ]);
     expect(filesNamed("route.ts")).toContain(endpointsFile);
     expect(pages.length).toBeGreaterThan(8);

@@ -1,5 +1,5 @@
 "use client";
-import { createContext, type ReactNode, useContext } from "react";
+import { createContext, type ReactNode, useCallback, useContext } from "react";
 import { covers, type Scope } from "#core/kernel/permission.ts";
 import type { AccessDecision, evaluate, Viewer } from "#core/platform/access/contract.ts";
 
@@ -41,12 +41,15 @@ export function useCanIn(permission: Permission): (scope: Scope) => boolean {
 }
 
 /** The same for any permission. */
-export function useMay(): (permission: Permission, scope: Scope) => boolean {
+export function useMay(): (permission: Permission, scope?: Scope) => boolean {
   const { rights } = useValue();
-  return (permission, scope) => {
-    const right = rights[permission];
-    return right !== undefined && mayIn(right, scope);
-  };
+  return useCallback(
+    (permission, scope) => {
+      const right = rights[permission];
+      return right !== undefined && mayIn(right, scope);
+    },
+    [rights],
+  );
 }
 
 /** Explains that the role exists but doesn't include this scope. */

@@ -1,4 +1,5 @@
 "use client";
+import { useMantineColorScheme } from "@mantine/core";
 import { IconSearch } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import {
@@ -13,7 +14,7 @@ import {
   useState,
 } from "react";
 import { openTake } from "#app/(console)/snapshots/index.ts";
-import type { Find } from "./finds.ts";
+import type { Find } from "./find.ts";
 import css from "./shell.module.css";
 
 const FindList = lazy(() => import("./find-list.tsx").then((module) => ({ default: module.FindList })));
@@ -46,6 +47,7 @@ export function useFind(): FindControl {
 /** Searches while the user types. Enter opens the selected result, or the first one. */
 export function FindField({ find }: { find: FindControl }) {
   const router = useRouter();
+  const { setColorScheme } = useMantineColorScheme();
   const list = useId();
   const [typed, setTyped] = useState("");
   const [{ finds, isSettled }, setFound] = useState<SearchResults>({ finds: [], isSettled: false });
@@ -62,13 +64,11 @@ export function FindField({ find }: { find: FindControl }) {
     setAt(-1);
     setAwaited(false);
   }
-  function go(href: string) {
-    router.push(href);
+  function choose({ href, scheme, take }: Pick<Find, "href" | "scheme" | "take">) {
+    if (href !== undefined) router.push(href);
     type("");
     find.input.current?.blur();
-  }
-  function choose({ href, take }: Find) {
-    go(href);
+    if (scheme !== undefined) setColorScheme(scheme);
     if (take !== undefined) openTake(take);
   }
   function onKey(event: KeyboardEvent<HTMLInputElement>) {
@@ -87,12 +87,11 @@ export function FindField({ find }: { find: FindControl }) {
   function submit() {
     const chosen = finds[at];
     if (chosen !== undefined) choose(chosen);
-    else if (!isOpen) go("/snapshots");
+    else if (!isOpen) choose({ href: "/snapshots" });
     else setAwaited(true);
   }
   useEffect(() => {
-    // Pressing Enter without a selection never opens a dialog.
-    const first = finds.find(({ take }) => take === undefined);
+    const [first] = finds;
     if (isAwaited && isSettled && first !== undefined) choose(first);
   });
 

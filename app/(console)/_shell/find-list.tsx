@@ -3,14 +3,20 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useLayoutEffect, useMemo } from "react";
+import { getJson } from "#app/_client/api.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
+import { useMay } from "#app/_client/viewer.tsx";
 import popup from "#app/_ui/popups/popup.module.css";
+import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
 import { noteText } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimes } from "#app/_ui/text/time.tsx";
+import { usersQuery } from "#app/(console)/access/index.ts";
+import { everywhere } from "#core/kernel/permission.ts";
 import css from "./find.module.css";
-import { type Find, findsOf } from "./finds.ts";
+import type { Find } from "./find.ts";
+import { findsOf } from "./finds.ts";
 import { useFoundKeys } from "./use-found-keys.ts";
 
 type Props = {
@@ -26,6 +32,12 @@ type Props = {
 const typingPauseMs = 150;
 const snapshotsMax = 5;
 
+const sectionsQuery = {
+  queryKey: ["manual"],
+  queryFn: () => getJson<ManualSection[]>("/manual/sections.json", { signedOutIsFine: true }),
+  staleTime: Number.POSITIVE_INFINITY,
+};
+
 export const optionId = (list: string, at: number): string => `${list}-${at}`;
 
 /** The search results while the user types. */
@@ -38,6 +50,9 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
     refetchInterval: false,
   });
   const keys = useFoundKeys(asked, data?.datacenters ?? []);
+  const may = useMay();
+  const users = useQuery({ ...usersQuery, enabled: may("access.manage", everywhere) });
+  const sections = useQuery(sectionsQuery);
   const times = useTimes();
   const finds = useMemo(() => {
     const taken = (snapshots.data?.rows ?? []).map((row) => ({
@@ -46,11 +61,14 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
       hint: "snapshot",
       href: `/snapshots/${row.id}`,
     }));
-    return findsOf(typed, data?.datacenters ?? [], { keys: keys.rows, snapshots: taken }, times);
-  }, [typed, data, snapshots.data, keys.rows, times]);
+    const usernames = users.data?.people.map(({ name }) => name);
+    const sources = { may, keys: keys.rows, snapshots: taken, usernames, sections: sections.data };
+    return findsOf(typed, data?.datacenters ?? [], sources, times);
+  }, [typed, data, snapshots.data, keys.rows, may, users.data, sections.data, times]);
   // Enter doesn't wait for the last datacenter if something has been found.
   const hasAnswer = !keys.isSearching || (keys.hasBegun && finds[0]?.isFallback !== true);
-  const isSettled = asked === typed.trim() && !snapshots.isFetching && hasAnswer;
+  const isLoading = snapshots.isFetching || users.isLoading || sections.isLoading;
+  const isSettled = asked === typed.trim() && !isLoading && hasAnswer;
   // Before the list is painted, so that an arrow key works immediately.
   useLayoutEffect(() => onFinds(finds, isSettled), [finds, isSettled, onFinds]);
   if (finds.length === 0) return null;

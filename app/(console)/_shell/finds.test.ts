@@ -1,8 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { createTimes } from "#app/_ui/text/times.ts";
+import { createTimes, type Times } from "#app/_ui/text/times.ts";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { findsOf } from "./finds.ts";
+import { findsOf as findsFor } from "./finds.ts";
+
+type Sources = Partial<Parameters<typeof findsFor>[2]>;
+const findsOf = (typed: string, datacenters: DatacenterHealth[], sources: Sources = {}, times?: Times) =>
+  findsFor(typed, datacenters, { may: () => true, ...sources }, times);
 
 const dc = (datacenter: string) =>
   ({ clusterId: "c-1", clusterName: "prod", datacenter }) as DatacenterHealth;
@@ -78,5 +82,43 @@ describe("search results", () => {
     ]);
     expect(found("audit")[0]).toBe("Audit log");
     expect(found("take")).toContain("Take snapshot of dc1…");
+  });
+});
+
+describe("what people type", () => {
+  const fleet = [dc("dc1"), dc("staging")];
+  const sections = [
+    { href: "/manual/destinations#object-lock", heading: "Object Lock", page: "Destinations" },
+  ];
+  const labels = (typed: string, sources: Sources = {}) =>
+    findsOf(typed, fleet, { usernames: ["José"], sections, ...sources }).map(({ label }) => label);
+
+  it.each([
+    ["take staging", "Take snapshot of staging…"],
+    ["Take a  snapshot of\u00a0STAG ", "Take snapshot of staging…"],
+    ["back up staging", "Take snapshot of staging…"],
+    ["take snapshot", "Take snapshot of dc1…"],
+    ["take a snapshot", "Take snapshot of dc1…"],
+    ["take sn", "Take snapshot of dc1…"],
+    ["retention", "Retention"],
+    ["dark", "Dark theme"],
+    ["dark mode", "Dark theme"],
+    ["jose", "José"],
+    ["password", "Your account"],
+    ["lock object", "Object Lock · Destinations"],
+  ])("%s finds %s first", (typed, label) => expect(labels(typed)[0]).toBe(label));
+
+  it("a key comes before a part of a theme's name", () => {
+    expect(labels("dar", { keys: [folder] }).slice(0, 2)).toEqual(["payments/gateway/ in dc1", "Dark theme"]);
+  });
+
+  it.each([
+    ["take staging", "Take snapshot of staging…"],
+    ["audit", "Audit log"],
+    ["users", "Users"],
+    ["req-8f20c4", "req-8f20c4"],
+  ])("%s finds %s only with the role for it", (typed, label) => {
+    expect(labels(typed)).toContain(label);
+    expect(labels(typed, { may: (_, scope) => scope?.datacenter === "dc1" })).not.toContain(label);
   });
 });

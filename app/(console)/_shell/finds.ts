@@ -1,8 +1,10 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { timelineHref } from "#app/_client/datacenter-url.ts";
+import type { Permission } from "#app/_client/use-viewer.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { plainText } from "#app/_ui/table/arrange.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
+import { findSections, type ManualSection } from "#app/_ui/text/manual-sections.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { createTimes } from "#app/_ui/text/times.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
@@ -11,66 +13,61 @@ import { keyOf } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
-import { areas, settings } from "./areas.ts";
-
-/** A search result: a page to open, or an action to start. */
-export type Find = {
-  id: string;
-  label: string;
-  /** A grey description of the result. */
-  hint: string;
-  href: string;
-  /** The datacenter of the snapshot to take. */
-  take?: Pick<DatacenterHealth, "clusterId" | "datacenter">;
-  /** It is offered for any text. */
-  isFallback?: true;
-};
+import type { Find } from "./find.ts";
+import { type May, namedFinds } from "./named-finds.ts";
 
 const perKind = 4;
 
+/** "take staging", "take a snapshot of staging", "back up staging" */
+const takeCommand = /^(?:take(?: a)?(?: snapshot)?|snapshot|back ?up)(?: of)?(?: |$)/;
+
 /** IDs start with a letter for their type. */
-const byId: readonly (readonly [RegExp, string, (id: string) => string])[] = [
+const byId: readonly (readonly [RegExp, string, (id: string) => string, Permission?])[] = [
   [/^s-[a-z0-9]{12}$/, "snapshot", (id) => `/snapshots/${id}`],
   [/^r-[a-z0-9]{12}$/, "restore", (id) => `/restores/${id}`],
   [/^l-[a-z0-9]{12}$/, "drill", (id) => `/drills/${id}`],
   [/^v-[a-z0-9]{12}$/, "partial restore", (id) => `/recoveries/${id}`],
-  [/^req-[a-z0-9]+$/, "request ID in the audit log", (id) => `/audit?q=${id}`],
-  [/^x-[a-z0-9]+$/, "correlation ID in the audit log", (id) => `/audit?correlation=${id}`],
+  [/^req-[a-z0-9]+$/, "request ID in the audit log", (id) => `/audit?q=${id}`, "audit.read"],
+  [/^x-[a-z0-9]+$/, "correlation ID in the audit log", (id) => `/audit?correlation=${id}`, "audit.read"],
 ];
 
-const pages = [
-  ...[...areas, ...settings].map(({ name, href }) => ({ name, href })),
-  { name: "Drills", href: "/drills" },
-  { name: "Partial restores", href: "/restores" },
-  { name: "Your account", href: "/account" },
-  { name: "API reference", href: "/api-reference" },
-];
-
-/** The server's results. */
-type ServerMatches = { keys: readonly FoundKey[]; snapshots: readonly Find[] };
+type Sources = {
+  may: May;
+  /** The server's results for the text. */
+  keys?: readonly FoundKey[];
+  snapshots?: readonly Find[];
+  /** All that the viewer can see. */
+  usernames?: readonly string[] | undefined;
+  sections?: readonly ManualSection[] | undefined;
+};
 
 /** The most likely result comes first, because Enter opens it. */
 export function findsOf(
   typed: string,
   datacenters: readonly DatacenterHealth[],
-  { keys, snapshots }: ServerMatches = { keys: [], snapshots: [] },
+  { may, keys = [], snapshots = [], usernames = [], sections = [] }: Sources,
   times = createTimes("UTC", 0),
 ): Find[] {
   const words = typed.trim();
   if (words === "") return [];
-  const lower = plainText(words);
-  const ids = byId.flatMap(([pattern, hint, href]) =>
-    pattern.test(lower) ? [{ id: `id ${lower}`, label: lower, hint, href: href(lower) }] : [],
+  const lower = plainText(words).trim().replace(/\s+/g, " ");
+  const ids = byId.flatMap(([pattern, hint, href, permission]) =>
+    pattern.test(lower) && (permission === undefined || may(permission))
+      ? [{ id: `id ${lower}`, label: lower, hint, href: href(lower) }]
+      : [],
   );
   if (ids.length > 0) return ids;
   const near = nearOf(lower, datacenters);
-  const acts = "take snapshot".includes(lower) ? datacenters : near;
+  const { likely, others } = namedFinds(lower, may, usernames);
+  const takeTarget =
+    "take snapshot".startsWith(lower) || "snapshot".startsWith(lower) ? "" : lower.replace(takeCommand, "");
+  const takes = nearOf(takeTarget, datacenters)
+    .filter((dc) => may("snapshot.take", dc))
+    .slice(0, perKind)
+    .map(takeFind);
   const held = [...keys.map((key) => keyFind(key, times)), ...snapshots];
   const named = [
-    ...pages
-      .filter(({ name }) => name.toLowerCase().includes(lower))
-      .slice(0, perKind)
-      .map(({ name, href }) => ({ id: `page ${name}`, label: name, hint: "page", href })),
+    ...likely.slice(0, perKind),
     ...near.slice(0, perKind).map((one) => ({
       id: `datacenter ${keyOf(one)}`,
       label: datacenterLabel(one),
@@ -79,15 +76,14 @@ export function findsOf(
     })),
     ...(near.length > perKind ? [allNear(words, near.length)] : []),
   ];
+  const guesses = [
+    ...others.slice(0, perKind),
+    ...findSections(sections, lower).slice(0, perKind).map(sectionFind),
+  ];
   return [
     ...(/[/*]/.test(words) ? [...held, ...named] : [...named, ...held]),
-    ...acts.slice(0, perKind).map((one) => ({
-      id: `take ${keyOf(one)}`,
-      label: `Take snapshot of ${datacenterLabel(one)}…`,
-      hint: "action",
-      href: "/snapshots",
-      take: { clusterId: one.clusterId, datacenter: one.datacenter },
-    })),
+    ...takes,
+    ...guesses.map((find): Find => ({ ...find, isFallback: true })),
     ...historyFinds(keySearchOf(words, datacenters)),
     {
       id: "history",
@@ -97,6 +93,21 @@ export function findsOf(
     },
   ];
 }
+
+const takeFind = (dc: DatacenterHealth): Find => ({
+  id: `take ${keyOf(dc)}`,
+  label: `Take snapshot of ${datacenterLabel(dc)}…`,
+  hint: "action",
+  href: "/snapshots",
+  take: { clusterId: dc.clusterId, datacenter: dc.datacenter },
+});
+
+const sectionFind = ({ href, heading, page }: ManualSection): Find => ({
+  id: href,
+  label: heading === page ? page : `${heading} · ${page}`,
+  hint: "docs",
+  href,
+});
 
 /** By name, or by the name of the cluster. An exact name comes first, then one that starts with the text. */
 function nearOf(lower: string, datacenters: readonly DatacenterHealth[]): DatacenterHealth[] {

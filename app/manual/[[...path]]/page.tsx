@@ -1,12 +1,15 @@
 import type { Metadata } from "next";
 import { notFound, redirect } from "next/navigation";
 import { cache } from "react";
+import { fieldParam } from "#app/_client/url-params.ts";
 import { manualRoot } from "#app/_server/manual-root.ts";
+import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { findSections } from "#app/_ui/text/manual-sections.ts";
 import { ManualFrame } from "../_components/manual-frame.tsx";
 import { openManual } from "../_lib/manual.ts";
 import { topics } from "../_lib/topics.ts";
 
-type Props = { params: Promise<{ path?: string[] }> };
+type Props = Search & { params: Promise<{ path?: string[] }> };
 
 const hrefIn = async ({ params }: Props) => ["/manual", ...((await params).path ?? [])].join("/");
 const manual = cache(() => openManual(manualRoot()));
@@ -23,5 +26,7 @@ export default async function ManualPage(props: Props) {
   if (section !== undefined) redirect(section);
   const page = pageAt(href);
   if (page === null && href !== "/manual") notFound();
-  return <ManualFrame href={href} page={page} chapters={manual().chapters()} />;
+  const words = (await readUrl({ q: fieldParam }, props)).q.trim();
+  const search = words === "" ? null : { words, sections: findSections(manual().sections(), words) };
+  return <ManualFrame search={search} href={href} page={page} chapters={manual().chapters()} />;
 }

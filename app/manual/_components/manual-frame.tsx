@@ -3,6 +3,7 @@ import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import type { Chapter } from "../_lib/manual.ts";
 import type { Rendered } from "../_lib/render.ts";
 import css from "./manual.module.css";
+import { type ManualSearch, SearchForm, SearchResults } from "./manual-search.tsx";
 import prose from "./prose.module.css";
 
 type Props = {
@@ -10,10 +11,12 @@ type Props = {
   /** null: the table of contents. */
   page: Rendered | null;
   chapters: readonly Chapter[];
+  /** Its results replace the page. */
+  search: ManualSearch | null;
 };
 
 /** A page of the manual between the list of all pages and its own headings. */
-export function ManualFrame({ href, page, chapters }: Props) {
+export function ManualFrame({ href, page, chapters, search }: Props) {
   return (
     <div className={css.frame} translate="yes">
       <header className={css.top}>
@@ -22,11 +25,14 @@ export function ManualFrame({ href, page, chapters }: Props) {
           Snapkeep docs
         </a>
         <span className="t3 fs12 grow trunc">{fullVersion}</span>
+        <SearchForm words={search?.words ?? ""} />
         <a href="/" className="link">
           Open the console
         </a>
       </header>
-      {page === null ? (
+      {search !== null ? (
+        <SearchResults {...search} />
+      ) : page === null ? (
         <main className={css.contents}>
           <header>
             <h1>Docs</h1>
@@ -53,7 +59,7 @@ export function ManualFrame({ href, page, chapters }: Props) {
   );
 }
 
-function Chapters({ chapters, href }: Omit<Props, "page">) {
+function Chapters({ chapters, href }: Pick<Props, "chapters" | "href">) {
   return chapters.map(({ title, pages }) => (
     <section key={title}>
       <h2>{title}</h2>

@@ -18,6 +18,7 @@ const pages = new Map(manual.hrefs.map((href) => [href, manual.page(href)?.html 
 
 function isBroken(link: string): boolean {
   if (link.startsWith("/screenshots/")) return !existsSync(path.join(root, "public", link));
+  if (existsSync(path.join(root, "app", link, "route.ts"))) return false;
   const [href = "", anchor] = (topics.get(link) ?? link).split("#");
   const html = pages.get(href);
   return html === undefined || (anchor !== undefined && !html.includes(` id="${anchor}"`));
@@ -87,4 +88,13 @@ it("shows no file outside the manual, and HTML only as text", () => {
   ])
     expect(manual.page(href)).toBeNull();
   expect(render("docs/a.md", "<script>1</script>\n\na <b>b</b>").html).not.toMatch(/<script|<b>/);
+});
+
+it("the search has each heading of each page, with its anchor", () => {
+  const sections = manual.sections();
+  const headings = manual
+    .chapters()
+    .flatMap((chapter) => chapter.pages.flatMap(({ href }) => manual.page(href)?.headings ?? []));
+  expect(sections).toHaveLength(headings.length);
+  expect(sections.map(({ href }) => href).filter(isBroken)).toEqual([]);
 });

@@ -3,7 +3,7 @@ import Slugger from "github-slugger";
 import { Marked, Renderer, type RendererObject } from "marked";
 import { formerAnchors } from "./former-anchors.ts";
 
-export type Heading = { id: string; html: string; depth: number };
+export type Heading = { id: string; html: string; text: string; depth: number };
 export type Rendered = { html: string; headings: Heading[] };
 
 /** `docs/alerts.md` is `/manual/alerts`, and `deploy/nginx.conf` is `/manual/files/deploy/nginx.conf`. */
@@ -26,10 +26,10 @@ export function render(file: string, markdown: string): Rendered {
   const slugger = new Slugger();
   const headings: Heading[] = [];
   const renderer: RendererObject = {
-    heading({ tokens, depth }) {
+    heading({ tokens, text, depth }) {
       const html = this.parser.parseInline(tokens);
       const id = slugger.slug(textOf(html));
-      headings.push({ id, html, depth });
+      headings.push({ id, html, text: text.replaceAll(/[`*]/g, ""), depth });
       const former = (formerAnchors[`${file}#${id}`] ?? []).map((name) => `<span id="${name}"></span>`);
       return `<h${depth} id="${id}">${former.join("")}<a href="#${id}">${html}</a></h${depth}>\n`;
     },

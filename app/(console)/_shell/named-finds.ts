@@ -1,0 +1,76 @@
+import type { Permission } from "#app/_client/use-viewer.ts";
+import { withQuery } from "#app/_client/with-query.ts";
+import { plainText } from "#app/_ui/table/arrange.ts";
+import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import { areas, settings } from "./areas.ts";
+import type { Find } from "./find.ts";
+import { schemes } from "./schemes.ts";
+
+/** Whether the viewer has a permission in a scope, or without one, anywhere. */
+export type May = (permission: Permission, scope?: Scope) => boolean;
+
+type Page = { name: string; href: string; permission?: Permission; scope?: Scope };
+
+const pages: readonly Page[] = [
+  ...areas,
+  ...settings,
+  { name: "Drills", href: "/drills" },
+  { name: "Partial restores", href: "/restores" },
+  { name: "Retention", href: "/schedules" },
+  { name: "Run history", href: "/schedules/runs" },
+  { name: "Copies", href: "/destinations/copies" },
+  { name: "Notification channels", href: "/alerts" },
+  { name: "Trends", href: "/snapshots?chart=size" },
+  { name: "Users", href: "/access?tab=people", permission: "access.manage", scope: everywhere },
+  { name: "API tokens", href: "/access?tab=tokens" },
+  { name: "Roles", href: "/access?tab=roles" },
+  { name: "Your account", href: "/account" },
+  { name: "API reference", href: "/api-reference" },
+  { name: "Docs", href: "/manual" },
+];
+
+/** What else people call a page, or look for on it. */
+const keywords: Record<string, string> = {
+  Snapshots: "backups history upload import download",
+  Destinations: "s3 azure bucket",
+  "Notification channels": "notifications slack webhook heartbeat",
+  Trends: "chart size duration staleness",
+  "Your account": "password passkeys two-factor 2fa sessions",
+  Docs: "manual help documentation",
+};
+
+/**
+ * The pages, themes and users that match. `likely` ones come before keys: a part of a page's name, or whole words.
+ * Otherwise, "da" and Enter would change the theme instead of finding `data/`.
+ */
+export function namedFinds(
+  lower: string,
+  may: May,
+  usernames: readonly string[],
+): { likely: Find[]; others: Find[] } {
+  const finds: Find[] = [
+    ...pages
+      .filter(({ permission, scope }) => permission === undefined || may(permission, scope))
+      .map(({ name, href }) => ({ id: `page ${name}`, label: name, hint: "page", href })),
+    ...schemes.map(({ value, label }) => ({
+      id: `theme ${value}`,
+      label: `${label} theme`,
+      hint: "color mode",
+      scheme: value,
+    })),
+    ...usernames.map((name) => ({
+      id: `user ${name}`,
+      label: name,
+      hint: "user",
+      href: withQuery("/access", { tab: "people", filter: name }),
+    })),
+  ];
+  const typedWords = lower.split(/\s+/);
+  const textOf = ({ label, hint }: Find): string =>
+    plainText(`${label} ${hint === "page" ? (keywords[label] ?? "") : hint}`);
+  const isLikely = (find: Find): boolean =>
+    (find.hint === "page" && plainText(find.label).includes(lower)) ||
+    typedWords.every((word) => textOf(find).split(" ").includes(word));
+  const matches = finds.filter((find) => typedWords.every((word) => textOf(find).includes(word)));
+  return { likely: matches.filter(isLikely), others: matches.filter((find) => !isLikely(find)) };
+}

@@ -1,0 +1,35 @@
+import { expectGoodLooks } from "./support/accessible.ts";
+import { take } from "./support/acts.ts";
+import { expect, test } from "./support/fixtures.ts";
+import { admin } from "./support/snapkeep.ts";
+
+test("Ctrl K finds a theme, a user, an action and the manual's headings", async ({ page }) => {
+  async function search(words: string): Promise<void> {
+    await page.keyboard.press("Control+k");
+    await page.getByRole("combobox", { name: "Search" }).fill(words);
+    await page.keyboard.press("Enter");
+  }
+  await take(page, { datacenter: "dc2" });
+  await Promise.all([page.goto("/restores"), page.waitForResponse("**/stream/changes?*")]);
+  await search("dark");
+  await expect(page.locator("html")).toHaveAttribute("data-mantine-color-scheme", "dark");
+  await search(admin.username);
+  await expect(page.getByRole("searchbox", { name: "Filter users" })).toHaveValue(admin.username);
+  await search("take dc2");
+  await expect(page.getByRole("dialog")).toContainText("dc2");
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  await search("pin or delete");
+  await expect(page.getByRole("heading", { name: "Pin or delete a snapshot" })).toBeInViewport();
+});
+
+test("the manual searches its headings", async ({ page }) => {
+  await page.goto("/manual/alerts");
+  await page.getByRole("searchbox", { name: "Search headings" }).fill("Time  ZONES snapshots");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("link", { name: "Time zones · Snapshots" })).toHaveAttribute(
+    "href",
+    "/manual/snapshots#time-zones",
+  );
+  await expectGoodLooks(page, "the manual's search");
+});
