@@ -33,3 +33,15 @@ test("the manual searches its headings", async ({ page }) => {
   );
   await expectGoodLooks(page, "the manual's search");
 });
+
+test("the user menu opens with its first click, and again after Escape", async ({ page }) => {
+  await page.goto("/restores");
+  const button = page.getByRole("button", { name: /account, theme and sign out/ });
+  for (const open of [() => button.click(), () => page.keyboard.press("Enter")]) {
+    await open();
+    await expect(page.getByRole("menuitem", { name: "Sign out" })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole("menu").locator(":focus")).toHaveCount(1);
+    await page.keyboard.press("Escape");
+    await expect(button).toBeFocused();
+  }
+});

@@ -1,28 +1,15 @@
 "use client";
-import { type MantineColorScheme, useMantineColorScheme } from "@mantine/core";
-import {
-  type Icon,
-  IconBook,
-  IconCheck,
-  IconKeyboard,
-  IconLogout,
-  IconSettings,
-  IconUserCircle,
-} from "@tabler/icons-react";
-import { type ReactNode, useId, useRef, useTransition } from "react";
+import { IconSettings } from "@tabler/icons-react";
+import { lazy, Suspense, useId, useRef, useState } from "react";
 import { useViewer } from "#app/_client/use-viewer.ts";
-import { Link } from "#app/_ui/controls/link.tsx";
-import popup from "#app/_ui/popups/popup.module.css";
-import { Popup } from "#app/_ui/popups/popup.tsx";
-import { leave } from "#app/sign-in/index.ts";
-import { schemes } from "./schemes.ts";
-import { openShortcuts } from "./shortcut-store.ts";
 import css from "./user-menu.module.css";
-import { VersionNote } from "./version.tsx";
+
+const UserPopup = lazy(() => import("./user-popup.tsx").then((module) => ({ default: module.UserPopup })));
 
 /** The current user in the sidebar, with a menu for account, theme and sign-out. */
 export function UserMenu() {
   const viewer = useViewer();
+  const [isWanted, setWanted] = useState(false);
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   return (
@@ -34,6 +21,10 @@ export function UserMenu() {
         aria-haspopup="menu"
         aria-label={`${viewer.name}, ${viewer.role}: account, theme and sign out`}
         popoverTarget={id}
+        onClick={(event) => {
+          if (!isWanted) event.preventDefault();
+          setWanted(true);
+        }}
       >
         <span className={css.avatar} aria-hidden>
           {initials(viewer.name)}
@@ -44,95 +35,12 @@ export function UserMenu() {
         </span>
         <IconSettings className="t3" aria-hidden />
       </button>
-      <Popup id={id} anchor={button} placement="top-start" role="menu" label={viewer.name} width={220}>
-        {(close) => <Items close={close} />}
-      </Popup>
+      {isWanted && (
+        <Suspense>
+          <UserPopup id={id} anchor={button} label={viewer.name} />
+        </Suspense>
+      )}
     </div>
-  );
-}
-
-function Items({ close }: { close: () => void }) {
-  const [leaving, startLeaving] = useTransition();
-  const shortcuts = () => {
-    close();
-    openShortcuts();
-  };
-  return (
-    <>
-      <Link href="/account" role="menuitem" className={popup.item} data-popup-item onClick={close}>
-        <IconUserCircle aria-hidden />
-        Your account
-      </Link>
-      <hr className={popup.rule} />
-      <ThemeItems />
-      <hr className={popup.rule} />
-      <a
-        href="/manual"
-        target="_blank"
-        rel="noopener"
-        role="menuitem"
-        className={popup.item}
-        data-popup-item
-        onClick={close}
-      >
-        <IconBook aria-hidden />
-        Docs
-      </a>
-      <Item icon={IconKeyboard} onSelect={shortcuts} end={<kbd className={popup.end}>?</kbd>}>
-        Keyboard shortcuts
-      </Item>
-      <Item icon={IconLogout} off={leaving} onSelect={() => startLeaving(leave)}>
-        Sign out
-      </Item>
-      <hr className={popup.rule} />
-      <VersionNote />
-    </>
-  );
-}
-
-/** Keeps the menu open, so that the user sees the effect of a theme. */
-function ThemeItems() {
-  const { colorScheme, setColorScheme } = useMantineColorScheme();
-  return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset may not stand in a menu
-    <div role="group" aria-label="Theme">
-      <p className={popup.note} aria-hidden>
-        Theme
-      </p>
-      {schemes.map(({ value, label }) => (
-        <button
-          key={value}
-          type="button"
-          role="menuitemradio"
-          aria-checked={value === colorScheme}
-          className={popup.item}
-          data-popup-item
-          onClick={() => setColorScheme(value satisfies MantineColorScheme)}
-        >
-          {label}
-          {value === colorScheme && <IconCheck size={14} className={popup.end} aria-hidden />}
-        </button>
-      ))}
-    </div>
-  );
-}
-
-type ItemProps = { icon: Icon; onSelect: () => void; off?: boolean; end?: ReactNode; children: ReactNode };
-
-function Item({ icon: Picture, onSelect, off = false, end, children }: ItemProps) {
-  return (
-    <button
-      type="button"
-      role="menuitem"
-      className={popup.item}
-      data-popup-item
-      aria-disabled={off}
-      onClick={() => !off && onSelect()}
-    >
-      <Picture aria-hidden />
-      {children}
-      {end}
-    </button>
   );
 }
 
