@@ -167,6 +167,13 @@ test("among 37 datacenters, each of the four in trouble is found without scrolli
     await page.getByRole("combobox", { name: "Search" }).fill("only/");
     await page.keyboard.press("Enter");
     await expect(page).toHaveURL("/datacenters/c-environment/site-35?key=only%2F");
+
+    await page.goto("/schedules");
+    const forecast = page.getByRole("region", { name: "Expires next" });
+    await expect(page.getByRole("row", { name: /^site-35/ })).toContainText("retention is off");
+    await expect(forecast).toContainText("Loading…");
+    await forecast.scrollIntoViewIfNeeded();
+    await expect(forecast).toContainText("No snapshots are deleted automatically.");
     expect(errors).toEqual([]);
   } finally {
     await page.close();

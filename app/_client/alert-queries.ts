@@ -4,7 +4,7 @@ import { apiQuery } from "./api-query.ts";
 import { datacenterLabel } from "./datacenter-label.ts";
 
 /** Current and recent alerts. */
-export const alertsQuery = apiQuery<AlertList>("alerts", "/alerts", { every: 15_000 });
+export const alertsQuery = apiQuery<AlertList>("alerts", "/alerts/active", { every: 15_000 });
 
 /** The title with the datacenter named as on other pages. */
 export const shortTitle = (alert: AlertView): string => titleWithLabel(alert, datacenterLabel);

@@ -4,4 +4,4 @@ import { apiQuery } from "./api-query.ts";
 type ClusterList = ReturnType<(typeof clusterList)["parse"]>;
 
 export const clustersQuery = apiQuery<ClusterList>("clusters", "/clusters", { every: false });
-export const datacentersQuery = apiQuery<DatacenterList>("datacenters", "/datacenters");
+export const datacentersQuery = apiQuery<DatacenterList>("datacenters", "/datacenters/health");

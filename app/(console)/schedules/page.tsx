@@ -2,29 +2,32 @@ import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { textParam } from "#app/_client/url-params.ts";
-import { Prefetch } from "#app/_server/prefetch.tsx";
+import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { SchedulesView } from "./_components/schedules-view.tsx";
-import { approvalsQuery, keptQuery, outlookQuery, recentQuery } from "./queries.ts";
+import {
+  approvalsQuery,
+  isForecastInView,
+  keptQuery,
+  outlookQuery,
+  recentQuery,
+  storedQuery,
+} from "./queries.ts";
 
 export const metadata: Metadata = { title: "Schedules" };
 
-const queries = [
-  schedulesQuery,
-  recentQuery,
-  outlookQuery(false),
-  drillSchedulesQuery,
-  keptQuery,
-  approvalsQuery,
-];
+const queries = [schedulesQuery, recentQuery, storedQuery, drillSchedulesQuery, keptQuery, approvalsQuery];
 
 export default async function SchedulesPage(props: Search) {
   const { cursor } = await readUrl({ cursor: textParam }, props);
   // Old links: the runs were on this page before they had their own.
   if (cursor !== null) redirect(`/schedules/runs?${new URLSearchParams({ cursor })}`);
+  const forecast = prefetched(schedulesQuery).then((list) =>
+    isForecastInView(list) ? [outlookQuery(false)] : [],
+  );
   return (
-    <Prefetch queries={queries}>
+    <Prefetch queries={[...queries, forecast]}>
       <SchedulesView />
     </Prefetch>
   );

@@ -7,7 +7,12 @@ import type {
   RetentionList,
   RetentionPreview,
 } from "#core/backup/retention/contract.ts";
-import type { RecentRuns, RunListInput, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
+import type {
+  RecentRuns,
+  RunListInput,
+  ScheduleList,
+  ScheduleRunPage,
+} from "#core/backup/schedules/contract.ts";
 
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import type { Target } from "./_lib/settings-draft.ts";
@@ -25,6 +30,14 @@ export const outlookQuery = (isAll: boolean) =>
     input: { limit: isAll ? 200 : 4 },
     every: 15_000,
   });
+
+/** The forecast reads every snapshot. Below a longer table it is out of view, so it waits until the user scrolls there. */
+export const isForecastInView = (list: ScheduleList | undefined): boolean =>
+  list !== undefined && list.places.length <= 10;
+
+export const storedQuery = apiQuery<{ datacenters: Outlook["places"] }>("snapshots", "/retention/stored", {
+  every: 15_000,
+});
 
 export const keptQuery = apiQuery<KeptList>("snapshots", "/retention/kept", { every: 15_000 });
 

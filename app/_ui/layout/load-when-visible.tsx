@@ -1,5 +1,6 @@
 "use client";
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
+import { useSeen } from "#app/_client/use-seen.ts";
 import { LazyContent } from "./lazy.tsx";
 
 type Props = {
@@ -12,21 +13,12 @@ type Props = {
 /** Loads its children when they come into view. */
 export function LoadWhenVisible({ id, waiting, children }: Props) {
   const frame = useRef<HTMLDivElement>(null);
-  const [seen, setSeen] = useState(false);
+  const seen = useSeen(frame);
   useEffect(() => {
     const { current } = frame;
     if (current === null) return;
     // The browser looked for the link's target before it was rendered.
     if (id !== undefined && window.location.hash === `#${id}`) current.scrollIntoView({ block: "center" });
-    const watcher = new IntersectionObserver(
-      (entries) => {
-        if (entries.some((entry) => entry.isIntersecting)) setSeen(true);
-      },
-      // A panel's top border at the edge of the window isn't worth its code.
-      { rootMargin: "0px 0px -24px" },
-    );
-    watcher.observe(current);
-    return () => watcher.disconnect();
   }, [id]);
   return (
     <div ref={frame} id={id}>

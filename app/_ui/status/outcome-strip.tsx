@@ -1,5 +1,7 @@
 "use client";
-import { type KeyboardEvent, useId, useRef, useState } from "react";
+import { type KeyboardEvent, type MouseEvent, useState } from "react";
+import { sliderStep } from "../controls/slider-step.ts";
+import { useTimes } from "../text/time.tsx";
 import css from "./outcome-strip.module.css";
 
 /** `none`: nothing happened and nothing was scheduled. */
@@ -8,12 +10,9 @@ export type DayOutcome = "good" | "stale" | "overdue" | "failed" | "missing" | "
 export type StripCell = {
   key: string;
   outcome: DayOutcome;
-  /** `Thu 23 Jul` */
-  title: string;
-  /** The tooltip. */
+  at: string;
+  /** Follows the time in the tooltip. */
   text: string;
-  /** The same for screen readers. */
-  spoken: string;
 };
 
 type Props = {
@@ -24,55 +23,51 @@ type Props = {
 };
 
 /**
- * One cell per event, with a shape and a color. The Tab key stops once, arrow keys move inside, and all cells share a
- * tooltip. If the page has room, add a text summary.
+ * One cell per event, with a shape and a color. It is a slider: the Tab key stops once, and arrow keys move inside. A
+ * fleet has thousands of cells, so they have no labels or handlers of their own.
  */
 export function OutcomeStrip({ cells, label }: Props) {
   const [shown, setShown] = useState<number | null>(null);
-  const [stop, setStop] = useState(cells.length - 1);
-  const elements = useRef<(HTMLSpanElement | null)[]>([]);
-  const tipId = useId();
-  const cell = shown === null ? undefined : cells[shown];
-  const move = (event: KeyboardEvent, index: number) => {
+  const { short } = useTimes();
+  const last = cells.length - 1;
+  const at = Math.min(shown ?? last, last);
+  const cell = cells[at];
+  if (cell === undefined) return null;
+  function move(event: KeyboardEvent): void {
     if (event.key === "Escape") setShown(null);
-    const target = nextIndex(event.key, index, cells.length);
-    if (target === null) return;
-    event.preventDefault();
-    setStop(target);
-    elements.current[target]?.focus();
-  };
+    const next = sliderStep(event, at, last);
+    if (next !== null) setShown(next);
+  }
+  function point({ currentTarget, target }: MouseEvent): void {
+    const index = target instanceof Element ? [...currentTarget.children].indexOf(target) : -1;
+    if (index >= 0) setShown(index);
+  }
   return (
     <div className={css.wrap}>
-      <ol className={css.days} aria-label={label}>
-        {cells.map((each, index) => (
-          <li key={each.key} className={css.slot}>
-            <span
-              ref={(element) => {
-                elements.current[index] = element;
-              }}
-              role="img"
-              tabIndex={index === Math.min(stop, cells.length - 1) ? 0 : -1}
-              aria-label={`${each.title}: ${each.spoken}`}
-              aria-describedby={shown === index ? tipId : undefined}
-              className={css.cell}
-              data-outcome={each.outcome}
-              onMouseEnter={() => setShown(index)}
-              onMouseLeave={() => setShown(null)}
-              onFocus={() => {
-                setShown(index);
-                setStop(index);
-              }}
-              onBlur={() => setShown(null)}
-              onKeyDown={(event) => move(event, index)}
-            >
-              {each.outcome === "failed" && <Cross />}
-            </span>
-          </li>
+      <div
+        className={css.days}
+        role="slider"
+        tabIndex={0}
+        aria-label={label}
+        aria-valuemin={0}
+        aria-valuemax={last}
+        aria-valuenow={at}
+        aria-valuetext={`${short(cell.at)}: ${cell.text}`}
+        onMouseOver={point}
+        onMouseLeave={() => setShown(null)}
+        onFocus={() => setShown(at)}
+        onBlur={() => setShown(null)}
+        onKeyDown={move}
+      >
+        {cells.map(({ key, outcome }, index) => (
+          <i key={key} data-outcome={outcome} data-shown={index === shown || undefined}>
+            {outcome === "failed" && <Cross />}
+          </i>
         ))}
-      </ol>
-      {cell !== undefined && shown !== null && (
-        <div id={tipId} role="tooltip" className={css.tip} style={tipPosition(shown, cells.length)}>
-          <b className="med">{cell.title}</b> {cell.text}
+      </div>
+      {shown !== null && (
+        <div role="tooltip" className={css.tip} style={tipPosition(at, cells.length)}>
+          <b className="med">{short(cell.at)}</b> {cell.text}
         </div>
       )}
     </div>
@@ -93,12 +88,4 @@ function tipPosition(index: number, count: number) {
   if (share < 0.25) return { left: 0 };
   if (share > 0.75) return { right: 0 };
   return { left: `${share * 100}%`, transform: "translateX(-50%)" };
-}
-
-function nextIndex(key: string, index: number, count: number): number | null {
-  if (key === "ArrowRight") return Math.min(count - 1, index + 1);
-  if (key === "ArrowLeft") return Math.max(0, index - 1);
-  if (key === "Home") return 0;
-  if (key === "End") return count - 1;
-  return null;
 }

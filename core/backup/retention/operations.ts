@@ -38,7 +38,17 @@ export const createOutlookOperations = (deps: {
     audit: "none",
     auditAction: "retention.outlook",
     target: () => all,
-    run: (context, input) => deps.outlook(input, context.reach),
+    run: (context, input) => deps.outlook.withForecast(input, context.reach),
+  }),
+  "retention.stored": operation({
+    api: ["GET /retention/stored", "Show what retention keeps, without the forecast of deletions"],
+    sharesRun: true,
+    output: z.object({ datacenters: outlook.shape.places }),
+    permission: "snapshot.read",
+    audit: "none",
+    auditAction: "retention.outlook",
+    target: () => all,
+    run: async ({ reach }) => ({ datacenters: await deps.outlook.stored(reach) }),
   }),
   "retention.release": operation({
     api: ["POST /retention/release", "Apply the rules to the snapshots that an outdated database keeps"],

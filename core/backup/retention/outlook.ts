@@ -96,9 +96,16 @@ export function createOutlook(deps: OutlookDeps) {
     };
   }
 
-  return async function look({ limit }: z.output<typeof outlookInput>, reach: Reach): Promise<Outlook> {
-    const seen = (await retention.datacenters()).filter((dc) => touches(reach, dc));
+  const datacentersWithin = async (reach: Reach): Promise<Held[]> =>
+    (await retention.datacenters()).filter((dc) => touches(reach, dc));
+
+  async function storedIn(datacenters: readonly Held[]): Promise<Outlook["places"]> {
     const kept = await snapshots.keptDatacenters();
+    return datacenters.map((dc) => toDatacenter(dc, kept));
+  }
+
+  async function withForecast({ limit }: z.output<typeof outlookInput>, reach: Reach): Promise<Outlook> {
+    const seen = await datacentersWithin(reach);
     const shared = await prepare(seen);
     let count = 0;
     const rows: Row[] = [];
@@ -115,11 +122,13 @@ export function createOutlook(deps: OutlookDeps) {
       times.sort((a, b) => a - b).splice(limit);
     }
     return {
-      places: seen.map((dc) => toDatacenter(dc, kept)),
+      places: await storedIn(seen),
       count,
       rows: firstOf(rows, limit),
     };
-  };
+  }
+
+  return { withForecast, stored: async (reach: Reach) => storedIn(await datacentersWithin(reach)) };
 }
 
 /** The next deletions first, then the snapshots on hold. At least one of those is always included. */

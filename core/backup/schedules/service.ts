@@ -14,7 +14,7 @@ import {
 import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newScheduleId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
@@ -78,9 +78,8 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     });
   }
 
-  async function toDatacenter({ schedule, ...dc }: Planned): Promise<ScheduledDatacenter> {
+  function toDatacenter({ schedule, ...dc }: Planned, last: RunRecord | null): ScheduledDatacenter {
     if (schedule === null) return { ...dc, scheduleId: null, nextAt: null, lastRun: null };
-    const last = await store.lastRun(schedule.id, dc.datacenter, now());
     return {
       ...dc,
       scheduleId: schedule.id,
@@ -89,16 +88,19 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     };
   }
 
-  async function toMarks({ clusterId, datacenter, schedule }: Planned): Promise<RecentRuns["places"]> {
-    if (schedule === null) return [];
-    const found = await store.latestRuns(schedule.id, datacenter, now(), marksMost);
-    const id = found[0]?.snapshotId ?? null;
-    const latest = id === null ? null : await store.sizeOf(id);
-    const runs = found
-      .reverse()
-      .map(({ dueAt, state, times }) => ({ dueAt: dueAt.toISOString(), state, times }));
-    const archiveBytes = latest?.archiveBytes == null ? null : Number(latest.archiveBytes);
-    return [{ clusterId, datacenter, runs, archiveBytes, durationMs: latest?.durationMs ?? null }];
+  async function marksOf(planned: readonly Planned[]): Promise<RecentRuns["places"]> {
+    const scheduled = planned.filter(({ schedule }) => schedule !== null);
+    const runsOf = await store.latestRuns(scheduled, now(), marksMost);
+    const sizes = await store.sizesOf([...runsOf.values()].flatMap(([run]) => run?.snapshotId ?? []));
+    return scheduled.map(({ clusterId, datacenter }) => {
+      const newestFirst = runsOf.get(keyOf({ clusterId, datacenter })) ?? [];
+      const latest = sizes.find(({ id }) => id === newestFirst[0]?.snapshotId);
+      const runs = newestFirst
+        .toReversed()
+        .map(({ dueAt, state, times }) => ({ dueAt: new Date(dueAt).toISOString(), state, times }));
+      const archiveBytes = latest?.archiveBytes == null ? null : Number(latest.archiveBytes);
+      return { clusterId, datacenter, runs, archiveBytes, durationMs: latest?.durationMs ?? null };
+    });
   }
 
   return {
@@ -129,9 +131,9 @@ export function createScheduleService({ store, clusters, health, managed, clock 
         store.countSince(since, null, reach),
         store.countSince(since, badStates, reach),
         store.runsSince(since, badStates, badMost, reach),
-        Promise.all(seen.map(toMarks)),
+        marksOf(seen),
       ]);
-      return { places: marks.flat(), count, badCount, bad: inKinds(bad.map(toRun)) };
+      return { places: marks, count, badCount, bad: inKinds(bad.map(toRun)) };
     },
 
     async list(reach: Reach): Promise<ScheduleList> {
@@ -146,7 +148,8 @@ export function createScheduleService({ store, clusters, health, managed, clock 
           ? []
           : [{ ...toSchedule(record, clusterName), fixed: managed.why(record.id) }];
       });
-      return { schedules, places: await Promise.all(seen.map(toDatacenter)) };
+      const lastRuns = await store.lastRuns(seen, now());
+      return { schedules, places: seen.map((dc) => toDatacenter(dc, lastRuns.get(keyOf(dc)) ?? null)) };
     },
 
     async find(id: string): Promise<ScheduleRecord> {

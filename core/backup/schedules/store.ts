@@ -1,6 +1,7 @@
 import type { Prisma, Schedule, ScheduleRun } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { RunState } from "./names.ts";
@@ -11,6 +12,9 @@ export type RunRecord = ScheduleRun;
 export type NewRun = Prisma.ScheduleRunCreateManyInput;
 export type ScheduleStore = ReturnType<typeof createScheduleStore>;
 
+type Scheduled = Datacenter & { schedule: { id: string } | null };
+type ShortRun = Pick<RunRecord, "id" | "state" | "times" | "snapshotId"> & { dueAt: string };
+
 const newestFirst = [{ dueAt: "desc" as const }, { id: "desc" as const }];
 const since = (dueAt: Date, states: readonly RunState[] | null) => ({
   dueAt: { gte: dueAt },
@@ -18,7 +22,32 @@ const since = (dueAt: Date, states: readonly RunState[] | null) => ({
 });
 const open = { state: { in: ["running", "retrying"] } } as const;
 
-export function createScheduleStore({ prisma, transaction }: Database) {
+export function createScheduleStore({ prisma, dialect, transaction }: Database) {
+  /** The latest runs up to a time, newest first, by `keyOf`. It is one statement for any number of datacenters. */
+  async function latestRuns(
+    datacenters: readonly Scheduled[],
+    upTo: Date,
+    most: number,
+  ): Promise<Map<string, ShortRun[]>> {
+    const run = dialect.jsonObject({
+      id: '"run"."id"',
+      dueAt: dialect.jsonTime('"dueAt"'),
+      state: '"state"',
+      times: '"times"',
+      snapshotId: '"snapshotId"',
+    });
+    const rows = await prisma.$queryRawUnsafe<{ key: string; json: string }[]>(
+      `SELECT "dc"."value" ->> 0 AS "key", (SELECT ${dialect.jsonText(dialect.jsonList(run))} FROM (
+          SELECT * FROM "ScheduleRun" AS "r" ${dialect.indexedBy("ScheduleRun_scheduleId_datacenter_dueAt_idx")}
+          WHERE "scheduleId" = "dc"."value" ->> 1 AND "datacenter" = "dc"."value" ->> 2 AND "dueAt" <= ?
+          ORDER BY "dueAt" DESC, "r"."id" DESC LIMIT ${most}) AS "run") AS "json"
+        FROM ${dialect.elements("?", "dc")}`,
+      upTo,
+      JSON.stringify(datacenters.map((dc) => [keyOf(dc), dc.schedule?.id, dc.datacenter])),
+    );
+    return new Map(rows.map(({ key, json }) => [key, parseTransientJson<ShortRun[]>(json)]));
+  }
+
   return {
     transaction,
     list: (tx: Tx = prisma) =>
@@ -52,17 +81,19 @@ export function createScheduleStore({ prisma, transaction }: Database) {
         where: { scheduleId, datacenter, dueAt: { lte: upTo } },
         orderBy: newestFirst,
       }),
-    /** The latest runs of a datacenter up to a time, newest first. */
-    latestRuns: (scheduleId: string, datacenter: string, upTo: Date, take: number) =>
-      prisma.scheduleRun.findMany({
-        where: { scheduleId, datacenter, dueAt: { lte: upTo } },
-        orderBy: newestFirst,
-        take,
-        select: { dueAt: true, state: true, times: true, snapshotId: true },
+    latestRuns,
+    /** The same as `lastRun` for many datacenters, by `keyOf`. */
+    async lastRuns(datacenters: readonly Scheduled[], upTo: Date): Promise<Map<string, RunRecord>> {
+      const ids = [...(await latestRuns(datacenters, upTo, 1)).values()].flat().map(({ id }) => id);
+      const runs = await prisma.scheduleRun.findMany({ where: { id: { in: ids } } });
+      return new Map(runs.map((run) => [keyOf(run), run]));
+    },
+    /** Size and duration of those snapshots that still exist. */
+    sizesOf: (ids: string[]) =>
+      prisma.snapshot.findMany({
+        where: { id: { in: ids } },
+        select: { id: true, archiveBytes: true, durationMs: true },
       }),
-    /** Size and duration of the snapshot of a run; null: it was deleted. */
-    sizeOf: (id: string) =>
-      prisma.snapshot.findUnique({ where: { id }, select: { archiveBytes: true, durationMs: true } }),
     /** Whether Snapkeep has taken a verified snapshot in this time. */
     async hasSnapshot({ clusterId, datacenter }: Datacenter, from: Date, until: Date): Promise<boolean> {
       const found = await prisma.snapshot.findFirst({

@@ -5,8 +5,13 @@ import type { Caller } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
-import { touches } from "#core/platform/access/contract.ts";
-import { datacenterHealth, datacenterList, datacenterRef } from "#core/platform/clusters/contract.ts";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
+import {
+  type DatacenterList,
+  datacenterHealth,
+  datacenterList,
+  datacenterRef,
+} from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
   datacenterPage,
@@ -106,6 +111,14 @@ function pageOperations({ datacenters, outages, clusters }: Deps) {
 /** Every list of datacenters is here, because each has their verdicts. */
 function listOperations({ datacenters, health, alerts }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
+  async function healthWithin(reach: Reach): Promise<DatacenterList> {
+    const list = await health.datacenters();
+    return {
+      datacenters: list.datacenters.filter((dc) => touches(reach, dc)),
+      unreached: list.unreached.filter((cluster) => touches(reach, { ...cluster, datacenter: null })),
+      checkedAt: list.checkedAt,
+    };
+  }
   async function withVerdicts<One extends Datacenter>(caller: Caller, all: readonly One[]) {
     const kindOf = await datacenters.kinds(viewerOf(caller));
     return all.map((one) => ({ ...one, verdict: kindOf(one) }));
@@ -132,16 +145,27 @@ function listOperations({ datacenters, health, alerts }: Deps) {
       auditAction: "cluster.datacenters",
       permission: "cluster.read",
       run: async ({ caller, reach }) => {
-        const { datacenters: all, unreached, checkedAt } = await health.datacenters();
-        return {
-          datacenters: await withVerdicts(
-            caller,
-            all.filter((one) => touches(reach, one)),
-          ),
-          unreached: unreached.filter((one) => touches(reach, { ...one, datacenter: null })),
-          checkedAt,
-        };
+        const list = await healthWithin(reach);
+        return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
       },
+    }),
+    "clusters.health": operation({
+      api: ["GET /datacenters/health", "List datacenters and their health, without working out their status"],
+      output: datacenterList,
+      ...reading,
+      target,
+      auditAction: "cluster.datacenters",
+      permission: "cluster.read",
+      run: ({ reach }) => healthWithin(reach),
+    }),
+    "alerts.active": operation({
+      api: ["GET /alerts/active", "List active alerts with what helps, without the status of datacenters"],
+      output: alertList,
+      sharesRun: true,
+      ...reading,
+      auditAction: "alert.list",
+      target: () => ({ kind: "alert", id: null, label: "alerts" }),
+      run: ({ caller }) => alerts.list(viewerOf(caller)),
     }),
     "alerts.list": operation({
       api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],

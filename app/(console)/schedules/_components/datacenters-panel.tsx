@@ -10,18 +10,30 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
-import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, Until } from "#app/_ui/text/time.tsx";
 import { scheduleWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
-import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
+import type { Outlook } from "#core/backup/retention/contract.ts";
+import type {
+  RecentRuns,
+  Schedule,
+  ScheduledDatacenter,
+  ScheduleList,
+} from "#core/backup/schedules/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { runCells, runState, scheduledName } from "../_lib/run-words.ts";
-import { outlookQuery, recentQuery } from "../queries.ts";
+import { recentQuery, storedQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 import { ScheduleMenu } from "./schedule-menu.tsx";
 
-type RowProps = { dc: ScheduledDatacenter; schedule: Schedule | null };
+type RowProps = {
+  dc: ScheduledDatacenter;
+  schedule: Schedule | null;
+  recent: RecentRuns["places"][number] | undefined;
+  /** Of all datacenters, once it is loaded. */
+  stored: Outlook["places"] | undefined;
+};
 /** `dc` is null if the schedule applies to no datacenter: none is known yet, or each has its own. */
 type Row = RowProps | { dc: null; schedule: Schedule };
 
@@ -64,9 +76,13 @@ const columnsBeforeFirstRun = columns.filter(({ head }) => head !== "Last 30 run
 
 /** The schedule and the latest runs of each datacenter. */
 export function DatacentersPanel({ list: { schedules, places: datacenters } }: { list: ScheduleList }) {
+  const recentRuns = useQuery(recentQuery).data?.places;
+  const stored = useQuery(storedQuery).data?.datacenters;
   const rows: Row[] = [
     ...datacenters.map((dc) => ({
       dc,
+      recent: recentRuns?.find((runs) => isAt(runs, dc)),
+      stored,
       schedule: schedules.find(({ id }) => id === dc.scheduleId) ?? null,
     })),
     ...schedules
@@ -91,9 +107,6 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
 type Somewhere = { clusterId: string; datacenter: string };
 const isAt = (one: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
   one.clusterId === clusterId && one.datacenter === datacenter;
-
-const useRecent = (dc: ScheduledDatacenter) =>
-  useQuery(recentQuery).data?.places.find((one) => isAt(one, dc));
 
 function Timing({ dc, schedule }: Row) {
   if (schedule === null) {
@@ -126,17 +139,15 @@ function Timing({ dc, schedule }: Row) {
   );
 }
 
-function Strip({ dc }: RowProps) {
-  const times = useTimes();
-  const cells = runCells(useRecent(dc)?.runs ?? [], times);
+function Strip({ dc, recent }: RowProps) {
+  const cells = runCells(recent?.runs ?? []);
   if (cells.length === 0) return null;
   return (
     <OutcomeStrip cells={cells} label={`${datacenterLabel(dc)}, last ${countOf(cells.length, "run")}`} />
   );
 }
 
-function Latest({ dc }: RowProps) {
-  const recent = useRecent(dc);
+function Latest({ dc, recent }: RowProps) {
   const { lastRun } = dc;
   if (lastRun === null) return <span className="t3">no runs yet</span>;
   const { name, word, tone } = runState(lastRun.state);
@@ -191,10 +202,9 @@ function Next({ dc: { nextAt }, schedule }: RowProps) {
   );
 }
 
-function Kept({ dc }: { dc: ScheduledDatacenter }) {
-  const outlook = useQuery(outlookQuery(false)).data;
-  const kept = outlook?.places.find((one) => isAt(one, dc));
-  if (outlook === undefined) return null;
+function Kept({ dc, stored }: RowProps) {
+  const kept = stored?.find((one) => isAt(one, dc));
+  if (stored === undefined) return null;
   if (kept === undefined || kept.kept === 0) return <span className="t3">no snapshots yet</span>;
   return (
     <>

@@ -2,9 +2,10 @@
 import { Button } from "@mantine/core";
 import { IconPin } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { settingsHref } from "#app/_client/settings-url.ts";
+import { useSeen } from "#app/_client/use-seen.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -20,14 +21,23 @@ import css from "./watch.module.css";
 type Going = Outlook["rows"][number];
 
 /** The next snapshots that retention deletes, with the reason and a button to keep them. */
-export function NextDeletionsPanel() {
+export function NextDeletionsPanel({ isInView }: { isInView: boolean }) {
   const [isAll, setAll] = useState(false);
-  const { data } = useQuery(outlookQuery(isAll));
-  if (data === undefined) return null;
+  const panel = useRef<HTMLElement>(null);
+  const { data, error } = useQuery({ ...outlookQuery(isAll), enabled: useSeen(panel) || isInView });
+  if (data === undefined)
+    return (
+      <Panel ref={panel} aria-label="Expires next">
+        <PanelHeader title="Expires next" />
+        <PanelBody className="t2">
+          {error === null ? "Loading…" : `Could not load the next deletions. ${error.message}`}
+        </PanelBody>
+      </Panel>
+    );
   const { rows, count, places: datacenters } = data;
   const isOn = datacenters.some((dc) => dc.isOn);
   return (
-    <Panel aria-label="Expires next">
+    <Panel ref={panel} aria-label="Expires next">
       <PanelHeader
         title="Expires next"
         {...(count === 0 ? {} : { sub: `${countOf(count, "snapshot")} in the next 24 hours` })}

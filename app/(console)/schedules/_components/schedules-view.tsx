@@ -11,6 +11,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { ObjectiveNotes } from "#app/(console)/clusters/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 
+import { isForecastInView } from "../queries.ts";
 import { BadRunsPanel } from "./bad-runs-panel.tsx";
 import { DatacentersPanel } from "./datacenters-panel.tsx";
 import { KeptPanel } from "./kept-panel.tsx";
@@ -61,7 +62,7 @@ export function SchedulesView() {
       </ListFrame>
       <KeptPanel />
       <div className={css.pair}>
-        <NextDeletionsPanel />
+        {!schedules.isPending && <NextDeletionsPanel isInView={isForecastInView(schedules.data)} />}
         <BadRunsPanel />
       </div>
       <TakeHost />

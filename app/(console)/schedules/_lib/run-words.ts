@@ -2,7 +2,6 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DayOutcome, StripCell } from "#app/_ui/status/outcome-strip.tsx";
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
-import type { Times } from "#app/_ui/text/times.ts";
 import type { RunMark, Schedule } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 
@@ -34,13 +33,13 @@ const outcomes: Record<RunState, DayOutcome> = {
 const cellsMost = 30;
 
 /** Draws one cell for each scheduled run. */
-export function runCells(runs: readonly RunMark[], { short }: Times): StripCell[] {
+export function runCells(runs: readonly RunMark[]): StripCell[] {
   const cells = runs.flatMap(({ dueAt, state, times }) => {
-    const spoken = runState(state).word;
-    const cell = { outcome: outcomes[state], title: short(dueAt), spoken };
-    const text = times === 1 ? spoken.toLowerCase() : `${spoken.toLowerCase()}, ${times} runs in a row`;
+    const word = runState(state).word.toLowerCase();
+    const text = times === 1 ? word : `${word}, ${times} runs in a row`;
     return Array.from({ length: Math.min(times, cellsMost) }, (_, index) => ({
-      ...cell,
+      outcome: outcomes[state],
+      at: dueAt,
       key: `${dueAt} ${index}`,
       text,
     }));

@@ -2,6 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useState } from "react";
+import { sliderStep } from "#app/_ui/controls/slider-step.ts";
 import { linePath, nearest, type Scale } from "#app/_ui/text/chart-math.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import classes from "./charts.module.css";
@@ -51,17 +52,8 @@ export function LanePlot({ lane, label, x, y, width, height, children }: Props) 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.key === "Enter" && current !== undefined) router.push(current.href);
     if (event.key === "Escape") choose(undefined);
-    const next = {
-      ArrowLeft: at - 1,
-      ArrowDown: at - 1,
-      ArrowRight: at + 1,
-      ArrowUp: at + 1,
-      Home: 0,
-      End: last,
-    }[event.key];
-    if (next === undefined || event.altKey || event.metaKey) return;
-    event.preventDefault();
-    choose((marks[next] ?? current)?.href);
+    const next = sliderStep(event, at, last);
+    if (next !== null) choose(marks[next]?.href);
   }
 
   return (

@@ -1,0 +1,21 @@
+"use client";
+import { type RefObject, useEffect, useState } from "react";
+
+/** Whether an element has come into view. */
+export function useSeen(element: RefObject<HTMLElement | null>): boolean {
+  const [isSeen, setSeen] = useState(false);
+  useEffect(() => {
+    const { current } = element;
+    if (current === null) return;
+    const watcher = new IntersectionObserver(
+      (entries) => {
+        if (entries.some((entry) => entry.isIntersecting)) setSeen(true);
+      },
+      // A panel's top border at the edge of the window isn't worth loading it.
+      { rootMargin: "0px 0px -24px" },
+    );
+    watcher.observe(current);
+    return () => watcher.disconnect();
+  }, [element]);
+  return isSeen;
+}
