@@ -74,6 +74,8 @@ test("the chart shows the trend of imported files, and sorting finds the largest
 
     await page.goto("/snapshots?chart=size");
     await chart.getByRole("button", { name: "Duration" }).click();
+    // Files have no duration.
+    await expect(chart.getByRole("slider")).toHaveCount(1);
     await chart.getByRole("slider", { name: /^Duration of dc2/ }).click();
     await expect(page).toHaveURL(`/snapshots/${takenId}`);
     expect(errors).toEqual([]);

@@ -1,7 +1,7 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { type KeyboardEvent, type MouseEvent, type ReactNode, useState } from "react";
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useRef, useState } from "react";
 import { sliderStep } from "#app/_ui/controls/slider-step.ts";
 import { linePath, nearest, type Scale } from "#app/_ui/text/chart-math.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
@@ -27,6 +27,7 @@ const noValueY = 5;
 export function LanePlot({ lane, label, x, y, width, height, children }: Props) {
   const router = useRouter();
   const times = useTimes();
+  const pointerType = useRef("");
   const [chosenHref, choose] = useState<string>();
   const marks = lane.marks.map((mark) => ({
     ...mark,
@@ -46,8 +47,9 @@ export function LanePlot({ lane, label, x, y, width, height, children }: Props) 
   }
   /** A finger can't hover, so its first tap shows the values. */
   function onClick(event: MouseEvent): void {
-    if (chosen !== undefined && chosen.href === hrefAt(event)) router.push(chosen.href);
-    else choose(hrefAt(event));
+    const href = hrefAt(event);
+    if (href !== undefined && (pointerType.current === "mouse" || href === chosenHref)) router.push(href);
+    else choose(href);
   }
   function onKeyDown(event: KeyboardEvent): void {
     if (event.key === "Enter" && current !== undefined) router.push(current.href);
@@ -67,6 +69,9 @@ export function LanePlot({ lane, label, x, y, width, height, children }: Props) 
       aria-valuenow={at}
       aria-valuetext={`${heading}. ${current.figures}`}
       aria-keyshortcuts="Enter"
+      onPointerDown={(event) => {
+        pointerType.current = event.pointerType;
+      }}
       onPointerMove={(event) => event.pointerType === "mouse" && choose(hrefAt(event))}
       onPointerLeave={(event) => event.pointerType === "mouse" && choose(undefined)}
       onFocus={({ currentTarget }) => currentTarget.matches(":focus-visible") && choose(current.href)}
