@@ -1,4 +1,6 @@
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import { startConsulServer } from "#testing/consul-cluster.ts";
+import { reservePorts } from "#testing/free-ports.ts";
 import { stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -72,4 +74,25 @@ test("the cluster of CONSUL_HTTP_ADDR gets another objective, and offers nothing
   await choose("6 h");
   expect(await read()).toMatchObject({ objectiveMinutes: 360, hasToken: true });
   await choose("24 h");
+});
+
+test("a dead second address is shown before it is saved", async ({ page }) => {
+  const consul = await startConsulServer({ dev: true });
+  const { ports, release } = await reservePorts(1);
+  const deadAddress = `http://127.0.0.1:${ports[0]}`;
+  try {
+    await page.goto("/clusters");
+    await page.getByRole("button", { name: "Add cluster…" }).click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel(/Consul address/).fill(`${consul.server.httpAddress}\n${deadAddress}`);
+    await dialog.getByLabel("Cluster name").fill("half-dead");
+    await dialog.getByLabel("Cluster name").press("Enter");
+    await expect(dialog.getByText(`Can't use ${deadAddress}`)).toBeVisible();
+    await expect(dialog.getByRole("button", { name: "Save anyway" })).toBeEnabled();
+    const { clusters } = await stored<{ clusters: ClusterView[] }>(page, "/api/v1/clusters");
+    expect(clusters.map(({ name }) => name)).not.toContain("half-dead");
+  } finally {
+    release();
+    await consul.stop();
+  }
 });

@@ -67,7 +67,7 @@ export async function readFromFirst<T>(addresses: readonly ConsulAddress[], read
   throw failure ?? noAddress();
 }
 
-function mayDifferByAddress(failure: AppError): boolean {
+export function mayDifferByAddress(failure: AppError): boolean {
   return failure.retryable || failure.code === "consul_tls" || failure.code === "consul_unknown_datacenter";
 }
 

@@ -37,7 +37,7 @@ export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>
   return { toRefusal, refusalIn };
 }
 
-function toJson(text: string): unknown {
+export function toJson(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {

@@ -1,5 +1,6 @@
 export { faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
 export { parseConsulAddress } from "./address.ts";
+export { mayDifferByAddress, moreTelling } from "./address-order.ts";
 export { applyMayTakeMs, deniedAfterRestoreMs, replicatedAfterRestoreMs } from "./after-restore.ts";
 export {
   type AuthMethod,
@@ -39,7 +40,7 @@ export { isRateLimited, RateLimitError, waitOutRateLimit } from "./rate-limit.ts
 export { type ListedResource, readFullyReadable } from "./readable.ts";
 export { redactAnswer } from "./redact-answer.ts";
 export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "./renewal.ts";
-export { type Right, readRights } from "./rights.ts";
+export { assertMayTakeSnapshots, type Right, readRights } from "./rights.ts";
 export { assertUnchanged, type Outcome, sendArchive } from "./send-archive.ts";
 export { readServerBuild } from "./server-build.ts";
 export { readServerStatus, type ServerStatus, statusTimeoutMs } from "./server-status.ts";

@@ -1,5 +1,9 @@
 import { z } from "zod";
+import { AppError } from "#core/kernel/errors.ts";
+import { toJson } from "./answer-bodies.ts";
 import type { ConsulClient } from "./client.ts";
+import { tokenHelp } from "./consul-refusals.ts";
+import { fromAnswer } from "./errors.ts";
 import { isRateLimited, waitOutRateLimit } from "./rate-limit.ts";
 
 export type Right = {
@@ -7,6 +11,8 @@ export type Right = {
   Access: "read" | "write";
   Segment?: string;
 };
+
+type Where = { datacenter: string; token: string | undefined };
 
 /** Consul refuses more questions at once. */
 const questionsMax = 64;
@@ -19,19 +25,37 @@ const answersSchema = z.array(z.object({ Allow: z.boolean() }));
  */
 export async function readRights(
   client: ConsulClient,
-  where: { datacenter: string; token: string | undefined },
+  where: Where,
   rights: readonly Right[],
 ): Promise<boolean[] | null> {
-  const path = `/v1/internal/acl/authorize?dc=${encodeURIComponent(where.datacenter)}`;
   const allowed: boolean[] = [];
   for (let from = 0; from < rights.length; from += questionsMax) {
     const batch = rights.slice(from, from + questionsMax);
-    const body = JSON.stringify(batch);
-    const ask = () => client.change(path, { method: "POST", body, token: where.token });
-    const { status, text } = await waitOutRateLimit(ask, { isRefused: isRateLimited });
+    const { status, text } = await authorize(client, where, batch);
     const answers = status === 200 ? answersSchema.safeParse(JSON.parse(text)) : null;
     if (answers?.success !== true || answers.data.length !== batch.length) return null;
     allowed.push(...answers.data.map(({ Allow }) => Allow));
   }
   return allowed;
+}
+
+/** @throws AppError `consul_denied` if the client's token can't, and another one if Consul doesn't say. */
+export async function assertMayTakeSnapshots(client: ConsulClient, datacenter: string): Promise<void> {
+  const response = await authorize(client, { datacenter, token: undefined }, [
+    { Resource: "acl", Access: "write" },
+  ]);
+  const [answer] = answersSchema.safeParse(toJson(response.text)).data ?? [];
+  if (answer === undefined) throw fromAnswer(response);
+  if (!answer.Allow)
+    throw new AppError({ code: "consul_denied", userMessage: `Permission denied. ${tokenHelp}` });
+}
+
+function authorize(
+  client: ConsulClient,
+  where: Where,
+  rights: readonly Right[],
+): Promise<{ status: number; text: string }> {
+  const path = `/v1/internal/acl/authorize?dc=${encodeURIComponent(where.datacenter)}`;
+  const ask = () => client.change(path, { method: "POST", body: JSON.stringify(rights), token: where.token });
+  return waitOutRateLimit(ask, { isRefused: isRateLimited });
 }

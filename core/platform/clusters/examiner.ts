@@ -6,9 +6,11 @@ import {
   parseConsulAddress,
 } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Proxies } from "#core/kernel/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type ClusterOf, testConnection } from "./connection-test.ts";
+import type { ClusterOf } from "./connection-test/agent-checks.ts";
+import { testConnection } from "./connection-test/run.ts";
 import type { ConnectionReport, testConnectionInput } from "./contract.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
@@ -21,26 +23,34 @@ export function createExaminer(deps: {
   environment: ReturnType<typeof createEnvironmentCluster>;
   connectionOf: Credentials["connectionOf"];
   row: (id: string) => Promise<ClusterRow>;
-  clientOf: (id: string) => Promise<ConsulClient>;
+  managed: Pick<Managed, "withRenewed">;
   clock: Clock;
   targets: TargetPolicy;
   proxies: Proxies;
 }) {
-  const { environment, connectionOf, row, clientOf, clock, targets, proxies } = deps;
+  const { environment, connectionOf, row, managed, clock, targets, proxies } = deps;
 
-  function examine(
-    client: ConsulClient,
-    { addresses, tlsVerify, token }: ConsulConnection,
-    clusterOf: ClusterOf,
-  ) {
-    const tls = addresses.some((address) => parseConsulAddress(address).tls);
-    const tlsWords = tls ? (tlsVerify ? "TLS verified" : "TLS not verified") : "without TLS";
-    return testConnection(client, tlsWords, {
-      hasToken: token !== null,
-      addresses,
-      nowMs: clock.nowMs,
-      clusterOf,
-    });
+  async function examine(connection: ConsulConnection, clusterOf: ClusterOf): Promise<ConnectionReport> {
+    const { addresses, tlsVerify, token, forceTls } = connection;
+    const tlsWords = tlsVerify ? "TLS verified" : "TLS not verified";
+    const clients: ConsulClient[] = [];
+    function connect(chosenAddresses: string[]): ConsulClient {
+      const client = createConsulClient({ ...connection, addresses: chosenAddresses }, targets);
+      clients.push(client);
+      return client;
+    }
+    try {
+      return await testConnection({
+        connect,
+        hasToken: token !== null,
+        addresses,
+        tlsWordsOf: (address) => (parseConsulAddress(address, forceTls).tls ? tlsWords : "without TLS"),
+        nowMs: clock.nowMs,
+        clusterOf,
+      });
+    } finally {
+      await Promise.all(clients.map((client) => client.close()));
+    }
   }
 
   return {
@@ -48,8 +58,7 @@ export function createExaminer(deps: {
     async examine(id: string): Promise<ConnectionReport> {
       const found = await row(id);
       return examine(
-        await clientOf(id),
-        environment.renewed(found)?.read() ?? connectionOf(found),
+        environment.renewed(found)?.read() ?? managed.withRenewed(id, connectionOf(found)),
         () => null,
       );
     },
@@ -72,12 +81,7 @@ export function createExaminer(deps: {
         tlsVerify: input.tlsVerify,
         proxies,
       };
-      const client = createConsulClient(candidate, targets);
-      try {
-        return await examine(client, candidate, clusterOf);
-      } finally {
-        await client.close();
-      }
+      return examine(candidate, clusterOf);
     },
   };
 }

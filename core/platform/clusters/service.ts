@@ -169,7 +169,7 @@ export function createClusterService(deps: {
       await clients.forget(id);
     },
 
-    ...createExaminer({ ...deps, environment, connectionOf, row, clientOf: clients.client }),
+    ...createExaminer({ ...deps, environment, connectionOf, row }),
 
     syncEnvironment: environment.sync,
 

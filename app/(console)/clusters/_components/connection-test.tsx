@@ -57,7 +57,7 @@ function Checks({ report }: { report: ConnectionReport }) {
   return (
     <ul className={`lines ${css.list}`}>
       {report.checks.map((check) => (
-        <CheckLine key={check.name} check={check} />
+        <CheckLine key={`${check.title} ${check.detail}`} check={check} />
       ))}
     </ul>
   );

@@ -4,7 +4,7 @@ import type { ActionResult } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { ClusterView, ConnectionReport } from "#core/platform/clusters/contract.ts";
 import { createCluster, updateCluster } from "../actions.ts";
 import { type ClusterDraft, draftOf, newDraft, toInput, toTestInput } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
@@ -33,7 +33,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
   const test = () => testing.run(input).catch(() => null);
   /** Tests the connection first. After a failed test, a second click still saves it. */
   const submit = async () => {
-    if (tested || (await test())?.ok === true) save.mutate();
+    if (tested || isFine(await test())) save.mutate();
   };
   return {
     saved,
@@ -48,9 +48,16 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
     saveError: fieldOf(save.error) === null ? save.error : null,
     fieldErrors: fieldErrorsOf(save.error ?? testing.error),
     /** The current settings were tested and failed. */
-    failed: tested && testing.report?.ok === false,
+    failed: tested && !isFine(testing.report),
   };
 }
+
+/** Saving closes the form, so nobody would see a warning about an address or a datacenter without a second click. */
+const isFine = (report: ConnectionReport | null | undefined): boolean =>
+  report?.ok === true &&
+  report.checks.every(
+    ({ name, result }) => result === "pass" || (name !== "address" && name !== "datacenters"),
+  );
 
 function fieldOf(error: unknown): string | null {
   // `addresses.0` is about the field `addresses`.

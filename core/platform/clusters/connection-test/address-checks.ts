@@ -1,0 +1,86 @@
+import { type ConsulClient, mayDifferByAddress, readDatacenters } from "#core/engine/consul/index.ts";
+import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
+import { endsWithin } from "#core/kernel/ends-within.ts";
+import { type AppError, isAppError } from "#core/kernel/errors.ts";
+import { someOf } from "#core/kernel/words.ts";
+import type { ConnectionCheck } from "../contract.ts";
+import { failedReading } from "../read-health.ts";
+import { readServersWithLeader } from "../servers/answering.ts";
+import { pass, warning } from "./check.ts";
+import type { InTime } from "./deadline.ts";
+
+/** The datacenters that an address lists, or its failure. */
+export type Probe = { address: string; result: Promise<string[] | AppError> };
+type Reached = { address: string; datacenters: string[] };
+
+/** Once an address has responded, how long those before it can still take. */
+const graceMs = 2_000;
+
+export const probeAddresses = (client: ConsulClient, inTime: InTime): Probe[] =>
+  [...new Set(client.addresses)].map((address) => ({
+    address,
+    result: inTime(readDatacenters(client, address)),
+  }));
+
+/**
+ * Finds the address that requests would end up at, without waiting for the timeouts of silent ones.
+ * @returns the failures on the way, if there is none.
+ */
+export async function firstReached(probes: readonly Probe[]): Promise<Reached | AppError[]> {
+  const allEnded = Promise.all(probes.map(({ result }) => result));
+  await Promise.race(probes.map(async ({ result }) => isAppError(await result) && allEnded));
+  await endsWithin(allEnded, graceMs);
+  const failures: AppError[] = [];
+  for (const { address, result } of probes) {
+    if (!(await endsWithin(result, 0))) continue;
+    const answer = await result;
+    if (!isAppError(answer)) return { address, datacenters: answer };
+    failures.push(answer);
+    if (!mayDifferByAddress(answer)) break;
+  }
+  return failures;
+}
+
+/** One line for each address besides the reached one: whether it responds, and with the same servers for a datacenter. */
+export function checkOtherAddresses(
+  client: ConsulClient,
+  probes: readonly Probe[],
+  { reachedAddress, datacenter, inTime }: { reachedAddress: string; datacenter: string; inTime: InTime },
+): Promise<ConnectionCheck>[] {
+  const otherProbes = probes.filter(({ address }) => address !== reachedAddress);
+  if (otherProbes.length === 0) return [];
+  async function serversAt(address: string): Promise<Servers> {
+    const servers = await inTime(readServersWithLeader(client, datacenter, address));
+    return isAppError(servers) ? [] : servers;
+  }
+  const reachedServers = serversAt(reachedAddress);
+  const advice = "All addresses must belong to the same cluster.";
+
+  return otherProbes.map(async ({ address, result }) => {
+    const datacenters = await result;
+    if (isAppError(datacenters))
+      return warning("address", `Can't use ${address}`, failedReading(datacenters).problem);
+    if (!datacenters.includes(datacenter))
+      return warning(
+        "address",
+        `${address} doesn't know ${datacenter}`,
+        `It lists ${someOf(datacenters) || "no datacenter"}. ${advice}`,
+      );
+    const [expectedServers, servers] = await Promise.all([reachedServers, serversAt(address)]);
+    if (servers.length === 0 || expectedServers.length === 0) {
+      const unknownAddress = servers.length === 0 ? address : reachedAddress;
+      return warning(
+        "address",
+        `Could not compare the servers at ${address}`,
+        `${unknownAddress} named no servers with a leader for ${datacenter}.`,
+      );
+    }
+    return areApart(expectedServers, servers)
+      ? warning(
+          "address",
+          `${address} leads to other servers`,
+          `In ${datacenter}, it has no server in common with ${reachedAddress}. ${advice}`,
+        )
+      : pass("address", "Also connected", address);
+  });
+}

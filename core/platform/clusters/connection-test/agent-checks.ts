@@ -1,0 +1,90 @@
+import { type ConsulClient, readAutopilot, readClock, readLeader } from "#core/engine/consul/index.ts";
+import type { Servers } from "#core/kernel/consul-servers.ts";
+import { type AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
+import type { ConnectionCheck } from "../contract.ts";
+import { serversOfAutopilot } from "../servers/answering.ts";
+import { block, pass, warning } from "./check.ts";
+
+const clockSlackMs = 30_000;
+
+/** Finds the cluster that has one of these servers, and returns its name. */
+export type ClusterOf = (servers: Servers) => string | null;
+
+export function checkVersion(agent: { version: string } | AppError, tlsWords: string): ConnectionCheck {
+  if (!isAppError(agent)) return pass("reached", "Connected", `${tlsWords}, Consul ${agent.version}`);
+  return agent.code === "consul_denied"
+    ? pass("reached", "Connected", `${tlsWords}, version unknown (the token lacks agent:read)`)
+    : warning("reached", "Connected, but could not check the version", agent.userMessage);
+}
+
+/** Snapshots get the time of the Snapkeep host. A wrong clock breaks their order and therefore retention. */
+export async function checkClock(client: ConsulClient, nowMs: () => number): Promise<ConnectionCheck[]> {
+  const consulMs = await readClock(client).catch(toAppError);
+  if (isAppError(consulMs)) return [warning("clock", "Could not check the clocks", consulMs.userMessage)];
+  if (consulMs === null) return [];
+  const aheadMs = nowMs() - consulMs;
+  if (Math.abs(aheadMs) < clockSlackMs)
+    return [pass("clock", "Clocks are in sync", "less than 30 seconds apart")];
+  const how = aheadMs > 0 ? "ahead of" : "behind";
+  const words = `The Snapkeep host's clock is ${Math.round(Math.abs(aheadMs) / 1_000)} s ${how} Consul's.`;
+  return [
+    warning("clock", "Clocks are not in sync", `${words} Snapshot times use the Snapkeep host's clock.`),
+  ];
+}
+
+export async function checkLeader(client: ConsulClient, datacenter: string): Promise<ConnectionCheck> {
+  try {
+    const leader = await readLeader(client, datacenter);
+    if (leader === null)
+      return warning(
+        "leader",
+        "No cluster leader",
+        "Until a leader is elected, only stale snapshots are possible.",
+      );
+    return pass("leader", "Leader found", leader);
+  } catch (error) {
+    const { code, userMessage } = toAppError(error);
+    return warning(
+      "leader",
+      code === "consul_no_leader" ? "No cluster leader" : "Could not check the leader",
+      userMessage,
+    );
+  }
+}
+
+export async function checkServers(
+  client: ConsulClient,
+  datacenter: string,
+  clusterOf: ClusterOf,
+): Promise<ConnectionCheck[]> {
+  try {
+    const health = await readAutopilot(client, datacenter);
+    // A newly elected leader has no data about the servers yet.
+    if (health.Servers.length === 0) return [];
+    const healthy = health.Servers.filter((server) => server.Healthy).length;
+    const text = `${healthy} of ${health.Servers.length} servers healthy`;
+    const other = clusterOf(serversOfAutopilot(health));
+    return [
+      health.Healthy ? pass("servers", "Servers", text) : warning("servers", "Servers", text),
+      ...(other === null ? [] : [alreadyThere(other)]),
+    ];
+  } catch (error) {
+    const { code, userMessage } = toAppError(error);
+    // The check of the leader has reported that.
+    if (code === "consul_no_leader") return [];
+    return [
+      warning(
+        "servers",
+        "Server health unknown",
+        code === "consul_denied" ? "The token lacks operator:read." : userMessage,
+      ),
+    ];
+  }
+}
+
+const alreadyThere = (name: string): ConnectionCheck =>
+  block(
+    "known",
+    `Already connected as ${name}`,
+    `These are the servers of ${name}. If this address is new, edit ${name} to add it. A second cluster would have its own history, schedules and alerts.`,
+  );

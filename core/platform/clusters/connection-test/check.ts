@@ -1,0 +1,20 @@
+import type { ConnectionCheck } from "../contract.ts";
+
+export const pass = (name: ConnectionCheck["name"], title: string, detail: string): ConnectionCheck => ({
+  name,
+  result: "pass",
+  title,
+  detail,
+});
+export const warning = (name: ConnectionCheck["name"], title: string, detail: string): ConnectionCheck => ({
+  name,
+  result: "warning",
+  title,
+  detail,
+});
+export const block = (name: ConnectionCheck["name"], title: string, detail: string): ConnectionCheck => ({
+  name,
+  result: "block",
+  title,
+  detail,
+});

@@ -1,0 +1,101 @@
+import { type ConsulClient, moreTelling, readAgentSelf } from "#core/engine/consul/index.ts";
+import { type AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
+import type { ConnectionCheck, ConnectionReport } from "../contract.ts";
+import { failedReading } from "../read-health.ts";
+import { serviceAddressWarning } from "../service-address.ts";
+import { checkOtherAddresses, firstReached, probeAddresses } from "./address-checks.ts";
+import { type ClusterOf, checkClock, checkLeader, checkServers, checkVersion } from "./agent-checks.ts";
+import { block, pass, warning } from "./check.ts";
+import { createDeadline } from "./deadline.ts";
+import { checkOtherDatacenters, checkToken } from "./token-checks.ts";
+
+/** Users are promised a result within 15 seconds. */
+const limitMs = 14_000;
+const respondedTitles: Partial<Record<ErrorCode, string>> = {
+  consul_denied: "Consul rejected this token",
+  consul_no_leader: "No cluster leader",
+  consul_error: "This address responds, but can't be used",
+};
+
+type TestOptions = {
+  /** Creates a client for this test alone. Closing it afterwards ends the requests that took too long. */
+  connect: (addresses: string[]) => ConsulClient;
+  hasToken: boolean;
+  addresses: readonly string[];
+  tlsWordsOf: (address: string) => string;
+  nowMs: () => number;
+  clusterOf: ClusterOf;
+};
+type Findings = Omit<ConnectionReport, "durationMs" | "ok">;
+
+/**
+ * Tests a cluster's connection and describes the results. Doesn't throw for errors of Consul: each failed request is a
+ * line of the report.
+ */
+export async function testConnection(options: TestOptions): Promise<ConnectionReport> {
+  const startedAt = performance.now();
+  const { checks, ...facts } = await runChecks(options);
+  const words = serviceAddressWarning(options.addresses);
+  if (words !== null) checks.push(warning("address", words.title, `${words.detail} ${words.todo}`));
+  return {
+    checks,
+    durationMs: Math.round(performance.now() - startedAt),
+    ...facts,
+    ok: checks.every((check) => check.result !== "block"),
+  };
+}
+
+/** The checks run side by side, so that a slow one doesn't use up the time of the others. */
+async function runChecks({
+  connect,
+  addresses,
+  hasToken,
+  tlsWordsOf,
+  nowMs,
+  clusterOf,
+}: TestOptions): Promise<Findings> {
+  const inTime = createDeadline(limitMs);
+  const prober = connect([...addresses]);
+  const probes = probeAddresses(prober, inTime);
+  const reached = await firstReached(probes);
+  if (Array.isArray(reached)) return { checks: [notReached(reached)], consulVersion: null, datacenters: [] };
+  const { address, datacenters } = reached;
+  const client = connect(addresses.slice(prober.addresses.indexOf(address)));
+
+  async function orUnchecked(
+    name: ConnectionCheck["name"],
+    work: Promise<ConnectionCheck | ConnectionCheck[]>,
+  ): Promise<ConnectionCheck[]> {
+    const result = await inTime(work);
+    return isAppError(result)
+      ? [warning(name, `Could not check the ${name}`, result.userMessage)]
+      : [result].flat();
+  }
+  const tokenChecks = orUnchecked("token", checkToken(client, hasToken));
+  const agent = await inTime(readAgentSelf(client));
+  const self = isAppError(agent) ? null : agent;
+  const home = self?.datacenter ?? datacenters[0] ?? "";
+  const otherDatacenters = datacenters.filter((datacenter) => datacenter !== self?.datacenter);
+  const checks = await Promise.all([
+    checkVersion(agent, tlsWordsOf(address)),
+    ...checkOtherAddresses(prober, probes, { reachedAddress: address, datacenter: home, inTime }),
+    orUnchecked("leader", checkLeader(client, home)),
+    orUnchecked("servers", checkServers(client, home, clusterOf)),
+    pass("datacenters", "Datacenters found", datacenters.join(", ")),
+    orUnchecked("clock", checkClock(client, nowMs)),
+    tokenChecks,
+    // The token's check only passes without ACLs, and a blocked token has to be replaced anyway.
+    tokenChecks.then(([check]) =>
+      check?.result === "warning" && datacenters.length > 1
+        ? checkOtherDatacenters(client, otherDatacenters, inTime)
+        : [],
+    ),
+  ]);
+  return { checks: checks.flat(), consulVersion: self?.version ?? null, datacenters };
+}
+
+function notReached(failures: readonly AppError[]): ConnectionCheck {
+  const { code } = failures.reduce(moreTelling);
+  const problems = new Set(failures.map((failure) => failedReading(failure).problem));
+  return block("reached", respondedTitles[code] ?? "Can't connect", [...problems].join(" "));
+}

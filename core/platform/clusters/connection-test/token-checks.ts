@@ -1,0 +1,97 @@
+import {
+  assertMayTakeSnapshots,
+  type ConsulClient,
+  consulSays,
+  readAuthorized,
+  readPrimary,
+  readTokenSelf,
+  tokenHelp,
+} from "#core/engine/consul/index.ts";
+import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { allOf } from "#core/kernel/words.ts";
+import type { ConnectionCheck } from "../contract.ts";
+import { block, pass, warning } from "./check.ts";
+import type { InTime } from "./deadline.ts";
+
+/** An agent accepts 200 connections from one host, and the saved cluster can be using 160. */
+const requestsAtOnce = 24;
+
+/** Whether the token can take and restore snapshots. Consul says so without writing an archive. */
+export async function checkToken(client: ConsulClient, hasToken: boolean): Promise<ConnectionCheck> {
+  try {
+    if ((await readTokenSelf(client)) === null)
+      return pass(
+        "token",
+        "ACLs are off",
+        "Anyone who can connect to this address can take and restore snapshots.",
+      );
+    const canWriteAcls = await readAuthorized(client, { resource: "acl", access: "write" });
+    if (canWriteAcls === null)
+      return warning("token", "Could not check the token", `${tokenHelp} Take a snapshot to find out.`);
+    if (!canWriteAcls)
+      return block("token", "This token can't take snapshots", `Permission denied. ${tokenHelp}`);
+    return warning(
+      "token",
+      "This is a management token",
+      "It can take and restore snapshots. Consul requires a management token because archives contain all secrets.",
+    );
+  } catch (error) {
+    if (isAppError(error) && error.code === "consul_denied") {
+      if (hasToken && consulSays("aclNotFound", error))
+        return block(
+          "token",
+          "Unknown token",
+          `${sentence(error.userMessage)} Enter the SecretID of a token, not its AccessorID.`,
+        );
+      // Without a token, Consul says "not found", which would be misleading.
+      return hasToken
+        ? block("token", "This token can't take snapshots", `${sentence(error.userMessage)} ${tokenHelp}`)
+        : block("token", "ACL token required", `ACLs are enabled, but no token is set. ${tokenHelp}`);
+    }
+    return warning("token", "Could not check the token", toAppError(error).userMessage);
+  }
+}
+
+/** Tries the token in other datacenters than the agent's. Those with the same problem share a warning. */
+export async function checkOtherDatacenters(
+  client: ConsulClient,
+  datacenters: readonly string[],
+  inTime: InTime,
+): Promise<ConnectionCheck[]> {
+  const requests: Promise<unknown>[] = [];
+  const results = await Promise.all(
+    datacenters.map(async (datacenter, position) => {
+      const ask = () => readDenial(client, datacenter);
+      const request = requests[position - requestsAtOnce]?.then(ask, ask) ?? ask();
+      requests.push(request);
+      const denial = await inTime(request);
+      if (denial === null) return [];
+      return isAppError(denial)
+        ? [{ datacenter, title: "Could not check the token", detail: sentence(denial.userMessage) }]
+        : [{ datacenter, title: "This token can't take snapshots", detail: denial }];
+    }),
+  );
+  return [...groupBy(results.flat(), ({ detail }) => detail)].map(([detail, problems]) =>
+    warning(
+      "datacenters",
+      `${problems[0]?.title} in ${allOf(problems.map(({ datacenter }) => datacenter))}`,
+      detail,
+    ),
+  );
+}
+
+/** Why a datacenter refuses snapshots with this token, or null. @throws AppError if that is unknown. */
+async function readDenial(client: ConsulClient, datacenter: string): Promise<string | null> {
+  try {
+    await assertMayTakeSnapshots(client, datacenter);
+    return null;
+  } catch (error) {
+    if (!isAppError(error) || error.code !== "consul_denied") throw error;
+    // Consul can forward a request without its local token, so its words don't tell the causes apart.
+    const primary = await readPrimary(client, datacenter).catch(nullIfExpected);
+    const replication = primary === null ? "" : `, and check the ACL replication from ${primary.datacenter}`;
+    return `Consul rejects it there. Use a global token with acl = "write" in all datacenters${replication}. A local token only works in its own datacenter.`;
+  }
+}
