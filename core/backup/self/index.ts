@@ -1,5 +1,7 @@
 export { type DestinationRestore, restoreFromDestination } from "./from-destination.ts";
-export { databaseName } from "./held.ts";
+export { anchorsName, databaseName } from "./held.ts";
+export { companionsOf } from "./leftovers.ts";
+export { moveAside } from "./move-aside.ts";
 export { restoreBackup } from "./restore.ts";
 export { logRestored, readRestored } from "./restored.ts";
 export { backupKeyOf, createBackupStates } from "./state.ts";

@@ -6,11 +6,10 @@ import { postgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/i
 import { nullIfMissing } from "#core/kernel/missing-file.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Base } from "../base.ts";
+import { counterName } from "./missing-database.ts";
 import { databaseOf } from "./open-records.ts";
 
 const settingKey = "database.origin";
-/** In the data folder. It has the number of starts and stops, which an older database doesn't reach. */
-const counterName = "starts";
 
 const origin = z.object({
   count: z.number(),

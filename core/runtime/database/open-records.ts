@@ -13,9 +13,10 @@ import {
   openPostgresql,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { assertKeyOf } from "../keyring/master-key.ts";
+import { moveOldLogAside, whyNoNewDatabase } from "./missing-database.ts";
 import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
 import { newDatabaseWarning } from "./whole-database.ts";
 
@@ -50,6 +51,7 @@ export const postgresqlMigrationsOf = (migrationsFolder: string): string => `${m
 export async function openRecords(options: Options): Promise<OpenRecords> {
   const { env, dataFolder, migrationsFolder, log, onWritten, lease } = options;
   const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
+  if (env.SNAPKEEP_NEW_DATABASE === true) log.warn(newDatabaseWarning);
   const url = databaseUrl(env);
   if (url !== null) {
     const db = await openPostgresql({
@@ -59,12 +61,14 @@ export async function openRecords(options: Options): Promise<OpenRecords> {
       assertKey,
       onWritten,
     });
-    if (env.SNAPKEEP_NEW_DATABASE === true) log.warn(newDatabaseWarning);
     markPostgresqlUsed(env);
     return { db, images: null, recordsFault: () => null, isChecked: () => true, close: db.close };
   }
+  const refusal = whyNoNewDatabase(env);
+  if (refusal !== null) throw conflict(refusal);
   const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
   try {
+    await moveOldLogAside(env, log);
     return await openFile(databaseOf(env), { migrationsFolder, assertKey, onWritten, log, unlock });
   } catch (error) {
     unlock();
@@ -97,7 +101,9 @@ export async function openBesideServer(
   if (!existsSync(file))
     throw new AppError({
       code: "not_found",
-      userMessage: `No Snapkeep data in ${dataFolder}. Start the server once, or set SNAPKEEP_DATA to the data folder.`,
+      userMessage:
+        whyNoNewDatabase(env) ??
+        `No Snapkeep data in ${dataFolder}. Start the server once, or set SNAPKEEP_DATA to the data folder.`,
     });
   const unlock = lockIfAlone(path.join(dataFolder, "instance.lock"));
   const isAlone = unlock !== null;

@@ -7,7 +7,7 @@ const emptyWords =
 const partialWords =
   "The database has only a part of a dump. Snapkeep waits until the whole dump is restored. If the restore has failed, repeat it in an empty database.";
 export const newDatabaseWarning =
-  "Remove SNAPKEEP_NEW_DATABASE. With it, Snapkeep doesn't wait while a dump is restored.";
+  "Remove SNAPKEEP_NEW_DATABASE. With it, Snapkeep doesn't wait for a missing database to be restored.";
 
 /** Why an instance must write nothing into a database: the restore of a dump would then fail in part. Null: it can. */
 export function reasonToWait(env: Env, state: Contents["state"]): string | null {

@@ -10,7 +10,9 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import { type LocalRuntime, openLocal } from "../commands/local.ts";
 import { openToOthers, prepareDataFolder } from "../database/data-folder.ts";
+import { whyNoNewDatabase } from "../database/missing-database.ts";
 import { databaseOf } from "../database/open-records.ts";
+import { newDatabaseWarning } from "../database/whole-database.ts";
 import { ownAddress } from "../services/records.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
 import type { Finding } from "./finding.ts";
@@ -55,9 +57,14 @@ export async function* checkUp({
   } else {
     const file = databaseOf(env);
     if (!existsSync(file)) {
-      yield { name: "records", result: "warning", text: "None yet. They are created on first start." };
+      const refusal = whyNoNewDatabase(env);
+      yield refusal === null
+        ? { name: "records", result: "warning", text: "None yet. They are created on first start." }
+        : { name: "records", result: "block", text: refusal };
       return;
     }
+    if (env.SNAPKEEP_NEW_DATABASE === true)
+      yield { name: "settings", result: "warning", text: newDatabaseWarning };
     yield await found("database", async () => {
       const fault = await checkDatabase(file).fault;
       if (fault !== null) throw new Error(damagedWords(file, fault));

@@ -1,0 +1,37 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { anchorsName, companionsOf, databaseName, moveAside } from "#core/backup/self/index.ts";
+import { postgresqlMarkName } from "#core/engine/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+
+/** In the data folder. It has the number of starts and stops, which an older database doesn't reach. */
+export const counterName = "starts";
+/** Each is written after the database, so a first start that was killed never leaves one without it. */
+const traceNames = [counterName, anchorsName, `${databaseName}-wal`];
+
+const pathOf = (env: Env, name: string): string => path.resolve(env.SNAPKEEP_DATA, name);
+const has = (env: Env, name: string): boolean => existsSync(pathOf(env, name));
+
+/**
+ * Why a start with SQLite must not create a database, or null. A service manager can restart Snapkeep between the
+ * renaming of a damaged database and its restore. An empty one would block that restore, and offer the setup again.
+ */
+export function whyNoNewDatabase(env: Env): string | null {
+  if (has(env, databaseName) || env.SNAPKEEP_NEW_DATABASE === true) return null;
+  const folder = path.resolve(env.SNAPKEEP_DATA);
+  const startEmpty = "To start with an empty database, start Snapkeep once with SNAPKEEP_NEW_DATABASE=true.";
+  if (has(env, postgresqlMarkName))
+    return `The data folder ${folder} belongs to a PostgreSQL database. Set SNAPKEEP_DATABASE_URL to its URL. ${startEmpty}`;
+  return traceNames.some((name) => has(env, name))
+    ? `The data folder ${folder} has had a database, but ${databaseName} is missing. Restore a backup with snapkeep backup --restore. ${startEmpty}`
+    : null;
+}
+
+/** SQLite deletes the write-ahead log beside a new database, although it has the old one's latest changes. */
+export async function moveOldLogAside(env: Env, log: Logger): Promise<void> {
+  if (has(env, databaseName)) return;
+  const files = companionsOf(databaseName).map((name) => ({ name, file: pathOf(env, name) }));
+  for (const { folder, names } of await moveAside(path.resolve(env.SNAPKEEP_DATA), files))
+    log.warn({ folder, names }, "files of the previous database were moved");
+}
