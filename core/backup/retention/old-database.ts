@@ -13,6 +13,7 @@ const causeTexts = {
   "rolled back": "Snapkeep's database was replaced by an older one.",
   "used elsewhere": "Another instance has used a destination with a copy of Snapkeep's database.",
   "newer copies": "A destination has snapshots that are newer than Snapkeep's database.",
+  "newer archives": "The archive folder had snapshots that Snapkeep's database didn't know.",
   unreadable: "Snapkeep can't tell whether its database was restored or copied.",
 } as const;
 export type OldDatabaseCause = keyof typeof causeTexts;
@@ -71,9 +72,9 @@ export function createOldDatabase(deps: {
       ? before
       : { text: causeTexts[cause], isCopy: cause === "restored" || cause === "copied" };
     const witnesses = cause === "copied" ? (before?.witnesses ?? (await store.destinationIds())) : [];
-    await store.putOldDatabase(
-      JSON.stringify({ text, isCopy, witnesses, atMs: clock.nowMs(), seenMs: clock.seenMs() }),
-    );
+    // A command only knows the running time that the server has last saved.
+    const seenMs = Math.max(clock.seenMs(), before?.seenMs ?? 0);
+    await store.putOldDatabase(JSON.stringify({ text, isCopy, witnesses, atMs: clock.nowMs(), seenMs }));
     log.warn({ cause }, "database may be outdated, so earlier snapshots are kept");
   }
 

@@ -2,6 +2,7 @@ import type { Inspection } from "#core/engine/archive/index.ts";
 import type { Prisma, Snapshot } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
+import type { Servers } from "#core/kernel/consul-servers.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
@@ -102,6 +103,13 @@ export function createSnapshotStore(db: Database) {
         select: { archiveBytes: true, leaderName: true },
       }),
 
+    /** The datacenters in which Snapkeep has taken a snapshot with one of these servers. */
+    datacentersWith: (servers: Servers) =>
+      prisma.snapshot.groupBy({
+        by: ["clusterId", "datacenter"],
+        where: { mode: { not: "file" }, OR: servers.map(withServer) },
+      }),
+
     /** Adds a server's name to the snapshots that it has led. Its raft ID decides, because addresses are used again. */
     nameLeader: (
       dc: Pick<SnapshotRecord, "clusterId" | "datacenter">,
@@ -112,7 +120,7 @@ export function createSnapshotStore(db: Database) {
           ...dc,
           leader: address,
           leaderName: null,
-          metaJson: { contains: `"ID":"${id}","Address":"${address}"` },
+          ...withServer({ id, address }),
         },
         data: { leaderName: node },
       }),
@@ -177,3 +185,7 @@ export function pinnedUntil(until: Date | null, clock: SeenClock) {
 /** All datacenters with a row. */
 export const snapshotDatacenters = (db: Database): Promise<Datacenter[]> =>
   createSnapshotStore(db).datacenters(null);
+
+function withServer({ id, address }: Servers[number]): { metaJson: { contains: string } } {
+  return { metaJson: { contains: `"ID":"${id}","Address":"${address}"` } };
+}

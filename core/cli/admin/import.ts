@@ -52,7 +52,7 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
       const isInStore = await isSameFolder(path.dirname(file), local.archivesFolder);
       const onBytes = (bytes: number) => io.progress.add(folderFile.name, bytes, folderFile.bytes);
       const results = importFile(folderFile, (name, content) =>
-        store({ file, name, isInStore, ...cluster, onBytes }, content),
+        store({ file, name, isInStore, cluster, onBytes }, content),
       );
       for await (const result of results) {
         io.progress.hide();
@@ -66,10 +66,10 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
     }
   });
   if (options.format === "text") await io.out.write(`${summaryText(counts)}\n`);
-  if (counts.imported > 0 && cluster.clusterId === null && options.cluster !== undefined)
+  if (counts.imported > 0 && cluster?.clusterId === null)
     await complain(
       io,
-      `No cluster named ${visible(options.cluster)}. The snapshots get this name, but no cluster's retention or destinations apply to them.`,
+      `No cluster named ${visible(cluster.clusterName)}. The snapshots get this name, but no cluster's retention or destinations apply to them.`,
     );
   if (counts.bad + counts.unreadable > 0) return exitCodes.found;
   if (counts.imported + counts.known > 0) return exitCodes.fine;
@@ -86,8 +86,9 @@ async function isSameFolder(folder: string, otherFolder: string): Promise<boolea
 
 /** Finds a cluster by name or ID. Otherwise uses the name alone, because the cluster may no longer exist. */
 async function clusterOf(local: LocalRuntime, nameOrId: string | undefined) {
+  if (nameOrId === undefined) return null;
   const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
-  return { clusterId: cluster?.id ?? null, clusterName: cluster?.name ?? nameOrId ?? "imported" };
+  return { clusterId: cluster?.id ?? null, clusterName: cluster?.name ?? nameOrId };
 }
 
 async function writeFileResult({ out }: CommandIo, result: FileImport): Promise<void> {

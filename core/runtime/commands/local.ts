@@ -174,7 +174,11 @@ export async function openLocal({
       const unlock = lockImport(path.join(dataFolder, "import.lock"));
       const scratch = path.join(dataFolder, "import.partial");
       try {
-        const importer = createImporter({ ...services, archives: deletion.archives });
+        const importer = createImporter({
+          ...services,
+          archives: deletion.archives,
+          holdEarlier: () => services.oldDatabase.note("newer archives"),
+        });
         if (isAlone) await importer.sweep();
         return await work(async (file, content) => {
           // The last one can be a second name of a stored archive, so it is never written to again.

@@ -2,7 +2,6 @@ import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
-import { keyOf } from "#core/kernel/permission.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { asLocal } from "../names.ts";
@@ -10,6 +9,7 @@ import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { loadProblemColumn } from "../storing/load-problem.ts";
 import type { Outcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
+import { accessorBefore } from "./accessor-before.ts";
 import { timeInName } from "./name-time.ts";
 import { onlyDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
@@ -66,17 +66,6 @@ export function createAdopter(deps: {
     return namedRow?.archiveSha256 === sha256 ? namedRow : store.goodBySha256(sha256);
   }
 
-  /**
-   * A restore onto new servers needs the AccessorID of the token that took the snapshot. A copy doesn't contain it, so
-   * this uses the AccessorID of the datacenter's previous good snapshot.
-   */
-  async function accessorBefore({ clusterId, own }: ForeignArchive, datacenter: string | null) {
-    if (own === null || clusterId === null || datacenter === null) return null;
-    const dc = { clusterId, datacenter };
-    const previous = (await store.lastGood([dc], own.takenAt)).get(keyOf(dc));
-    return (previous && (await store.find(previous.id))?.tokenAccessorId) ?? null;
-  }
-
   return async (foreign: ForeignArchive): Promise<Adoption> => {
     const { source, name, own, signal, subject, saveLocation } = foreign;
     // The copy keeps its ID if no row has it, or only a failed one. In a restored database, a snapshot that was still
@@ -104,7 +93,8 @@ export function createAdopter(deps: {
       consulVersion,
       ...loadProblemColumn(inspection, consulVersion),
       datacenter,
-      tokenAccessorId: await accessorBefore(foreign, datacenter),
+      tokenAccessorId:
+        own && (await accessorBefore(store, { clusterId: foreign.clusterId, datacenter }, own.takenAt)),
       ...(own !== null && { takenAt: own.takenAt }),
       durationMs: Math.round(clock.monotonicMs() - startedMs),
     };

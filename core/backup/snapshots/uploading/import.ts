@@ -2,21 +2,26 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import path from "node:path";
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import type { ArchiveFinding } from "#core/engine/archive/index.ts";
+import type { ArchiveFinding, VerifyReport } from "#core/engine/archive/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
+import { serversIn } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, snapshotIdOf } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { createMountCheck } from "../checking/mount-check.ts";
+import { returnedRequestLine } from "../found-copy.ts";
+import { createdAtOf } from "../history/rows.ts";
 import { isRemoteOnly } from "../names.ts";
 import { createSnapshotStore } from "../store.ts";
 import { loadProblemColumn } from "../storing/load-problem.ts";
 import { createOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
+import { accessorBefore } from "./accessor-before.ts";
+import { type ClusterList, createDatacenterFinder } from "./own-datacenter.ts";
 import { onlyDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
@@ -29,8 +34,8 @@ export type ImportOptions = {
   readonly isScratch: boolean;
   /** Whether the file is already in the archive folder and can stay there. */
   readonly isInStore: boolean;
-  readonly clusterId: string | null;
-  readonly clusterName: string;
+  /** The cluster that the user has named, if any. */
+  readonly cluster: { clusterId: string | null; clusterName: string } | null;
   readonly byName: string;
   readonly requestId: string;
   readonly correlationId: string;
@@ -47,6 +52,9 @@ type Deps = {
   archives: ArchiveStore;
   deletion: Pick<Deletion, "removeStray">;
   audit: AuditService;
+  clusters: ClusterList;
+  /** Keeps the snapshots up to now until an administrator releases them. */
+  holdEarlier: () => Promise<void>;
   clock: SeenClock;
   fingerprintKey: string;
   log: Logger;
@@ -72,6 +80,7 @@ export function createImporter(deps: Deps) {
   const outcomes = createOutcomes({ store, clock });
   const mountCheck = createMountCheck({ ...deps, store, mayBeNew: false });
   const saveEnd = createSaveEnd({ db, audit });
+  const findDatacenter = createDatacenterFinder(store, deps.clusters);
 
   /** Uses the ID in the file name if it is free. */
   async function chooseId({ name, isInStore }: ImportOptions, sha256: string) {
@@ -95,6 +104,16 @@ export function createImporter(deps: Deps) {
     if (linked !== null)
       return { how: isScratch ? ("copied" as const) : ("linked" as const), writer: linked };
     return { how: "copied" as const, writer: await archives.create(id) };
+  }
+
+  /** Gives a file from the archive folder its datacenter again, if that is certain. */
+  async function returnToDatacenter(row: ReturnType<typeof rowOf>, { meta }: VerifyReport) {
+    const dc = await findDatacenter(serversIn(meta), row.datacenter);
+    if (dc === null) return row;
+    // Retention applies as soon as the row exists, and a pin may have been lost with the previous row.
+    await deps.holdEarlier();
+    const tokenAccessorId = await accessorBefore(store, dc, createdAtOf(meta?.id ?? "") ?? row.takenAt);
+    return { ...row, ...dc, tokenAccessorId, requestLine: returnedRequestLine(row.id) };
   }
 
   return {
@@ -139,17 +158,18 @@ export function createImporter(deps: Deps) {
         });
       }
       await writer.commit();
-      const datacenter = onlyDatacenter(inspection?.datacenters);
+      const plainRow = rowOf(options, id, clock, onlyDatacenter(inspection?.datacenters));
+      const row =
+        options.isInStore && options.cluster === null ? await returnToDatacenter(plainRow, report) : plainRow;
       const consulVersion = inspection?.serverVersions.names[0] ?? null;
       const facts = {
         leader: null,
         consulVersion,
         ...loadProblemColumn(inspection, consulVersion),
-        datacenter,
+        datacenter: row.datacenter,
         durationMs: Math.round(clock.monotonicMs() - startedMs),
       };
       const auditSubject = { ...subject, target: { id, label: options.name } };
-      const row = rowOf(options, id, clock, datacenter);
       await saveEnd(outcomes.endAsImported(row, { report, facts, subject: auditSubject }));
       return { kind: "imported", id, how };
     },
@@ -163,7 +183,7 @@ export function createImporter(deps: Deps) {
 }
 
 function rowOf(options: ImportOptions, id: string, clock: SeenClock, datacenter: string | null) {
-  const { clusterId, clusterName, byName, requestId, correlationId, name } = options;
+  const { cluster, byName, requestId, correlationId, name } = options;
   const now = new Date(clock.nowMs());
   return {
     id,
@@ -174,8 +194,7 @@ function rowOf(options: ImportOptions, id: string, clock: SeenClock, datacenter:
     takenAt: now,
     startedAt: now,
     seenAt: new Date(clock.seenMs()),
-    clusterId,
-    clusterName,
+    ...(cluster ?? { clusterId: null, clusterName: "imported" }),
     datacenter,
     note: `imported from ${name}`,
     byName,

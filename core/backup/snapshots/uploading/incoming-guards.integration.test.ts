@@ -56,11 +56,22 @@ const importerOf = (fixture: RetentionFixture) =>
     audit: createAuditService({ ...fixture, chainKey: testChainKey }),
     fingerprintKey: testChainKey,
     mayBeNew: false,
+    holdEarlier: () => fixture.oldDatabase.note("newer archives"),
   });
 
 function importFile(fixture: RetentionFixture, bytes = good, change: Partial<ImportOptions> = {}) {
   const file = path.join(fixture.folder, "source");
-  const options = { ...origin, file, name, isScratch: false, isInStore: false, onBytes: () => {}, ...change };
+  const cluster = { clusterId: origin.clusterId, clusterName: origin.clusterName };
+  const options = {
+    ...origin,
+    cluster,
+    file,
+    name,
+    isScratch: false,
+    isInStore: false,
+    onBytes: () => {},
+    ...change,
+  };
   writeFileSync(options.file, bytes, { mode: 0o600 });
   return importerOf(fixture).importFile(options, subject);
 }

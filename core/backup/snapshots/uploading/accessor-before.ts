@@ -1,0 +1,17 @@
+import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import type { SnapshotStore } from "../store.ts";
+
+/**
+ * A restore onto new servers needs the AccessorID of the token that took the snapshot. An archive doesn't name it, so
+ * this uses the AccessorID of the datacenter's previous good snapshot.
+ */
+export async function accessorBefore(
+  store: SnapshotStore,
+  { clusterId, datacenter }: Scope,
+  takenAt: Date,
+): Promise<string | null> {
+  if (clusterId === null || datacenter === null) return null;
+  const dc = { clusterId, datacenter };
+  const previous = (await store.lastGood([dc], takenAt)).get(keyOf(dc));
+  return (previous && (await store.find(previous.id))?.tokenAccessorId) ?? null;
+}

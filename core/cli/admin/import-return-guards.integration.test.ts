@@ -1,0 +1,83 @@
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { sharedHolds } from "#core/backup/retention/holds.ts";
+import { createOldDatabase } from "#core/backup/retention/old-database.ts";
+import { createRetentionStore } from "#core/backup/retention/store.ts";
+import { isFoundCopy } from "#core/backup/snapshots/index.ts";
+import { createSnapshotStore } from "#core/backup/snapshots/store.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
+import { dc1, prepareDeletionFixtures, type SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
+import { databaseUrlOf, isOnPostgresql } from "#testing/test-records.ts";
+
+const newFixture = prepareDeletionFixtures();
+const id = "s-000000000001";
+const server = { Suffrage: 0, ID: "server-1", Address: "127.0.0.1:8300" };
+const metaOf = (...Servers: object[]) => ({ Configuration: { Servers } });
+const takenWith = (change: Partial<typeof server> = {}): SnapshotChange => ({
+  takenAt: new Date("2020-01-01"),
+  tokenAccessorId: "accessor",
+  metaJson: JSON.stringify(metaOf({ ...server, ...change })),
+});
+type Story = { older?: SnapshotChange; other?: SnapshotChange; from?: string; flags?: string[] };
+
+/** Imports an archive that is newer than the history. Its datacenter has got a second server since. */
+async function importNewer({ older, other, from = "archives", flags = [] }: Story) {
+  const fixture = await newFixture();
+  const { db, folder } = fixture;
+  const times = { createdAt: new Date(), updatedAt: new Date() };
+  await db.prisma.cluster.create({
+    data: { id: dc1.clusterId, name: "prod", source: "console", addressesJson: "[]", ...times },
+  });
+  await fixture.addSnapshots({ older: { ...takenWith(), ...older }, ...(other && { other }) });
+  const file = path.join(folder, from, `${id}.snap`);
+  writeFileSync(file, writeArchive({ meta: metaOf({ ...server, ID: "server-2" }, server) }));
+  const dataFolder = path.dirname(folder);
+  const result = await runInProcess(dataFolder, ["import", file, ...flags], {
+    SNAPKEEP_SECRET: "a key for tests, and for nothing else",
+    SNAPKEEP_ARCHIVES: path.join(folder, "archives"),
+    ...(isOnPostgresql && { SNAPKEEP_DATABASE_URL: databaseUrlOf(dataFolder) }),
+  });
+  expect(result).toMatchObject({ code: 0 });
+  const row = await db.prisma.snapshot.findUniqueOrThrow({ where: { id } });
+  return { ...fixture, row, store: createSnapshotStore(db) };
+}
+
+it.each<[string, Story, string | null, boolean]>([
+  ["one datacenter has one of its servers", {}, dc1.clusterId, true],
+  ["none has", { older: takenWith({ ID: "server-9" }) }, null, false],
+  ["the server had another raft address", { older: takenWith({ Address: "127.0.0.2:8300" }) }, null, false],
+  ["two datacenters have it", { other: { ...takenWith(), clusterId: "clone" } }, null, false],
+  ["only an upload has it", { older: { mode: "file" } }, null, false],
+  ["that datacenter has another name", { older: { datacenter: "dc2" } }, null, false],
+  ["that cluster was removed", { older: { clusterId: "removed" } }, null, false],
+  ["it is in another folder", { from: "copies" }, null, false],
+  ["the user names its cluster", { flags: ["--cluster", "prod"] }, dc1.clusterId, false],
+  ["the user names an unknown cluster", { flags: ["--cluster", "imported"] }, null, false],
+])("labels and offers an archive if %s", async (_, story, clusterId, isOffered) => {
+  const { row, store } = await importNewer(story);
+  const suggested = (await store.lastSuggested([dc1], new Date())).get(keyOf(dc1));
+  expect([row.clusterId, isFoundCopy(row), suggested?.id === id]).toEqual([clusterId, isOffered, isOffered]);
+});
+
+it("a returned archive displaces nothing, and is held until it is released", async () => {
+  const { db, clock, row, store } = await importNewer({});
+  expect(row).toMatchObject({ clusterName: "prod", tokenAccessorId: "accessor" });
+  expect((await store.lastGood([dc1], new Date())).get(keyOf(dc1))?.id).toBe("older");
+  const kept = (await store.keptOf(dc1)).find((snapshot) => snapshot.id === id) ?? expect.unreachable();
+  expect(kept.isUpload).toBe(true);
+
+  const oldDatabase = createOldDatabase({
+    store: createRetentionStore(db),
+    clock,
+    log: createLogger("silent"),
+  });
+  const holds = async () =>
+    (await sharedHolds(dc1, null, { oldDatabase, lossHolds: async () => () => null }))(kept);
+  expect(await holds()).toEqual(["old database"]);
+  await oldDatabase.release(db.prisma);
+  expect(await holds()).toEqual([]);
+});
