@@ -3,6 +3,8 @@ name: Release
 on:
   push:
     tags: ["v[0-9]+.[0-9]+.[0-9]+"]
+  # For an existing tag: choose it under "Use workflow from".
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -44,7 +46,7 @@ jobs:
         with:
           node-version: 24
       - name: Check that the tag is the version of the package
-        run: test "$GITHUB_REF_NAME" = "v$(node --print 'require("./package.json").version')"
+        run: test "$GITHUB_REF" = "refs/tags/v$(node --print 'require("./package.json").version')"
       - run: npm run release
       - name: Check that the package starts
         run: |
