@@ -1,5 +1,6 @@
 # Snapkeep with a Consul server, to try it:
 #
+#   rm -f deploy/container/snapkeep-*.tgz
 #   npm pack --pack-destination deploy/container
 #   docker compose --file deploy/container/compose.yaml up --build
 #   docker compose --file deploy/container/compose.yaml exec snapkeep cat /data/setup-token
@@ -26,7 +27,7 @@ services:
     depends_on:
       - consul
   consul:
-    image: docker.io/hashicorp/consul:1.21
+    image: docker.io/hashicorp/consul:2.1
     command: agent -server -bootstrap-expect=1 -client=0.0.0.0 -ui
     volumes:
       - consul:/consul/data

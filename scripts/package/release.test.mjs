@@ -1,12 +1,14 @@
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { expect, it } from "vitest";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { inRepo } from "../lib/paths.mjs";
 import { chooserFolder, fallbackFolder, portableFolder } from "./driver.mjs";
 
 const semver = createRequire(import.meta.url)("next/dist/compiled/semver");
 const read = (file) => readFileSync(inRepo(file), "utf8");
-const { version, engines } = JSON.parse(read("package.json"));
+const { version, engines, files } = JSON.parse(read("package.json"));
 
 it("the samples, the manual and the changelog have the version of the package", () => {
   const pages = ["README.md", "docs/getting-started.md", "docs/install.md"];
@@ -43,4 +45,16 @@ it("no dependency gets an SQLite driver of its own, and npm can't leave one out 
     { folder: fallbackFolder, dev: true },
     { folder: portableFolder, dev: true },
   ]);
+});
+
+it("the package takes in no .env file and no earlier package", () => {
+  const wanted = ["deploy/container/compose.yaml", "deploy/systemd/snapkeep.env", "package.json"];
+  const unwanted = ["deploy/container/.env", "docs/.env.local", "deploy/container/snapkeep-1.0.0.tgz"];
+  const cwd = folderWith({
+    ...Object.fromEntries([...wanted, ...unwanted].map((name) => [name, ""])),
+    "package.json": JSON.stringify({ name: "snapkeep", version, files }),
+  });
+  const output = execFileSync("npm", ["pack", "--dry-run", "--offline", "--json"], { cwd, encoding: "utf8" });
+  const [packed] = Object.values(JSON.parse(output));
+  expect(packed.files.map(({ path }) => path).sort()).toEqual(wanted);
 });

@@ -30,6 +30,7 @@ envFrom:
   - secretRef:
       name: {{ . }}
   {{- end }}
+resources: {{ toJson .Values.resources }}
 securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true

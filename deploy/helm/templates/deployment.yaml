@@ -144,7 +144,6 @@ spec:
               port: http
             periodSeconds: 5
             timeoutSeconds: 15
-          resources: {{ toJson .Values.resources }}
       volumes:
         - name: data
           persistentVolumeClaim:
