@@ -36,7 +36,14 @@ beforeAll(async () => {
 });
 afterAll(() => fixture.close());
 
-const list = async (filter: AuditListInput) => (await fixture.audit.list(auditListInput.parse(filter))).rows;
+/** An export reads the log in its own way, and has to find what the page shows. */
+async function list(input: AuditListInput) {
+  const filter = auditListInput.parse(input);
+  const { rows } = await fixture.audit.list(filter);
+  const store = createAuditStore(fixture.db, createSeals(testChainKey));
+  expect(await createReads(store).step(filter, null, filter.limit)).toHaveLength(rows.length);
+  return rows;
+}
 
 it.each<[AuditListInput, number[]]>([
   [{ q: "download" }, [6, 3, 2, 1]],

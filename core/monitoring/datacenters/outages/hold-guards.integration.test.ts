@@ -10,6 +10,8 @@ type Story = {
   endedDaysAgo?: number;
   isDismissed?: true;
   restoredId?: string;
+  /** What a rollback of that restore has restored. */
+  rollbackId?: string;
   uploadIndex?: number;
   serverIds?: string[];
 };
@@ -30,6 +32,12 @@ it.each<[string, Story, string[]]>([
   ["ended over three days ago", { endedDaysAgo: 3.1 }, []],
   ["was dismissed", { ...ended, isDismissed: true }, []],
   ["had its snapshot restored", { ...ended, restoredId: "stale" }, []],
+  [
+    "had its snapshot restored and rolled back",
+    { ...ended, restoredId: "stale", rollbackId: "next" },
+    ["stale"],
+  ],
+  ["got its snapshot back by a rollback", { ...ended, restoredId: "lower", rollbackId: "stale" }, []],
   ["had an equal snapshot restored", { ...ended, restoredId: "equal" }, []],
   [
     "had a snapshot with the same index but a later term restored",
@@ -41,7 +49,14 @@ it.each<[string, Story, string[]]>([
   ["has a newer upload that may be from anywhere", { uploadIndex: 120 }, ["good", "stale"]],
 ])(
   "keeps the right snapshots of an outage that %s",
-  async (_, { endedDaysAgo, isDismissed, restoredId, uploadIndex = 90, serverIds = [] }, heldIds) => {
+  async (_, {
+    endedDaysAgo,
+    isDismissed,
+    restoredId,
+    rollbackId,
+    uploadIndex = 90,
+    serverIds = [],
+  }, heldIds) => {
     const { db, clock, addSnapshots } = await openFixture();
     await db.prisma.outage.deleteMany();
     await db.prisma.restore.deleteMany();
@@ -61,15 +76,18 @@ it.each<[string, Story, string[]]>([
     if (endedDaysAgo)
       await store.end(outage, { offer: "new_servers", snapshotId: "stale" }, daysAgo(endedDaysAgo));
     if (isDismissed) await store.dismiss(dc1, "stale", db.prisma);
-    if (restoredId)
-      await db.prisma.restore.create({
-        data: restoreRow("r-1", {
+    const restore = (id: string, snapshotId: string, returnOf: string | null) =>
+      db.prisma.restore.create({
+        data: restoreRow(id, {
           ...dc1,
-          snapshotId: restoredId,
+          snapshotId,
+          returnOf,
           state: "succeeded",
           firstByteSentAt: daysAgo(1),
         }),
       });
+    if (restoredId) await restore("r-1", restoredId, null);
+    if (rollbackId) await restore("r-2", rollbackId, "r-1");
     const holdOf = await withOutageHolds(async () => () => null, { store, clock })(dc1);
     expect(Object.keys(rows).filter((id) => holdOf(dc1, { id, takenAt: 0 }) === "outage")).toEqual(heldIds);
   },

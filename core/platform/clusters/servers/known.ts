@@ -16,7 +16,7 @@ export type KnownServersDeps = {
  */
 export async function readKnownServers(
   { clusters, snapshotServers }: KnownServersDeps,
-  datacenters: readonly KnownDatacenter[],
+  datacenters: readonly (Datacenter & Pick<KnownDatacenter, "raftServers">)[],
 ): Promise<KnownServers[]> {
   const clusterNames = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
   const inSnapshots = await snapshotServers(
