@@ -3,6 +3,7 @@
  * runbooks still have them. Each leads to the section that has the topic now, or that links to its new page.
  */
 export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
+  "CHANGELOG.md#before-you-upgrade-from-010": ["subjects-of-notifications", "log-messages"],
   "docs/api.md#find-the-cluster-id": ["find-the-id-of-a-cluster"],
   "docs/audit-log.md#audit-log": ["find-an-answer"],
   "docs/benchmarks.md#30000-keys": ["a-usual-datacenter"],
@@ -72,14 +73,15 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/schedules.md#the-rpo": ["the-objective"],
   "docs/scripts.md#other-consul-requests": ["other-requests-of-a-script"],
   "docs/snapshots.md#staleness": ["how-fresh-is-it"],
-  "docs/upgrade-from-0-1.md#what-to-do": ["subjects-of-notifications", "log-messages"],
-  "docs/upgrade.md#from-010-to-100": [
-    "what-to-do",
+  "docs/upgrade.md#for-programs": ["new-values", "subjects-of-notifications", "log-messages"],
+  "docs/upgrade.md#what-to-do": [
+    "from-13-to-14",
+    "from-12-to-13",
+    "from-11-to-12",
+    "from-10-to-11",
+    "from-010-to-100",
+    "upgrade-from-010",
     "what-behaves-differently",
-    "for-programs",
-    "new-values",
-    "subjects-of-notifications",
-    "log-messages",
   ],
 };
 
@@ -88,4 +90,5 @@ export const formerPages: Readonly<Record<string, string>> = {
   "/manual/asvs": "/manual/files/testing/asvs",
   "/manual/protect-copies": "/manual/destinations",
   "/manual/settings-file": "/manual/settings#settings-from-a-file",
+  "/manual/upgrade-from-0-1": "/manual/upgrade",
 };
