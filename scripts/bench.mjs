@@ -1,4 +1,4 @@
-// npm run bench: measures the figures of the manual on this host. docs/benchmarks.md says which part feeds which page.
+// npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
 // --only a,b         of usual, tenfold, gigabyte, crowd, memory, keys, search, audit, take-over, losses, live, fleet (all)
 // --runs N           rounds per figure (5, but 1 for tenfold and gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)

@@ -5,8 +5,19 @@
 export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "CHANGELOG.md#before-you-upgrade-from-010": ["subjects-of-notifications", "log-messages"],
   "docs/api.md#find-the-cluster-id": ["find-the-id-of-a-cluster"],
+  "docs/archive-format.md#the-archive-format": ["statebin", "records"],
   "docs/audit-log.md#audit-log": ["find-an-answer"],
   "docs/benchmarks.md#30000-keys": ["a-usual-datacenter"],
+  "docs/benchmarks.md#the-method": [
+    "other-measurements",
+    "other-measurements-memory",
+    "other-measurements-fleet",
+    "other-measurements-live",
+    "other-measurements-audit",
+    "other-measurements-keys",
+    "other-measurements-search",
+    "other-measurements-losses",
+  ],
   "docs/changes.md#what-changed-and-losses": ["what-changed-and-removed-records"],
   "docs/changes.md#recurring-deletions": ["routine"],
   "docs/changes.md#the-deletion-check": ["the-live-check"],
@@ -72,6 +83,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/schedules.md#schedules-and-retention": ["approval"],
   "docs/schedules.md#the-rpo": ["the-objective"],
   "docs/scripts.md#other-consul-requests": ["other-requests-of-a-script"],
+  "docs/security.md#security": ["questions-from-auditors", "what-is-not-met"],
   "docs/snapshots.md#staleness": ["how-fresh-is-it"],
   "docs/upgrade.md#for-programs": ["new-values", "subjects-of-notifications", "log-messages"],
   "docs/upgrade.md#what-to-do": [
