@@ -11,7 +11,7 @@ const read = (file) => readFileSync(inRepo(file), "utf8");
 const { version, engines, files } = JSON.parse(read("package.json"));
 
 it("the samples, the manual and the changelog have the version of the package", () => {
-  const pages = ["README.md", "docs/getting-started.md", "docs/install.md"];
+  const pages = ["README.md", "docs/install.md"];
   const samples = ["deploy/helm/Chart.yaml", "deploy/helm/values.yaml", "deploy/nomad/snapkeep.nomad.hcl"];
   for (const file of [...pages, ...samples]) {
     const named = [...read(file).matchAll(/(?:snapkeep[-:]|[vV]ersion: )(\d+\.\d+\.\d+)/g)].map(

@@ -33,7 +33,7 @@ function inWords(error: unknown, root: string): unknown {
 function faultOf(code: string, message: string, root: string): string {
   // systemd makes every path read-only that its unit doesn't list, regardless of the owner.
   if (code === "EROFS")
-    return `${root} is read-only for Snapkeep. If systemd runs it, add ReadWritePaths=${root} to the unit. For a saved destination, snapkeep service install does that.`;
+    return `${root} is read-only for Snapkeep. If systemd runs it, save the destination anyway, and run sudo snapkeep service install. If you maintain the unit yourself, add ReadWritePaths=${root} to the unit.`;
   return ["EACCES", "EPERM"].includes(code)
     ? `Snapkeep can't read and write in ${root}: ${message}.`
     : `Can't use ${root}: ${message}.`;
