@@ -27,8 +27,10 @@ export const missingPart = z.object({
   of: z.number(),
   /** The first 20 names. */
   names: z.array(z.string()),
-  /** Only for tokens: the description of each of `names`, which are AccessorIDs. */
-  descriptions: z.array(z.string()).optional(),
+  descriptions: z
+    .array(z.string())
+    .describe("Only for tokens: the description of each AccessorID in names, in the same order.")
+    .optional(),
   /** Only for nodes and services: most were registered by agents, which remove them again after a restore. */
   isOfAgents: z.boolean().optional(),
   /** Empty for nodes and services, which only a full restore writes, and for tokens that a user has to select individually. */

@@ -17,13 +17,21 @@ export * from "./names.ts";
 // Partial restores: selected parts of a snapshot are compared with a live datacenter, applied without overwriting other
 // changes, and can be undone.
 
-/** Existing keys and records stay unchanged, whatever their values. */
-const onlyMissing = z.boolean().optional();
-/**
- * Narrows the selection to the records of this loss, and only adds them, also to an existing config entry. With
- * `onlyMissing`, the plan leaves out an intention or service whose surroundings have changed, instead of warning.
- */
-const lossId = z.string().min(1).max(200).optional();
+const onlyMissing = z
+  .boolean()
+  .optional()
+  .describe("Existing keys and records stay unchanged, whatever their values.");
+const lossId = z
+  .string()
+  .min(1)
+  .max(200)
+  .optional()
+  .describe(
+    "Narrows the selection to the records of this loss, and only adds them, also to an existing config entry. " +
+      "If an intention or service would have a different effect today, onlyMissing decides. " +
+      "With true, as in GET /losses, the plan leaves it out and lists it in missing. " +
+      "With false, as in the actions of a datacenter's status, the plan includes it with a warning.",
+  );
 /** The identities of records to leave out, such as the AccessorID of a token that was revoked on purpose. */
 const except = z.array(z.string().min(1).max(20_000)).max(exceptionsMax).optional();
 export const selection = z.union([
@@ -106,8 +114,10 @@ const planWarning = z.object({
   todo: z.string(),
   /** The text of its checkbox. */
   accept: z.string(),
-  /** Only for `deleted_tokens`: the first 200, by description. */
-  tokens: z.array(z.object({ accessorId: z.string(), description: z.string() })).optional(),
+  tokens: z
+    .array(z.object({ accessorId: z.string(), description: z.string() }))
+    .optional()
+    .describe("Only for deleted_tokens: the first 200, by description."),
 });
 export type PlanWarning = z.infer<typeof planWarning>;
 
