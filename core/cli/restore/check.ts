@@ -4,7 +4,7 @@ import { readPrimary } from "#core/engine/consul/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { areOtherServers, type ServerIds, serverIdsIn } from "#core/kernel/consul-servers.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
-import { otherServersText } from "#core/restore/full/names.ts";
+import { otherServersText } from "#core/platform/clusters/names.ts";
 import {
   type ExaminationResult,
   type Examined,

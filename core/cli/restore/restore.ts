@@ -23,6 +23,7 @@ import { type Preflight, readLateImpactFromFile, runPreflight } from "./prefligh
 import { countRemoved } from "./removed.ts";
 import { repairOnly } from "./repair-only.ts";
 import { type Safety, safetyFileOf, takeSafety } from "./safety.ts";
+import { assertSameServers, readTargetIds } from "./same-servers.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
 import { assertAccepted, toText, warningsIn } from "./warnings.ts";
 import { writeRestoreResult } from "./write-restore-result.ts";
@@ -60,6 +61,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await say(
       `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${indexText(target)}`,
     );
+    const checkedIds = await readTargetIds(target);
     const preflight = await runPreflight({ archive, facts, target, options });
     before = { ...preflight, nodes: await readNodesBefore(archive, { ...target, token: undefined }) };
     const warnings = warningsIn(preflight.lines);
@@ -68,6 +70,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await confirm(options, target, io);
     safety = await saveSafetySnapshot(options, target, say);
     await assertUnchanged(sourceOf(archive, facts), new AbortController().signal);
+    await assertSameServers(target, checkedIds, safety?.serverIds);
   } catch (error) {
     if (!isAppError(error)) throw unreadable(options.safetyFile ?? archive.name, error);
     await complain(io, notSentText(error.userMessage));

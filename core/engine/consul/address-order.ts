@@ -12,13 +12,20 @@ export const noAddress = () =>
  */
 export function createAddressOrder(addresses: readonly ConsulAddress[]) {
   let lastAnswered: string | null = null;
+  let asideTexts: readonly string[] = [];
   return {
+    setAside(texts: readonly string[]): void {
+      asideTexts = texts;
+    },
+
     answered(text: string): void {
       lastAnswered = text;
     },
 
     inOrder(): ConsulAddress[] {
-      return [...addresses].sort((a, b) => Number(b.text === lastAnswered) - Number(a.text === lastAnswered));
+      return addresses
+        .filter(({ text }) => !asideTexts.includes(text))
+        .sort((a, b) => Number(b.text === lastAnswered) - Number(a.text === lastAnswered));
     },
 
     /** @throws AppError `invalid_input` if the address doesn't belong to this cluster. */

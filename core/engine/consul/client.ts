@@ -157,7 +157,10 @@ export function createConsulClient(
     withoutSecrets: sender.clean,
     addresses: sender.addresses.map((address) => address.text),
 
-    /** The same addresses, with the one that responded last first. */
+    /** From now on, these addresses only get the requests that name them. */
+    setAside: addressOrder.setAside,
+
+    /** The addresses that aren't set aside, with the one that responded last first. */
     addressesInOrder: () => addressOrder.inOrder().map((address) => address.text),
 
     /** GET of a JSON endpoint, such as `/v1/status/leader?dc=dc1`. Unparsed: the caller knows the shape. */

@@ -60,6 +60,8 @@ export type SendOptions = {
   /** Timeout for Consul's response after it received everything. */
   answerTimeoutMs: number;
   signal: AbortSignal;
+  /** Awaited before each address is tried. If it throws, nothing is sent, and the caller gets the error. */
+  assertAddress?: (address: string) => Promise<void>;
   /** Awaited before the first byte is sent: the database must know before Consul does. */
   beforeFirstByte: () => Promise<void>;
   onBytes: (bytes: number) => void;
@@ -76,6 +78,7 @@ export async function sendArchive(options: SendOptions): Promise<Outcome> {
   for (const address of options.client.addressesInOrder()) {
     // Read in advance, because the restore can remove the token.
     const limits = await readTransferLimits(options.client, { address, token: options.token });
+    await options.assertAddress?.(address);
     const sent: Sent = {
       address,
       limits,

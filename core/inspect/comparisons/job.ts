@@ -1,6 +1,7 @@
 import type { OnOutline, SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
+import { type Servers, serversIn } from "#core/kernel/consul-servers.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
@@ -23,6 +24,8 @@ export type LiveOptions = {
   /** Replaces the cluster's token. */
   token?: string | undefined;
   onOutline?: OnOutline;
+  /** Gets the servers that wrote the snapshot of a live side. */
+  onServers?: (servers: Servers) => void;
   /** Asked once both archives are there. If true, they are only compared when someone opens the comparison. */
   canWait?: () => boolean;
 };
@@ -33,7 +36,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
   async function archiveOf(
     { progress: entry, signal }: Job<Entry>,
     side: "a" | "b",
-    { input, token, onOutline }: ComparisonRequest,
+    { input, token, onOutline, onServers }: ComparisonRequest,
   ): Promise<StoredArchive> {
     const wanted = input[side];
     if ("snapshotId" in wanted) return snapshots.stored(wanted.snapshotId);
@@ -51,6 +54,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
       onOutline,
     });
     const { report, takenAtMs } = taken;
+    onServers?.(serversIn(report.meta));
     entry[side] = {
       ...entry[side],
       takenAt: new Date(takenAtMs).toISOString(),

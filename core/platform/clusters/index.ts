@@ -5,6 +5,8 @@ export { readHealth } from "./read-health.ts";
 export { createSeenDatacenters } from "./seen.ts";
 export { askServers } from "./server-answers.ts";
 export { readAnsweringServers } from "./servers/answering.ts";
+export { areOtherThanChecked, OtherServersError } from "./servers/checked.ts";
+export { withAddressCheck } from "./servers/checked-client.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
 export { serviceAddressWarning } from "./service-address.ts";
 export { createClusterStore } from "./store.ts";

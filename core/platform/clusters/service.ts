@@ -185,6 +185,7 @@ function toColumns(input: Input, before: ClusterRow | null) {
   return {
     name: input.name,
     addressesJson: JSON.stringify(input.addresses),
+    asideJson: null,
     ...settingsOf(input, before),
     watchedJson: watchedJsonOf(input, before),
   };

@@ -1,5 +1,7 @@
 // Lists and limits, without zod: the browser imports these.
 
+import { otherServersText } from "#core/platform/clusters/names.ts";
+
 /**
  * The state of a restore.
  * - `waiting`: for approval. `declined` and `expired`: it was not approved, and nothing was sent.
@@ -129,9 +131,6 @@ export function newRestoreHref(
 }
 
 export const removedUnknownText = "It is unknown which records were removed.";
-
-export const otherServersText =
-  "The cluster's address now leads to other servers than before the restore. Check the address before you do anything else.";
 
 /** Only for a text that this process has just written. A stored restore has `hasMetOtherServers`. */
 export const namesOtherServers = (text: string): boolean => text.includes(otherServersText);

@@ -69,6 +69,7 @@ export function createPreflights(deps: PreflightsDeps) {
     const ended = {
       state: failureText === null ? "ready" : "failed",
       finishedAt: new Date(clock.nowMs()),
+      serversJson: JSON.stringify(data.servers ?? []),
       linesJson: JSON.stringify(lines),
       impactJson: impact === null ? null : JSON.stringify(impact),
       liveIndex: liveIndex === null ? null : BigInt(liveIndex),

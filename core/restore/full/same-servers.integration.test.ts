@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
+import { otherServersText } from "#core/platform/clusters/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
@@ -7,7 +8,6 @@ import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { otherServersText } from "./names.ts";
 
 // The proxy is staging's address. Like a name in Consul's DNS, it can lead to production after a restore.
 
@@ -65,7 +65,7 @@ it("rollbacks and repairs never reach other servers", async () => {
     state: "failed",
     bytesSent: 0,
     hasMetOtherServers: true,
-    outcomeText: `${otherServersText} Nothing was sent to Consul.`,
+    outcomeText: `${otherServersText} If the servers were really replaced, restore the safety snapshot like any other snapshot. Nothing was sent to Consul.`,
   };
   leadTo(production);
   expect(await refusal(snapkeep.execute("restores.repairNodes", { id, reason: "a test" }))).toContain(
@@ -83,6 +83,27 @@ it("rollbacks and repairs never reach other servers", async () => {
 
   expect(await ownerOf(production)).toBe("production");
   expect(await words.read(id)).toMatchObject({ isRolledBack: false });
+});
+
+it("the safety snapshot shows other servers that Consul doesn't list", async () => {
+  await hideServers();
+  const input = await words.input();
+  leadTo(production);
+  expect(await words.restore(input)).toMatchObject({
+    state: "failed",
+    bytesSent: 0,
+    hasMetOtherServers: true,
+  });
+});
+
+it("an address that changes after the safety snapshot gets no archive", async () => {
+  const input = await words.input();
+  const held = await proxy.hold("answer", { method: "GET", path: "/v1/snapshot" });
+  const id = await words.begin(input);
+  await held.reached;
+  leadTo(production);
+  held.release();
+  expect(await words.ended(id)).toMatchObject({ state: "failed", bytesSent: 0, hasMetOtherServers: true });
 });
 
 it("a snapshot of other servers proves no restore, although it has the restored data", async () => {

@@ -1,46 +1,103 @@
-// The target of a restore is a set of servers. Its address can lead elsewhere afterwards: once staging has production's
-// catalog, its own DNS resolves consul.service.consul to production.
-
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { areOtherServers, idsOf, type ServerIds } from "#core/kernel/consul-servers.ts";
-import { conflict } from "#core/kernel/errors.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { readAnsweringServers } from "#core/platform/clusters/index.ts";
+import type { ConsulClient } from "#core/engine/consul/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { type Servers, serverList } from "#core/kernel/consul-servers.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import {
+  areOtherThanChecked,
+  type ClusterService,
+  type HealthMonitor,
+  OtherServersError,
+  readAnsweringServers,
+  withAddressCheck,
+} from "#core/platform/clusters/index.ts";
 import { serversOfSnapshot } from "#core/restore/origin/index.ts";
-import { otherServersText } from "./names.ts";
-import type { RestoreRecord } from "./store.ts";
+import type { RestoreRecord, RestoreStore } from "./store.ts";
 
-type Deps = { snapshots: SnapshotService; clusters: ClusterService };
+export type SameServersDeps = {
+  store: RestoreStore;
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  health: HealthMonitor;
+};
 
-/** The servers that a restore is meant for. A rollback is meant for those of the safety snapshot that it restores. */
-const serversOfRestore = (snapshots: SnapshotService, row: RestoreRecord): Promise<ServerIds> =>
-  serversOfSnapshot(snapshots, row.returnOf === null ? row.safetySnapshotId : row.snapshotId).then(idsOf);
+const storedServers = storedJson("the servers of a preflight", serverList);
+
+/** A rollback has no preflight. It is meant for the servers of the safety snapshot that it restores. */
+async function checkedServersOf({ store, snapshots }: SameServersDeps, row: RestoreRecord): Promise<Servers> {
+  if (row.returnOf !== null) return serversOfSnapshot(snapshots, row.snapshotId);
+  const preflight = await store.findPreflight(row.preflightId ?? "");
+  return storedServers.read(preflight?.serversJson ?? "[]");
+}
+
+/** The row of a running restore can be older than its safety snapshot. */
+async function safetyServersOf(
+  { store, snapshots }: SameServersDeps,
+  { id }: RestoreRecord,
+): Promise<Servers> {
+  return serversOfSnapshot(snapshots, (await store.find(id))?.safetySnapshotId ?? null);
+}
+
+async function areOthers(deps: SameServersDeps, row: RestoreRecord, answering: Servers): Promise<boolean> {
+  const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
+  for (const servers of [await checkedServersOf(deps, row), await safetyServersOf(deps, row)])
+    if (await areOtherThanChecked(deps.health, { ...dc, servers }, answering)) return true;
+  return false;
+}
+
+const refusalOf = ({ returnOf }: RestoreRecord): OtherServersError =>
+  new OtherServersError(
+    returnOf === null ? "start a new restore" : "restore the safety snapshot like any other snapshot",
+  );
 
 /** @throws AppError `conflict` if these are known not to be the servers of the restore. */
 export async function assertSameServers(
-  snapshots: SnapshotService,
+  deps: SameServersDeps,
   row: RestoreRecord,
-  serverIds: ServerIds,
+  servers: Servers,
 ): Promise<void> {
-  if (areOtherServers(await serversOfRestore(snapshots, row), serverIds)) throw conflict(otherServersText);
+  if (await areOthers(deps, row, servers)) throw refusalOf(row);
+}
+
+/** An archive names its servers even if the token can't list them. @throws AppError `conflict`. */
+export async function assertSafetyOfSameServers(deps: SameServersDeps, row: RestoreRecord): Promise<void> {
+  await assertSameServers(deps, row, await safetyServersOf(deps, row));
 }
 
 /** Whether the servers that answer now are known not to be those of the restore. */
 export async function doOtherServersAnswer(
-  { snapshots, clusters }: Deps,
+  deps: SameServersDeps,
   row: RestoreRecord,
   token: string | undefined,
+  address?: string,
 ): Promise<boolean> {
-  const client = await clusters.client(row.clusterId ?? "");
-  const serverIds = idsOf(await readAnsweringServers({ client, datacenter: row.datacenter, token }));
-  return areOtherServers(await serversOfRestore(snapshots, row), serverIds);
+  const client = await deps.clusters.client(row.clusterId ?? "");
+  return areOthers(
+    deps,
+    row,
+    await readAnsweringServers({ client, datacenter: row.datacenter, token, address }),
+  );
 }
 
 /** @throws AppError `conflict` if other servers answer now. */
 export async function assertSameServersAnswer(
-  deps: Deps,
+  deps: SameServersDeps,
   row: RestoreRecord,
   token: string | undefined,
+  address?: string,
 ): Promise<void> {
-  if (await doOtherServersAnswer(deps, row, token)) throw conflict(otherServersText);
+  if (await doOtherServersAnswer(deps, row, token, address)) throw refusalOf(row);
+}
+
+/** A client whose changes only go to the servers of the restore. @throws AppError `conflict` if others answer now. */
+export async function clientForRepair(
+  deps: SameServersDeps & { clock: Clock },
+  row: RestoreRecord,
+  token: string | undefined,
+): Promise<ConsulClient> {
+  await assertSameServersAnswer(deps, row, token);
+  const client = await deps.clusters.client(row.clusterId ?? "");
+  return withAddressCheck(client, deps.clock, (address) =>
+    assertSameServersAnswer(deps, row, token, address),
+  );
 }

@@ -5,7 +5,7 @@ import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type ClusterService, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { createJobs, type Job, type JobEnd } from "#core/platform/jobs/index.ts";
 import { findOrigin, type OriginDeps } from "#core/restore/origin/index.ts";
 import { readEarlierPlans } from "./acl/earlier-plans.ts";
@@ -30,6 +30,7 @@ import { type PartialRestoreProgress, parseFacts, parseSelections, toFactsJson }
 import type { Choice } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { applyPlan } from "./writing/apply.ts";
+import { clientForPlan } from "./writing/planned-servers.ts";
 import { createRetryingClient } from "./writing/rate-limits.ts";
 import { countResults, noCounts } from "./writing/run.ts";
 import { undoPlan } from "./writing/undo.ts";
@@ -54,14 +55,14 @@ export function createPartialRestoreJobs(deps: Deps) {
   const { store, snapshots, clusters, log, files, planCleanup } = deps;
   const jobs = createJobs<PartialRestoreProgress>({ ...deps, noun: "recovery" });
 
-  const readingFor: ReadingFor = async (row, { token, signal, stopping, progress }) => {
-    const client = createRetryingClient(await clusters.client(row.clusterId ?? ""), {
+  const readingFor: ReadingFor = async (row, { client, token, signal, stopping, progress }) => {
+    const retryingClient = createRetryingClient(client ?? (await clusters.client(row.clusterId ?? "")), {
       stopped: stopping,
       onWait: (text) => {
         if (progress !== undefined) progress.waitingText = text;
       },
     });
-    return { client, datacenter: row.datacenter, token, signal };
+    return { client: retryingClient, datacenter: row.datacenter, token, signal };
   };
   const interruptedDeps = { ...deps, readingFor };
 
@@ -93,6 +94,7 @@ export function createPartialRestoreJobs(deps: Deps) {
     const { signal, stopping, progress } = job;
     const planned = async (): Promise<JobEnd> => {
       const reading = await readingFor(row, { token, signal, stopping, progress });
+      const servers = await readAnsweringServers(reading);
       const archive = await snapshots.stored(row.snapshotId);
       const snapshot = await snapshots.get(row.snapshotId);
       const origin = await findOrigin(deps, snapshot, row);
@@ -116,7 +118,7 @@ export function createPartialRestoreJobs(deps: Deps) {
       const deleted = counts.delete > 0 ? `${counts.delete} to delete, ` : "";
       const text = `${create} to create, ${update} to update, ${deleted}${unchanged} unchanged`;
       const outcome = { state: "planned", text, audit: "ok" } as const;
-      return endOf(deps, { row, outcome, facts: { ...facts, ...newPlan, counts, origin }, subject });
+      return endOf(deps, { row, outcome, facts: { ...facts, ...newPlan, counts, origin, servers }, subject });
     };
     const end = await planned().catch(async (error: unknown) => {
       const { code, message, userMessage } = toAppError(error);
@@ -143,7 +145,8 @@ export function createPartialRestoreJobs(deps: Deps) {
     const sent = async (): Promise<RunEnd> => {
       // Sent requests aren't aborted, so that their responses arrive.
       const { signal } = new AbortController();
-      const reading = await readingFor(row, { token, signal, stopping, progress });
+      const client = await clientForPlan(deps, row, token);
+      const reading = await readingFor(row, { client, token, signal, stopping, progress });
       if (!isUndo && facts.created === null) {
         const older = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
         const selections = parseSelections(row).flatMap((selection) =>

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { toJson } from "#core/engine/db/index.ts";
+import { serverList } from "#core/kernel/consul-servers.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
@@ -44,6 +45,8 @@ const planFacts = z.object({
   snapshotTakenAt: shape.snapshotTakenAt.default(null),
   snapshotDatacenter: shape.snapshotDatacenter.default(null),
   origin: shape.origin.default(null),
+  /** The servers that the plan was created for. */
+  servers: serverList.default([]),
   counts: shape.counts,
 });
 /** The data of a row outside of its columns: the counts, the plan's notes, and facts about the snapshot. */

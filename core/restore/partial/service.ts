@@ -141,6 +141,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         created: null,
         keys: null,
         origin: null,
+        servers: [],
         snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
       };

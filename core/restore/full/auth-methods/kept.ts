@@ -17,7 +17,7 @@ import { storedJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { assertSameServersAnswer } from "../same-servers.ts";
+import { clientForRepair } from "../same-servers.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 
 const storedNames = storedJson("the saved auth methods", authMethodName.array());
@@ -100,9 +100,8 @@ export function createKeptMethods(deps: {
       if (set === null || encrypted === null) throw conflict("No auth methods were saved with this restore.");
       const problem = await whyNot(row);
       if (problem !== null) throw conflict(problem);
-      await assertSameServersAnswer(deps, row, token);
+      const client = await clientForRepair(deps, row, token);
       const methods = storedMethods.read(box.decrypt(encrypted, contextOf(set.id)));
-      const client = await clusters.client(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
       const existing = new Set((await listAuthMethods(client, where)).map(({ name }) => name));
       const missing = methods.filter(({ Name }) => !existing.has(Name));

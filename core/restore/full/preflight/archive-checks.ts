@@ -4,6 +4,7 @@ import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertUnchanged } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
+import type { Servers } from "#core/kernel/consul-servers.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -26,10 +27,14 @@ export function createArchiveChecks(deps: PreflightDeps) {
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
     const index = await contents.indexOf(await snapshots.stored(snapshotId));
     let live: Outline | undefined;
+    let servers: Servers = [];
     const { id, start } = await comparisons.prepare(input, "preflight", {
       token: context.token,
       onOutline: (outline) => {
         live = outline;
+      },
+      onServers: (liveServers) => {
+        servers = liveServers;
       },
       // For an empty target, the indexes give the impact without a full comparison. That doesn't work in a secondary
       // datacenter or with unknown record types, which only the comparison counts correctly.
@@ -42,7 +47,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     ]);
     return {
       comparison: comparisons.get(id),
-      result: impact === null || live === undefined ? null : { impact, live, snapshot },
+      result: impact === null || live === undefined ? null : { impact, servers, live, snapshot },
     };
   }
 
@@ -107,13 +112,20 @@ export function createArchiveChecks(deps: PreflightDeps) {
       const { comparison, result } = await compareWithLive(target, isSecondary, context);
       liveBytes = comparison.a.archiveBytes;
       if (result !== null) {
-        const { impact, ...sides } = result;
+        const { impact, servers, ...sides } = result;
         impact.isTargetEmpty = isEmpty(sides.live);
         const compared = pass("impact", "Compared with the live data");
         const { administrators } = facts;
         const live = await checkLive(target, { ...sides, administrators }, current.consulVersion);
         const lines = [verified, compared, ...live];
-        return { lines, impact, liveIndex: comparison.a.raftIndex, comparisonId: comparison.id, liveBytes };
+        return {
+          lines,
+          impact,
+          servers,
+          liveIndex: comparison.a.raftIndex,
+          comparisonId: comparison.id,
+          liveBytes,
+        };
       }
       problem = comparison.failureText;
     }

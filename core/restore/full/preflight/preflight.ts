@@ -6,6 +6,7 @@ import { type Primary, readPrimary, readServerBuild } from "#core/engine/consul/
 import { allEnded } from "#core/kernel/all-ended.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
+import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { suggestedOf } from "../choice/describe.ts";
 import { createArchiveChecks } from "./archive-checks.ts";
 import { ageLine, damagedLine } from "./archive-lines.ts";
@@ -115,11 +116,13 @@ export function createPreflightChecks(deps: PreflightDeps) {
     if (typeof facts === "string")
       return { lines: [damagedLine(facts)], impact: null, liveIndex: null, comparisonId: null };
     const { current, lines, primary } = await targetLines(target, context.token, { known: facts });
+    const question = { ...target, client: await clusters.client(target.clusterId), token: context.token };
+    const servers = current.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
     // The contents are checked while Consul writes its snapshot.
     const [{ liveBytes, ...findings }] = await allEnded([
       archiveAndImpact(target, snapshot, { current, isSecondary: primary !== null, facts }, context),
-      snapshotLines(target, { snapshot, facts, current }, context).then((contentLines) => {
+      snapshotLines(target, { snapshot, facts, current, servers }, context).then((contentLines) => {
         lines.push(...contentLines);
         context.onLines(inOrder(lines));
       }),
@@ -151,7 +154,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
       origin,
       hasOwnToken: (await snapshots.openArchive(snapshot.id).catch(nullIfExpected))?.tokenAccessorId != null,
     });
-    return { ...findings, liveIndex: index, lines: inOrder(allLines) };
+    // The snapshot of the live data names its servers even if the token can't list them.
+    return { ...findings, servers: findings.servers ?? servers, liveIndex: index, lines: inOrder(allLines) };
   }
 
   return {

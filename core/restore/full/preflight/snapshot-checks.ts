@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { Servers } from "#core/kernel/consul-servers.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { areOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
 import { addressLines, sharedServersLine } from "./address-lines.ts";
 import { drillLines } from "./archive-lines.ts";
@@ -24,7 +24,8 @@ export function createSnapshotChecks(deps: PreflightDeps) {
       snapshot,
       facts,
       current,
-    }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth },
+      servers,
+    }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth; servers: Servers },
     { token, signal }: PreflightContext,
   ) {
     const { clusterId, datacenter } = target;
@@ -46,7 +47,7 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const fit = { client, datacenter, token, index, facts, ...versions };
     const hasLeader = current.state === "ok";
     const lines = await contentLines(fit, { route, vaults, hasLeader });
-    if (hasLeader && (await areOfOtherCluster(deps, await readAnsweringServers(fit), target)))
+    if (await areOfOtherCluster(deps, servers, target))
       lines.unshift(sharedServersLine(labelOf(target), current.leader));
     return [...lines, ...addressLines(addresses), ...drillLines(snapshot)];
   }

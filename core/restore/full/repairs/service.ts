@@ -19,7 +19,7 @@ import {
 } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { readArchived } from "../preflight/new-servers-lines.ts";
-import { assertSameServersAnswer, doOtherServersAnswer } from "../same-servers.ts";
+import { assertSameServersAnswer, clientForRepair, doOtherServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";
 import { readPreviousToken } from "./previous-token.ts";
@@ -148,8 +148,8 @@ export function createRepairs(deps: RepairsDeps) {
     token: string | undefined,
     options: { endSessions: boolean },
   ) {
-    await assertSameServersAnswer(deps, row, token);
-    return repairNodes(await whereOf(row, token), await readRepairBasis(row), options);
+    const client = await clientForRepair(deps, row, token);
+    return repairNodes({ client, datacenter: row.datacenter, token }, await readRepairBasis(row), options);
   }
 
   return {

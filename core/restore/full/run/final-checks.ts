@@ -1,7 +1,4 @@
-import { idsOf } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { serversOfSnapshot } from "#core/restore/origin/index.ts";
-import { assertSameServers, assertSameServersAnswer } from "../same-servers.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 
 /** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
@@ -37,14 +34,4 @@ export async function assertSafetySnapshot(
   const { state } = await snapshots.openArchive(safetyId);
   if (state !== "verified")
     throw new AppError({ code: "conflict", userMessage: `The safety snapshot is ${state}.` });
-}
-
-/** Right before the first byte of a rollback: are these still the servers of its restore? @throws AppError `conflict`. */
-export async function assertRollbackTarget(
-  deps: Pick<RunDeps, "store" | "snapshots" | "clusters">,
-  { row, secrets }: Restoring,
-): Promise<void> {
-  const safetyId = (await deps.store.find(row.id))?.safetySnapshotId ?? null;
-  if (safetyId === null) return assertSameServersAnswer(deps, row, secrets.token);
-  await assertSameServers(deps.snapshots, row, idsOf(await serversOfSnapshot(deps.snapshots, safetyId)));
 }

@@ -1,7 +1,7 @@
 import { readLeader } from "#core/engine/consul/index.ts";
 import { conflict, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
+import { otherServersText } from "#core/platform/clusters/names.ts";
 import type { RestoreSample } from "../contract.ts";
-import { otherServersText } from "../names.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { duration } from "../preflight/line.ts";
 import { doOtherServersAnswer } from "../same-servers.ts";

@@ -1,10 +1,10 @@
 import type { Outcome } from "#core/engine/consul/index.ts";
-import { assertSameServersAnswer } from "../same-servers.ts";
+import { assertSafetyOfSameServers, assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import { createConclusion } from "./conclude.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 import { endRestore } from "./end.ts";
-import { assertQuickChecksPass, assertRollbackTarget, assertSafetySnapshot } from "./final-checks.ts";
+import { assertQuickChecksPass, assertSafetySnapshot } from "./final-checks.ts";
 import { fromThrown } from "./outcome-words.ts";
 import { createResume } from "./resume.ts";
 import { takeSafety } from "./safety.ts";
@@ -33,7 +33,7 @@ export function createRestoreRun(deps: RunDeps) {
   async function sendWithSafety(restoring: Restoring): Promise<Outcome> {
     const { row, job, secrets, steps } = restoring;
     // Asked first, so that another cluster's data doesn't end up in this history as a safety snapshot.
-    if (row.returnOf !== null) await assertSameServersAnswer(deps, row, secrets.token);
+    await assertSameServersAnswer(deps, row, secrets.token);
     await assertQuickChecksPass(deps, restoring);
     const authMethodNames = await deps.saveAuthMethods(row, secrets.token);
     if (authMethodNames.length > 0)
@@ -49,7 +49,7 @@ export function createRestoreRun(deps: RunDeps) {
     job.progress.phase = "sending";
     if (sample === null) await saveLiveIndex(row.id, await conclusion.recordSample(row, secrets.token));
     await assertSafetySnapshot(deps, row.id);
-    if (row.returnOf !== null) await assertRollbackTarget(deps, restoring);
+    await assertSafetyOfSameServers(deps, row);
     return send(deps, restoring, checkedVersion);
   }
 

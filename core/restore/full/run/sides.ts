@@ -1,11 +1,11 @@
 import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { recordsOf } from "#core/engine/archive/changes/index.ts";
 import { idOfRecord, isIssuedToken, mayEnd } from "#core/engine/archive/identity/index.ts";
-import { serverIdsIn } from "#core/kernel/consul-servers.ts";
+import { serversIn } from "#core/kernel/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Side } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { assertSameServers } from "../same-servers.ts";
+import { assertSameServers, type SameServersDeps } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RunDeps } from "./deps.ts";
 
@@ -32,9 +32,10 @@ export type FreshSnapshots = ReturnType<typeof createFreshSnapshots>;
 
 /** Snapshots of a restore's target, in a store of their own. The last one stays until `discard`. */
 export function createFreshSnapshots(
-  { clusters, snapshots, checks, log }: Pick<RunDeps, "clusters" | "snapshots" | "checks" | "log">,
+  deps: SameServersDeps & Pick<RunDeps, "checks" | "log">,
   row: RestoreRecord,
 ) {
+  const { clusters, snapshots, checks, log } = deps;
   const id = `check-${row.id}`;
   let last: Compared | null = null;
 
@@ -60,7 +61,7 @@ export function createFreshSnapshots(
         onBytes: () => undefined,
       });
       last = { snapshot: { ...taken, ...file }, token };
-      await assertSameServers(snapshots, row, serverIdsIn(taken.report.meta));
+      await assertSameServers(deps, row, serversIn(taken.report.meta));
     },
     open: () => checks.open(id),
     last: () => last,

@@ -8,6 +8,7 @@ import {
 } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { KeyChange } from "./key-changes.ts";
 import { isNameRefused } from "./keys.ts";
 
@@ -44,6 +45,7 @@ export function toLost(error: unknown): Answer {
   const text = isAppError(error)
     ? error.userMessage
     : `Consul's response was interrupted: ${faultWords(error)}.`;
+  if (error instanceof OtherServersError) return { kind: "refused", text };
   return isNeverConnected(error) ? { kind: "unsent", text } : { kind: "lost", text };
 }
 

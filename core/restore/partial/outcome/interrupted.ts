@@ -15,6 +15,8 @@ import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 
 /** How long reading continues, and where it reports its waiting time. */
 type ReadingOptions = Pick<Reading, "token" | "signal"> & {
+  /** Replaces the cluster's usual client. */
+  client?: Reading["client"];
   stopping: AbortSignal;
   progress?: PartialRestoreProgress;
 };

@@ -1,6 +1,7 @@
 import { consulSays, withoutForwarding } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
+import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import type { ValueReader } from "../plan-files/files.ts";
 import type { PlanItem, StoredRecord } from "../plan-files/plan-item.ts";
@@ -19,7 +20,7 @@ import { accepted, casAttemptsMax, isCasFailure } from "../records/kind.ts";
 import { matchedText, movedSinceText, movedText, unknownIndexText } from "./run.ts";
 
 export type RecordResult = ItemResult & {
-  /** Consul doesn't respond, so each further record would only wait for that, too. */
+  /** Consul doesn't respond, or other servers do, so each further record would fail, too. */
   stops?: boolean;
   /** Also set for an undo, whose item then stays `applied`. */
   isRefused?: boolean;
@@ -43,7 +44,12 @@ async function readItemRecords(reading: Reading, item: PlanItem, values: ValueRe
         // Any other error may come after the write. It ends the run, which then reads the result from Consul.
         if (!isAppError(error)) throw error;
         const { code, userMessage: text } = error;
-        return { result: "refused", index: 0, text, stops: code === "consul_unreachable" };
+        return {
+          result: "refused",
+          index: 0,
+          text,
+          stops: code === "consul_unreachable" || error instanceof OtherServersError,
+        };
       });
       if (result.result !== "refused") return result;
       const text = await withMissingRules(reading, result.text, endpoint.rights(wanted.body));
@@ -203,10 +209,10 @@ function idIn(response: ConsulResponse): string | undefined {
   return response.status === 200 ? /"ID":\s*"([^"]+)"/.exec(response.text)?.[1] : undefined;
 }
 
-const toLostResponse = (error: unknown): ConsulResponse => ({
-  status: 0,
-  text: toAppError(error).userMessage,
-});
+function toLostResponse(error: unknown): ConsulResponse {
+  if (error instanceof OtherServersError) throw error;
+  return { status: 0, text: toAppError(error).userMessage };
+}
 
 /** Consul also responds with 500 to invalid records. Without a response from the leader, the result is unknown. */
 function toFailedResult({ status, text }: ConsulResponse, otherwise: "unknown"): ItemResult {

@@ -1,0 +1,20 @@
+import { areOtherServers, idsOf, type ServerIds } from "#core/kernel/consul-servers.ts";
+import { OtherServersError, readAnsweringServers } from "#core/platform/clusters/index.ts";
+import type { RestoreTarget } from "./target.ts";
+
+export const readTargetIds = async ({ client, datacenter }: RestoreTarget): Promise<ServerIds> =>
+  idsOf(await readAnsweringServers({ client, datacenter }));
+
+/**
+ * The question before a restore can stay open for hours. The command knows no other cluster, so only the IDs count.
+ * @throws AppError `conflict` unless the checks, the safety snapshot and the address can have the same servers.
+ */
+export async function assertSameServers(
+  target: RestoreTarget,
+  checkedIds: ServerIds,
+  safetyIds: ServerIds = [],
+): Promise<void> {
+  const lists = [checkedIds, safetyIds, await readTargetIds(target)];
+  if (lists.some((first) => lists.some((second) => areOtherServers(first, second))))
+    throw new OtherServersError("run the command again");
+}

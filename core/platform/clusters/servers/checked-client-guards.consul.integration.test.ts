@@ -1,0 +1,35 @@
+import { expect, it } from "vitest";
+import { conflict } from "#core/kernel/errors.ts";
+import type { Fault } from "#testing/faults/fault-types.ts";
+import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { withAddressCheck } from "./checked-client.ts";
+
+const consul = prepareConsul();
+
+it.each<[string, number, Fault | null, boolean]>([
+  ["a change right after another one isn't checked again", 999, null, true],
+  ["a change after a second is checked", 1_000, null, false],
+  ["a change after a broken connection is checked", 0, { kind: "cut-request", when: "before-body" }, false],
+  [
+    "a change after a gateway's error is checked",
+    0,
+    { kind: "answer-at-once", status: 502, text: "" },
+    false,
+  ],
+])("%s", async (_, pauseMs, fault, isSent) => {
+  const { proxy, connection } = await consul.behindProxy();
+  let nowMs = 0;
+  let hasMoved = false;
+  const client = withAddressCheck(connection.client, { monotonicMs: () => nowMs }, async () => {
+    if (hasMoved) throw conflict("Not sent.");
+  });
+  const write = (key: string) =>
+    refusal(client.change(`/v1/kv/${key}`, { method: "PUT", token: connection.token }));
+  if (fault !== null) await proxy.use(fault, { method: "PUT", times: 1 });
+  await write("first");
+  nowMs += pauseMs;
+  hasMoved = true;
+  await write("second");
+  expect(proxy.requests.some(({ url }) => url === "/v1/kv/second")).toBe(isSent);
+});

@@ -1,0 +1,40 @@
+// A write goes to the servers that were checked. An address can lead elsewhere later: a tunnel is pointed at production,
+// or staging gets production's catalog, and its own DNS then resolves consul.service.consul to production.
+
+import {
+  areApart,
+  areOtherServers,
+  haveSameServer,
+  idsOf,
+  type Servers,
+} from "#core/kernel/consul-servers.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { otherServersText } from "../names.ts";
+import type { KnownServers } from "./known.ts";
+
+/** The request wasn't sent. */
+export class OtherServersError extends AppError {
+  /** @param remedy completes "If the servers were really replaced, …" */
+  constructor(remedy: string) {
+    super({
+      code: "conflict",
+      userMessage: `${otherServersText} If the servers were really replaced, ${remedy}.`,
+    });
+  }
+}
+
+/**
+ * Whether the answering servers are known not to be the checked ones. With the same IDs at other raft addresses, they are
+ * either the same servers after a move, or a clone. Snapkeep only recognizes a clone that is connected, too.
+ */
+export async function areOtherThanChecked(
+  health: { knownServers: () => Promise<readonly KnownServers[]> },
+  checked: Datacenter & { servers: Servers },
+  answering: Servers,
+): Promise<boolean> {
+  if (areOtherServers(idsOf(checked.servers), idsOf(answering))) return true;
+  if (!areApart(checked.servers, answering)) return false;
+  const connected = await health.knownServers();
+  return connected.some((dc) => keyOf(dc) !== keyOf(checked) && haveSameServer(dc.servers, answering));
+}

@@ -1,0 +1,34 @@
+import type { ConsulClient } from "#core/engine/consul/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import {
+  areOtherThanChecked,
+  type ClusterService,
+  type HealthMonitor,
+  OtherServersError,
+  readAnsweringServers,
+  withAddressCheck,
+} from "#core/platform/clusters/index.ts";
+import { parseFacts } from "../rows.ts";
+import type { PartialRestoreRecord } from "../store.ts";
+
+/** A client whose changes only go to the servers of the plan. @throws AppError `conflict` if others answer now. */
+export async function clientForPlan(
+  { clusters, health, clock }: { clusters: ClusterService; health: HealthMonitor; clock: Clock },
+  row: PartialRestoreRecord,
+  token: string | undefined,
+): Promise<ConsulClient> {
+  const checked = {
+    clusterId: row.clusterId ?? "",
+    datacenter: row.datacenter,
+    servers: parseFacts(row).servers,
+  };
+  const client = await clusters.client(checked.clusterId);
+  async function assertAddress(address?: string): Promise<void> {
+    const answering = await readAnsweringServers({ client, datacenter: row.datacenter, token, address });
+    if (await areOtherThanChecked(health, checked, answering))
+      throw new OtherServersError("create a new plan");
+  }
+  // A record is read before it is written, and another cluster's would be skipped as changed.
+  await assertAddress();
+  return withAddressCheck(client, clock, assertAddress);
+}
