@@ -14,6 +14,7 @@ const longest = [
   "core/inspect/changes/losses/losses",
   "core/restore/full/killed-after",
   "core/restore/drills/drills",
+  "core/restore/full/checked-servers",
   "core/restore/full/outcomes",
   "core/restore/full/in-use",
   "core/restore/full/restore",

@@ -9,6 +9,8 @@ export interface GatewayOptions {
   prefix?: string;
   /** The required `user:password`: in Authorization for a gateway, in Proxy-Authorization for a forward proxy. */
   auth?: string;
+  /** Requests for these paths lose their query. */
+  dropsQueryOf?: RegExp;
   /** Leads every request there instead, with this status. */
   redirect?: { status: number; to: string; dropsQuery?: boolean };
   /** Repeats its first response to a GET of the same URL, whatever the headers say. */
@@ -40,6 +42,7 @@ export async function startGateway(options: GatewayOptions) {
     if (!isWelcome(isForward ? headers["proxy-authorization"] : headers.authorization))
       return end(response, isForward ? 407 : 401);
     const url = new URL(request.url ?? "", options.target);
+    if (options.dropsQueryOf?.test(url.pathname)) url.search = "";
     const path = `${url.pathname}${url.search}`;
     const { redirect, prefix = "" } = options;
     if (redirect !== undefined)

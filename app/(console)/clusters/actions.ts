@@ -7,3 +7,4 @@ export const updateCluster = action("clusters.update");
 export const removeCluster = action("clusters.remove");
 export const removeDatacenter = action("clusters.removeDatacenter");
 export const testConnection = action("clusters.test");
+export const dismissMove = action("clusters.dismissMove");

@@ -1,4 +1,5 @@
 import type { Metadata } from "next";
+import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { approvalsQuery } from "../schedules/index.ts";
@@ -8,7 +9,7 @@ export const metadata: Metadata = { title: "Clusters" };
 
 export default function ClustersPage() {
   return (
-    <Prefetch queries={[clustersQuery, approvalsQuery]}>
+    <Prefetch queries={[clustersQuery, approvalsQuery, alertsQuery]}>
       <ClustersView />
     </Prefetch>
   );

@@ -18,3 +18,4 @@ export const planNodeRepair = action("restores.planNodeRepair");
 export const repairNodes = action("restores.repairNodes");
 export const restorePreviousToken = action("restores.usePreviousToken");
 export const returnToSafety = action("restores.returnToSafety");
+export const dismissRepairs = action("restores.dismissRepairs");

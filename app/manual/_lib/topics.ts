@@ -17,6 +17,7 @@ const alert: Record<AlertView["condition"], string> = {
   drill: "/manual/drills",
   proof: "/manual/drills",
   restore: "/manual/restores#how-it-ends",
+  address: "/manual/connections#an-address-leads-to-other-servers",
   repairs: "/manual/restores#new-servers",
   approval: "/manual/access#approvals",
   copies: "/manual/destinations#how-copies-are-made",

@@ -50,6 +50,7 @@ export function createNewSnapshots(deps: {
   timeouts: { firstByteMs: number; idleMs: number };
   fingerprintKey: string;
   takesAtOnce: number;
+  assertOwnServers: TakeDeps["assertOwnServers"];
   isUnreachable: TakeDeps["isUnreachable"];
   earlyCounts: EarlyCounts;
 }) {

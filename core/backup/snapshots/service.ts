@@ -27,6 +27,7 @@ import { createDiskSpace } from "./storing/disk-space.ts";
 import { createOutcomes } from "./storing/outcomes.ts";
 import type { TransferProgress } from "./storing/transfer-progress.ts";
 import { createEarlyCounts } from "./taking/early-counts.ts";
+import type { FetchDeps } from "./taking/fetch.ts";
 import type { TurnDeps } from "./taking/take-turn.ts";
 import { createAdopter } from "./uploading/adopt.ts";
 
@@ -51,6 +52,7 @@ export type SnapshotServiceDeps = {
   mayBeNew: boolean;
   /** How many snapshots run at once. Others wait. */
   takesAtOnce: number;
+  assertOwnServers: FetchDeps["assertOwnServers"];
   isUnreachable: TurnDeps["isUnreachable"];
   /** A known problem of the database, or null. */
   recordsFault: () => string | null;

@@ -9,7 +9,7 @@ import type { Supervisor } from "#core/kernel/supervisor.ts";
 import type { Severity } from "#core/monitoring/channels/names.ts";
 import type { ApprovalStore } from "#core/platform/approvals/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { DrillStore } from "#core/restore/drills/index.ts";
 import type { RestoreRecord, RestoreStore } from "#core/restore/full/index.ts";
 import type { WrittenItem } from "#core/restore/partial/index.ts";
@@ -49,6 +49,7 @@ export type ConditionContext = SystemStatus & {
     approvals: Pick<ApprovalStore, "list">;
     audit: { feeds: Pick<AuditService["feeds"], "failing" | "has"> };
     clusters: Pick<ClusterService, "list">;
+    health: Pick<HealthMonitor, "hasCompared">;
     growth: Pick<Growth, "largestIn" | "of">;
     drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
     losses: Pick<Losses, "alerting" | "isSearched" | "of" | "ofAlert" | "postpone">;

@@ -5,9 +5,8 @@ import { objectiveWords } from "#core/kernel/time-words.ts";
 import { allOf, bytesText, countOf } from "#core/kernel/words.ts";
 import { textForAll } from "#core/platform/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
-import { openRepairsOf } from "#core/restore/full/index.ts";
-import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
 import { lackedMemory } from "#core/restore/temp-consul/index.ts";
+import { addressAlerts } from "./address-alerts.ts";
 import { auditFeedProblems } from "./audit-feed-problems.ts";
 import { backupProblems } from "./backup-problems.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
@@ -29,6 +28,7 @@ import { lossAlerts } from "./loss-alerts.ts";
 import { changeHref } from "./names.ts";
 import { outageAlerts, wentBackAlerts } from "./outage-alerts.ts";
 import { overdueDrills } from "./overdue-drills.ts";
+import { repairAlerts } from "./repair-alerts.ts";
 import { sizeProblems } from "./size-problems.ts";
 import { namesMoreTasks, stalledWork } from "./stalled-work.ts";
 import { tokenProblems } from "./token-problems.ts";
@@ -127,6 +127,7 @@ export const conditions = {
     },
   },
   "went-back": { label: "Went back in time", remindsForMs: 0, find: wentBackAlerts },
+  address: { label: "An address leads to other servers", worst: "critical", find: addressAlerts },
   servers: {
     label: "Unhealthy servers",
     find: inEach(({ health, ...dc }, name, nowMs) => {
@@ -209,25 +210,7 @@ export const conditions = {
     label: "Action needed after restore",
     worst: "critical",
     seenWith: "restore.read",
-    find: async ({ ask }) =>
-      (await ask.restores.withOpenRepairs()).map((row): AlertFinding => {
-        const { id, clusterId, clusterName, datacenter } = row;
-        const open = openRepairsOf(row);
-        const nodes = open && leadingNodeTrouble(open);
-        const name = nameOf({ clusterName, datacenter });
-        const words =
-          nodes !== null
-            ? { title: `${nodes.title} in the catalog of ${name}.`, detail: nodes.detail }
-            : {
-                title: `Snapshots of ${name} have been failing since its restore.`,
-                detail: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
-              };
-        const severity = nodes?.isCritical || open?.isTokenRejected ? "critical" : "warning";
-        // The token comes first, because the repair of nodes needs one.
-        const repair = open?.staleNodes ? "Repair nodes…" : "View";
-        const action = link(open?.isTokenRejected ? "Replace token…" : repair, `/restores/${id}`);
-        return { id, clusterId, clusterName, datacenter, said: { severity, ...words, action } };
-      }),
+    find: repairAlerts,
   },
   approval: {
     label: "Waiting for approval",

@@ -17,7 +17,9 @@ export async function outageAlerts(form: Trouble, known: ConditionContext): Prom
   const openAlerts = isAnyDown ? await known.ask.alerts.openAlerts() : [];
   return known.datacenters.flatMap((facts): AlertFinding[] => {
     const { clusterId, clusterName, datacenter, health } = facts;
-    if (health.state === "unknown") return [{ clusterId, clusterName, datacenter, said: "as before" }];
+    // A misrouted datacenter has the alert about its address.
+    if (health.state === "unknown" || health.misroutedAddress !== undefined)
+      return [{ clusterId, clusterName, datacenter, said: "as before" }];
     if (health.state !== form) return [];
     const keys = outageKeysOf(facts);
     const alert = openAlerts.find(

@@ -264,7 +264,35 @@ const table: Record<ConditionName, Row[]> = {
       },
     },
   ],
-  repairs: [{ fault: asked("restores", { withOpenRepairs: gives(restore) }), ends: works }],
+  repairs: [
+    {
+      fault: asked("restores", { withOpenRepairs: gives(restore) }),
+      ends: {
+        "they are done": [asked("alerts", {}), "works"],
+        "a user dismisses them": [{}, "ada dismissed"],
+      },
+    },
+  ],
+  address: [
+    {
+      fault: asked("clusters", { list: gives([{ id: "c-1", name: "prod", asideAddresses: ["b:8500"] }]) }),
+      ends: {
+        "the addresses agree": [{}, "no longer sets"],
+        "they are saved, and not compared yet": [asked("health", { hasCompared: () => false }), "stays"],
+      },
+    },
+    {
+      fault: { health: { movedAddress: "a:8500" } },
+      ends: {
+        "a user dismisses it": [{}, "ada dismissed"],
+        "its servers are back": [asked("alerts", {}), "no longer finds"],
+      },
+    },
+    {
+      fault: { health: { state: "unreachable", misroutedAddress: "a:8500" } },
+      ends: { "the proxy is down": [{ ...down, ...asked("alerts", {}) }, "stays"] },
+    },
+  ],
   approval: [
     {
       fault: asked("restores", { waiting: gives(restore) }),

@@ -1,4 +1,5 @@
 import type { RestoreRecord } from "#core/restore/full/index.ts";
+import { afterAddress } from "./address-alerts.ts";
 import type { ConditionContext, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
 import {
   afterDrills,
@@ -32,6 +33,7 @@ const rules: Record<ConditionName, OutcomeRule> = {
   "no-leader": afterOutage("had no leader"),
   unreachable: afterOutage("was unreachable"),
   "went-back": afterWentBack,
+  address: afterAddress,
   servers: once(
     ({ health }) => health.serversHealthy !== null && health.state === "ok",
     "Snapkeep can't check the servers now.",
@@ -52,7 +54,12 @@ const rules: Record<ConditionName, OutcomeRule> = {
     const restore = await ask.restores.find(id);
     return { why: restore && settledWords(restore) };
   },
-  repairs: seen,
+  async repairs(alert, { ask }) {
+    const who = await ask.alerts.actorOf(["restore.dismiss_repairs"], alert.since, {
+      targetId: lastPart(alert),
+    });
+    return who === null ? "works" : { why: `${who} dismissed the repairs.` };
+  },
   async approval(alert, { ask }) {
     const decisions = {
       approved: ["approval.agree", "restore.approve"],

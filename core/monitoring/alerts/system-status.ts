@@ -18,6 +18,8 @@ export type DatacenterStatus = {
   datacenter: string;
   health: Pick<
     DatacenterHealth,
+    | "misroutedAddress"
+    | "movedAddress"
     | "newServersSince"
     | "problem"
     | "recoveredAt"
@@ -179,6 +181,8 @@ export function createStatusReader(deps: {
         newServersSince,
         recoveredAt,
         unhealthySince,
+        misroutedAddress,
+        movedAddress,
       } = one;
       const dc = { clusterId, datacenter };
       const key = keyOf(dc);
@@ -205,6 +209,8 @@ export function createStatusReader(deps: {
           newServersSince,
           recoveredAt,
           unhealthySince,
+          misroutedAddress,
+          movedAddress,
         },
         objectiveMinutes,
         removal,

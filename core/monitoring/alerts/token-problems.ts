@@ -1,6 +1,7 @@
 import { keyOf } from "#core/kernel/permission.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { openRepairsOf } from "#core/restore/full/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { endings, inEach, link } from "./condition-words.ts";
 
@@ -13,7 +14,9 @@ export async function tokenProblems(known: ConditionContext): Promise<AlertFindi
   // A restore replaces all tokens, and has its own alert if it leaves Snapkeep without one.
   const restored = new Set([
     ...(await ask.restores.busyDatacenters()),
-    ...(await ask.restores.withOpenRepairs()).map(keyOf),
+    ...(await ask.restores.withOpenRepairs())
+      .filter((row) => !openRepairsOf(row)?.hasOtherServers)
+      .map(keyOf),
   ]);
   const open = new Map((await ask.alerts.openAlerts()).map(({ key, since }) => [key, since.getTime()]));
   const rejected = inEach(({ health: { tokenProblem }, ...dc }, name) => {

@@ -18,6 +18,7 @@ type Members = readonly [AlertView, ...AlertView[]];
 /** The title for several datacenters. Any other condition needs a decision for each datacenter, so it isn't grouped. */
 const titles: Partial<Record<ConditionName, (who: string) => string>> = {
   unreachable: (who) => `${who} are unreachable.`,
+  address: (who) => `An address leads to other servers for ${who}.`,
   "no-snapshot": (who) => `${who} have no good snapshot.`,
   overdue: (who) => `Snapshots are overdue for ${who}.`,
   failing: (who) => `The latest snapshot failed, or is stale or damaged, for ${who}.`,
@@ -48,6 +49,7 @@ const urgent: readonly ConditionName[] = [
   "loss",
   "no-leader",
   "unreachable",
+  "address",
   "restore",
   "repairs",
 ];

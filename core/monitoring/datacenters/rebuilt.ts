@@ -77,7 +77,13 @@ function findRebuild(all: Situation): Rebuild | null {
     return emptied === null || isOfNewServers ? emptied : { ...emptied, snapshot };
   }
   // A restore has removed the token, or may have. The page of that restore asks for another one.
-  if (alerts.some(({ condition }) => condition === "repairs" || condition === "restore")) return null;
+  if (
+    alerts.some(
+      ({ condition, severity }) =>
+        (condition === "repairs" && severity !== "notice") || condition === "restore",
+    )
+  )
+    return null;
   return { snapshot, lacking: null };
 }
 

@@ -114,6 +114,7 @@ const others: Record<string, readonly string[]> = {
   "They add something.": ["clusters.create", "copies.copyOlder", "copies.beginKeys"],
   "They change no setting.": [
     "clusters.test",
+    "clusters.dismissMove",
     "copies.test",
     "copies.tryDestination",
     "copies.retry",

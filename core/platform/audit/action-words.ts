@@ -84,6 +84,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "cluster.needed": "mark a safeguard for {cluster} as needed again",
   "cluster.not_needed": "mark a safeguard for {cluster} as not needed",
   "cluster.remove": "remove {cluster}",
+  "cluster.accept_servers": "confirm that {datacenter} has the servers of another datacenter",
   "cluster.remove_datacenter": "remove {datacenter} from Snapkeep",
   "cluster.servers": "query the servers of {cluster}",
   "cluster.test": "test the connection to {address}",
@@ -149,6 +150,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "restore.list": "list the restores",
   "restore.plan_node_repair": "list the nodes to repair after the restore of {restore}",
   "restore.preflight": "run the preflight for a restore of {restore}",
+  "restore.dismiss_repairs": "decline the open repairs after the restore of {restore}",
   "restore.previous_token": "set the previous ACL token after the restore of {restore}",
   "restore.repair_nodes": "repair the nodes after the restore of {restore}",
   "restore.request": (entry) =>

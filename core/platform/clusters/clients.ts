@@ -7,6 +7,7 @@ import type { createEnvironmentCluster } from "./environment-cluster.ts";
 import { withChangesHeld } from "./held-client.ts";
 import { withoutChanges } from "./read-only-client.ts";
 import type { ClusterRow } from "./store.ts";
+import { parseTexts } from "./view.ts";
 
 /** Keeps one Consul client per cluster. */
 export function createClients(deps: {
@@ -28,7 +29,7 @@ export function createClients(deps: {
     return () => deps.managed.withRenewed(found.id, first);
   }
 
-  async function forget(id: string): Promise<void> {
+  function forget(id: string): void {
     const known = clients.get(id);
     clients.delete(id);
     // Running requests keep their sockets until they end, even a long restore. New requests use the new client.
@@ -41,8 +42,9 @@ export function createClients(deps: {
       const found = await row(id);
       const known = clients.get(id);
       if (known !== undefined && known.updatedAtMs === found.updatedAt.getTime()) return known.client;
-      await forget(id);
+      forget(id);
       const plain = createConsulClient(environment.renewed(found)?.read ?? following(found), targets);
+      plain.setAside(parseTexts(found.asideJson ?? "[]"));
       const held = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
       const client = deps.isRehearsal ? withoutChanges(plain, () => notInRehearsal("consul")) : held;
       clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });

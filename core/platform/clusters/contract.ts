@@ -88,6 +88,8 @@ export const clusterView = z.object({
   /** When the CA certificate expires, if it can be read. ISO time. */
   caValidUntil: z.string().nullable(),
   clientCertPem: z.string(),
+  /** The addresses that Snapkeep doesn't use, because they lead to other servers than the rest. */
+  asideAddresses: z.array(z.string()).optional(),
   /** Why a renewed credential file isn't used yet. Only for the cluster of the environment. */
   filesProblem: z.string().nullable().optional(),
   /** Set if the cluster is managed in the settings file and can't be changed here. */
@@ -152,6 +154,10 @@ export const datacenterHealth = z.object({
   tokenProblem: z.string().optional(),
   /** There is a leader, but the next request failed with this error, which doesn't say whether Consul knows the token. */
   unclearAnswer: z.string().optional(),
+  /** It is unreachable, because this address answers with the servers of its agent's own datacenter. */
+  misroutedAddress: z.string().optional(),
+  /** All its servers have changed to those of another connected datacenter at this address. */
+  movedAddress: z.string().optional(),
   /** When Snapkeep last found that all servers had been replaced at once. */
   newServersSince: z.string().optional(),
   /** When Snapkeep last found a leader after an outage. */

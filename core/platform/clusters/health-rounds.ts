@@ -6,9 +6,11 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
 import { type Needed, type Reliance, readNeeded } from "./needed.ts";
-import { failedReading, readHealth } from "./read-health.ts";
+import { failedReading } from "./read-health.ts";
 import type { SeenDatacenters } from "./seen.ts";
+import { createAddressComparisons } from "./servers/comparisons.ts";
 import type { KnownServersDeps } from "./servers/known.ts";
+import { createOwnServers } from "./servers/own-servers.ts";
 
 /** The intervals with and without an open page. */
 const watchedEveryMs = 5_000;
@@ -36,6 +38,8 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   const { clusters, seen, clock, log } = deps;
   const stopping = new AbortController();
   const { signal } = stopping;
+  const comparisons = createAddressComparisons(deps, known, signal);
+  const ownServers = createOwnServers(clusters, known, comparisons);
   let hasRecalled = false;
   let lastRoundMs = 0;
   let told = "";
@@ -77,10 +81,11 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
       return;
     }
     known.noteReached(cluster);
+    const readHealth = ownServers.healthReader(cluster, client, names);
     const waiting = names.values();
     const checkInTurn = async () => {
       for (const name of waiting) {
-        const found = await readHealth(client, name);
+        const found = await readHealth(name);
         if (signal.aborted) return;
         known.note(cluster, name, { ...found, isListed: true });
         noteProgress();
@@ -94,9 +99,9 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   async function checkAll(all: readonly ClusterView[], needed: Needed): Promise<void> {
     if (signal.aborted) return;
     const checks = all.map((cluster) =>
-      checkCluster(cluster, needed).catch((error: unknown) =>
-        log.warn({ err: error, clusterId: cluster.id }, "health check failed"),
-      ),
+      checkCluster(cluster, needed)
+        .then(() => comparisons.startIfDue(cluster))
+        .catch((error: unknown) => log.warn({ err: error, clusterId: cluster.id }, "health check failed")),
     );
     await new Promise((resolve) => {
       signal.addEventListener("abort", resolve);
@@ -170,6 +175,8 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   return {
     /** When the last round ended. 0: none has. */
     lastRoundMs: () => lastRoundMs,
+    ownServers,
+    hasCompared: comparisons.hasCompared,
     recall,
     refresh,
     refreshInBackground,

@@ -10,6 +10,7 @@ import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenter
 import { readNeeded } from "./needed.ts";
 import { readHealth } from "./read-health.ts";
 import { type KnownServers, readKnownServers } from "./servers/known.ts";
+import type { Answerer } from "./servers/own-servers.ts";
 
 /** A more recent response isn't requested again. */
 const freshMs = 4_000;
@@ -34,10 +35,13 @@ export function createHealthMonitor(deps: HealthDeps) {
 
   async function withLargeLosses(all: readonly KnownDatacenter[]): Promise<DatacenterHealth[]> {
     const largeLosses = await deps.largeLosses();
-    return all.map(({ sinceMs: _, stateBefore: __, raftServers: ___, indexAskedMs: ____, ...one }) => ({
-      ...one,
-      removal: largeLosses.find((other) => keyOf(other) === keyOf(one))?.removal ?? null,
-    }));
+    return all.map(
+      ({ sinceMs: _, stateBefore: __, raftServers: ___, indexAskedMs: ____, trail, ...one }) => ({
+        ...one,
+        ...(trail?.movedAddress ? { movedAddress: trail.movedAddress } : {}),
+        removal: largeLosses.find((other) => keyOf(other) === keyOf(one))?.removal ?? null,
+      }),
+    );
   }
 
   return {
@@ -70,7 +74,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       await rounds.recall();
       const cluster = await clusters.get(clusterId);
       const client = await clusters.client(clusterId);
-      const found = await readHealth(client, datacenter);
+      const found = await rounds.ownServers.healthReader(cluster, client)(datacenter);
       const asksAgain = found.tokenProblem !== undefined && token !== undefined;
       known.note(cluster, datacenter, {
         ...(asksAgain && (await readHealth(client, datacenter, token))),
@@ -98,6 +102,25 @@ export function createHealthMonitor(deps: HealthDeps) {
     async knownServers(): Promise<KnownServers[]> {
       await rounds.recall();
       return readKnownServers(deps, known.all());
+    },
+
+    /** @throws AppError `consul_error` if an answer is known to be from other servers than the datacenter's. */
+    async assertOwnServers(dc: Datacenter, answerer: Answerer): Promise<void> {
+      await rounds.recall();
+      await rounds.ownServers.assertOwn(dc, answerer);
+    },
+
+    /** Whether the cluster's addresses were compared since it was saved. */
+    hasCompared: rounds.hasCompared,
+
+    /** Accepts that a datacenter has the servers of another connected one. @throws AppError `conflict`. */
+    async dismissMove(dc: Datacenter): Promise<void> {
+      await rounds.recall();
+      const trail = known.get(keyOf(dc))?.trail;
+      if (!trail?.movedAddress) throw conflict(`${dc.datacenter} has no change of servers to dismiss.`);
+      trail.movedAddress = null;
+      await seen.write(known.toSeen());
+      deps.onNews();
     },
 
     /** Names under which datacenters were seen, without asking. */

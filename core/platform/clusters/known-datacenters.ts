@@ -7,11 +7,13 @@ import { troubleOf } from "./names.ts";
 import type { Needed } from "./needed.ts";
 import type { HealthReading } from "./read-health.ts";
 import type { SeenDatacenter } from "./seen.ts";
+import { nextTrail, type ServerTrail } from "./servers/trail.ts";
 
 export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
   sinceMs: number;
   stateBefore: DatacenterHealth["state"];
   raftServers: Servers;
+  trail?: ServerTrail | undefined;
 } & Pick<HealthReading, "indexAskedMs">;
 export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
 
@@ -36,7 +38,7 @@ export function createKnownDatacenters(clock: Clock) {
   const all = (): KnownDatacenter[] => [...known.values()];
   const inCluster = (id: string): KnownDatacenter[] => all().filter(({ clusterId }) => clusterId === id);
 
-  function note(cluster: ClusterView, datacenter: string, found: HealthReading): void {
+  function note(cluster: ClusterView, datacenter: string, { answeredBy, ...found }: HealthReading): void {
     const key = keyOf({ clusterId: cluster.id, datacenter });
     const nowMs = clock.nowMs();
     const before = known.get(key);
@@ -51,6 +53,14 @@ export function createKnownDatacenters(clock: Clock) {
       : before?.newServersSince;
     const recoveredAt = found.state === "ok" && wasDown ? new Date(nowMs).toISOString() : before?.recoveredAt;
     const unhealthySince = unhealthySinceOf(found, before?.unhealthySince, nowMs);
+    const trail =
+      found.raftServers === undefined || answeredBy === undefined
+        ? before?.trail
+        : nextTrail(
+            before,
+            { servers: found.raftServers, address: answeredBy, clusterUpdatedAt: cluster.updatedAt },
+            all(),
+          );
     known.set(key, {
       clusterId: cluster.id,
       clusterName: cluster.name,
@@ -63,6 +73,7 @@ export function createKnownDatacenters(clock: Clock) {
       consulVersion: before?.consulVersion ?? null,
       raftIndex: before?.raftIndex ?? null,
       raftServers: before?.raftServers ?? [],
+      trail,
       isListed: before?.isListed ?? true,
       ...(newServersSince === undefined ? {} : { newServersSince }),
       ...(recoveredAt === undefined ? {} : { recoveredAt }),

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { operation } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { haveSameServer } from "#core/kernel/consul-servers.ts";
-import { everywhere } from "#core/kernel/permission.ts";
+import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
 import { touches } from "#core/platform/access/contract.ts";
 import { askAgent } from "./agent-facts.ts";
 import { auditFields, toAudited } from "./audited.ts";
@@ -29,13 +29,17 @@ const waiting = z.boolean().default(false);
 
 export function createClusterOperations(deps: {
   clusters: ClusterService;
-  health: Pick<HealthMonitor, "knownServers" | "refreshAfterChange" | "remove">;
+  health: Pick<HealthMonitor, "dismissMove" | "knownServers" | "refreshAfterChange" | "remove">;
   clock: Clock;
 }) {
   const { clusters, health, clock } = deps;
   const targetOf = async (id: string) => {
     const cluster = await clusters.get(id);
     return { kind: "cluster", id, label: cluster.name, scopes: [{ clusterId: id, datacenter: null }] };
+  };
+  const datacenterTargetOf = async ({ clusterId, datacenter }: Datacenter) => {
+    const target = await targetOf(clusterId);
+    return { ...target, label: `${datacenter} in ${target.label}`, scopes: [{ clusterId, datacenter }] };
   };
   const seenWith = "cluster.read" as const;
 
@@ -169,14 +173,27 @@ export function createClusterOperations(deps: {
       signIn: "recent",
       auditAction: "cluster.remove_datacenter",
       seenWith,
-      target: async (_, { clusterId, datacenter }) => ({
-        ...(await targetOf(clusterId)),
-        label: `${datacenter} in ${(await clusters.get(clusterId)).name}`,
-        scopes: [{ clusterId, datacenter }],
-      }),
+      target: (_, input) => datacenterTargetOf(input),
       run: async (context, input) => {
         await health.remove(input, context.tx);
         context.afterCommit(() => health.refreshAfterChange(input.clusterId));
+        return input;
+      },
+    }),
+    "clusters.dismissMove": operation({
+      api: [
+        "POST /clusters/{clusterId}/datacenters/{datacenter}/servers/accept",
+        "Dismiss the alert that a datacenter now has the servers of another connected one",
+      ],
+      input: datacenterRef,
+      output: datacenterRef,
+      permission: "cluster.manage",
+      audit: "act",
+      auditAction: "cluster.accept_servers",
+      seenWith,
+      target: (_, input) => datacenterTargetOf(input),
+      run: async (_, input) => {
+        await health.dismissMove(input);
         return input;
       },
     }),

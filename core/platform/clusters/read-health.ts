@@ -16,6 +16,8 @@ import { serversOfAutopilot } from "./servers/answering.ts";
 export type HealthReading = Partial<DatacenterHealth> & {
   state: DatacenterHealth["state"];
   raftServers?: Servers;
+  /** The address that has listed `raftServers`. */
+  answeredBy?: string;
   /** When this check asked for `raftIndex`, by `performance.now()`. Without it, the index is from an earlier check. */
   indexAskedMs?: number;
 };

@@ -3,6 +3,7 @@ import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/
 import { serverList } from "#core/kernel/consul-servers.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
 import { datacenterHealth } from "./contract.ts";
+import { serverTrail } from "./servers/trail.ts";
 
 const settingKey = "clusters.seen";
 const removedKey = "clusters.removed";
@@ -20,6 +21,7 @@ const seenDatacenter = datacenterHealth
   })
   .extend({
     raftServers: serverList.optional(),
+    trail: serverTrail.optional(),
     /** Up to 1.4, only the IDs were stored. */
     serverIds: z.array(z.string()).default([]),
   })

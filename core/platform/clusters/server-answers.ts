@@ -22,7 +22,8 @@ export async function askServers(
   datacenter: string,
   nowMs: number,
 ): Promise<{ servers: AskedServer[]; askedAt: string }> {
-  const asked = await Promise.all(client.addresses.map((address) => askOne(client, address, datacenter)));
+  const inUse = client.addresses.filter((address) => client.addressesInOrder().includes(address));
+  const asked = await Promise.all(inUse.map((address) => askOne(client, address, datacenter)));
   const peers = [...new Set(asked.flatMap(({ status }) => status?.peers ?? []))];
   const seen = new Set(asked.map((answer) => answer.serverAddress).filter((address) => address !== null));
   // Raft peers without a known HTTP address. They exist, but their state is unknown.

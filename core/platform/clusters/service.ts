@@ -110,6 +110,12 @@ export function createClusterService(deps: {
 
     client: clients.client,
 
+    /** Stops using these addresses, until the next call or until the cluster is saved. */
+    async setAside(cluster: ClusterView, addresses: readonly string[]): Promise<void> {
+      const client = await clients.client(cluster.id);
+      if ((await store.setAside(cluster, addresses)).count > 0) client.setAside(addresses);
+    },
+
     addChangeGuard,
 
     /** Only to find out whether an edit has changed them. */
@@ -166,7 +172,7 @@ export function createClusterService(deps: {
       managed.assertFree(id);
       await assertFree(id);
       await store.remove(id, tx);
-      await clients.forget(id);
+      clients.forget(id);
     },
 
     ...createExaminer({ ...deps, environment, connectionOf, row }),

@@ -39,6 +39,12 @@ export function createClusterStore(db: Database) {
       const { name } = before;
       await tx.formerCluster.upsert({ where: { name }, create: { name, id }, update: { id } });
     },
+    /** Changes nothing if the cluster was saved since. */
+    setAside: ({ id, updatedAt }: { id: string; updatedAt: string }, addresses: readonly string[]) =>
+      db.prisma.cluster.updateMany({
+        where: { id, updatedAt: new Date(updatedAt) },
+        data: { asideJson: addresses.length === 0 ? null : JSON.stringify(addresses) },
+      }),
     remove,
     removeByItself: (id: string) => db.transaction((tx) => remove(id, tx)),
     upsert: (row: ClusterRow) =>

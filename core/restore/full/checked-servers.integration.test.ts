@@ -33,16 +33,24 @@ async function startOwnedBy(owner: string, options = {}): Promise<ConsulCluster>
 }
 
 /** After an election or a restore, autopilot needs a moment. */
-const untilServersAreListed = (dc: Datacenter) =>
+const untilHealthy = (httpAddress: string) =>
   waitFor("healthy servers", async () => {
-    const { health } = await snapkeep.execute("datacenters.check", dc);
-    return health.servers?.every(({ isHealthy }) => isHealthy) || null;
+    const health = await callConsul<{ Healthy: boolean }>(
+      { ...own.target(), httpAddress },
+      "GET",
+      "/v1/operator/autopilot/health",
+    );
+    return health.Healthy || null;
   });
 
 async function connect(name: string, address: string): Promise<Datacenter> {
+  await untilHealthy(address);
   const { id } = await snapkeep.execute("clusters.create", { name, addresses: [address] });
   const dc = { clusterId: id, datacenter: "dc1" };
-  await untilServersAreListed(dc);
+  await waitFor(
+    "its servers",
+    async () => (await snapkeep.execute("datacenters.check", dc)).health.serversTotal,
+  );
   return dc;
 }
 
@@ -125,7 +133,7 @@ async function checkWrites(dc: Datacenter): Promise<Record<Write, () => Promise<
       return textOf(await words.ended(rollback.id));
     },
     async restore() {
-      await untilServersAreListed(dc);
+      await untilHealthy(proxy.address);
       return textOf(await words.restore(input));
     },
   };

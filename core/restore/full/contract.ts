@@ -144,6 +144,8 @@ export const openRepairs = z.object({
   absentNodes: z.number().optional(),
   /** Consul rejects the cluster's saved token, so snapshots fail. */
   isTokenRejected: z.boolean(),
+  /** Other servers answer now, so the other fields are from the last check of the restored ones. */
+  hasOtherServers: z.boolean().optional(),
 });
 export type OpenRepairs = z.infer<typeof openRepairs>;
 

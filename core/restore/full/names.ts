@@ -141,3 +141,6 @@ export const aclsDisabledTitle = "ACLs are disabled in the target";
 /** Whether a preflight has found that its target has no ACLs. */
 export const isWithoutAcls = (lines: readonly { title: string }[]): boolean =>
   lines.some(({ title }) => title === aclsDisabledTitle);
+
+export const uncheckedRepairsText =
+  "Other servers answer at the cluster's address now. Check the address, or dismiss the repairs if the restored servers are gone.";

@@ -28,7 +28,7 @@ export function nextStepsOf(
   if (state !== "succeeded" && state !== "unknown") return [];
   if (verdict === "safety" || isRolledBack) return [];
   // The commands of the steps could reach the other servers, too.
-  if (hasMetOtherServers) return [];
+  if (hasMetOtherServers || openRepairs?.hasOtherServers) return [];
   const warnings = lines.filter(({ result }) => result === "warning");
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");

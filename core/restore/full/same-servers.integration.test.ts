@@ -143,21 +143,46 @@ it("the monitoring ends without a sample of other servers", async () => {
   expect(leaderChanges).toBe(0);
 });
 
-it("only the servers of a restore can end its open repairs", async () => {
-  const { id } = await words.restore();
-  leadTo(production);
-  await expect.poll(() => words.read(id)).toMatchObject({ phase: "done" });
-  const open = { staleNodes: 1, unsyncedNodes: 0, isTokenRejected: true };
-  const update = `UPDATE "Restore" SET "openRepairsJson" = ? WHERE "id" = ?`;
-  await askRecords(snapkeep.dataFolder, update, JSON.stringify(open), id);
-  // Even a refused repair ends with the check that also runs in the background.
-  const repair = () => snapkeep.execute("restores.repairNodes", { id, reason: "a test" });
-  await refusal(repair());
-  expect((await words.read(id)).openRepairs).toMatchObject(open);
+it.each(["its servers", "a user"])(
+  "open repairs are a notice while other servers answer, and end through %s",
+  async (ender) => {
+    const { id } = await words.restore();
+    leadTo(production);
+    await expect.poll(() => words.read(id)).toMatchObject({ phase: "done" });
+    const open = { staleNodes: 1, unsyncedNodes: 0, isTokenRejected: true };
+    const update = `UPDATE "Restore" SET "openRepairsJson" = ? WHERE "id" = ?`;
+    await askRecords(snapkeep.dataFolder, update, JSON.stringify(open), id);
+    // Even a refused repair ends with the check that also runs in the background.
+    const repair = () => snapkeep.execute("restores.repairNodes", { id, reason: "a test" });
+    await refusal(repair());
+    expect((await words.read(id)).openRepairs).toMatchObject({ ...open, hasOtherServers: true });
+    const severities = async () => {
+      const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+      return alerts
+        .filter(({ condition, endedAt }) => condition === "repairs" && endedAt === null)
+        .map(({ severity }) => severity);
+    };
+    await expect.poll(severities).toEqual(["notice"]);
 
-  leadTo(staging);
-  await repair();
-  expect((await words.read(id)).openRepairs).toBeNull();
+    if (ender === "a user") await snapkeep.execute("restores.dismissRepairs", { id });
+    else leadTo(staging);
+    await refusal(repair());
+    expect((await words.read(id)).openRepairs).toBeNull();
+  },
+);
+
+it("repairs can't be dismissed while the restored servers answer", async () => {
+  const { id } = await words.restore();
+  const open = JSON.stringify({ staleNodes: 1, unsyncedNodes: 0, isTokenRejected: false });
+  await askRecords(
+    snapkeep.dataFolder,
+    `UPDATE "Restore" SET "openRepairsJson" = ? WHERE "id" = ?`,
+    open,
+    id,
+  );
+  expect(await refusal(snapkeep.execute("restores.dismissRepairs", { id }))).toContain(
+    "only while other servers answer",
+  );
 });
 
 it("the preflight warns if the servers of another connected cluster answer", async () => {

@@ -27,7 +27,7 @@ const storedServers = storedJson("the servers of a preflight", serverList);
 async function checkedServersOf({ store, snapshots }: SameServersDeps, row: RestoreRecord): Promise<Servers> {
   if (row.returnOf !== null) return serversOfSnapshot(snapshots, row.snapshotId);
   const preflight = await store.findPreflight(row.preflightId ?? "");
-  return storedServers.read(preflight?.serversJson ?? "[]");
+  return storedServers.readOr(preflight?.serversJson ?? null, []);
 }
 
 /** The row of a running restore can be older than its safety snapshot. */

@@ -95,6 +95,7 @@ export function createPartialRestoreJobs(deps: Deps) {
     const planned = async (): Promise<JobEnd> => {
       const reading = await readingFor(row, { token, signal, stopping, progress });
       const servers = await readAnsweringServers(reading);
+      await deps.health.assertOwnServers({ ...row, clusterId: row.clusterId ?? "" }, { servers });
       const archive = await snapshots.stored(row.snapshotId);
       const snapshot = await snapshots.get(row.snapshotId);
       const origin = await findOrigin(deps, snapshot, row);

@@ -46,6 +46,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     bytesPerDay,
     isRestoring,
     takesAtOnce: env.SNAPKEEP_TAKES_AT_ONCE,
+    assertOwnServers: health.assertOwnServers,
     isUnreachable: health.isUnreachable,
     checksEveryMs: options.archiveChecksEveryMs,
   });

@@ -15,6 +15,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
+import { AddressNotes } from "./address-notes.tsx";
 import type { ClusterAct } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
 import { useEditLink } from "./use-edit-link.ts";
@@ -58,6 +59,7 @@ export function ClustersView() {
         actions={rows?.length === 0 ? undefined : add}
       />
       <PendingApprovals />
+      <AddressNotes />
       {clusters.error !== null && rows === undefined && (
         <ErrorPanel
           title="Could not load clusters"

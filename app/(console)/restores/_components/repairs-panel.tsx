@@ -13,8 +13,9 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { countOf } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
-import { restorePreviousToken } from "../actions.ts";
+import { dismissRepairs, restorePreviousToken } from "../actions.ts";
 
 const RepairNodesDialog = lazy(() =>
   import("./repair-nodes-dialog.tsx").then((module) => ({ default: module.RepairNodesDialog })),
@@ -29,10 +30,38 @@ export function RepairsPanel({ row }: { row: RestoreDetail }) {
     <Panel aria-label="Repairs">
       <PanelHeader title="Repairs" />
       <div className={layout.confirm}>
-        {open?.isTokenRejected && <PreviousToken row={row} whyNot={open.whyNoPreviousToken} />}
-        {hasNodes && <Nodes row={row} />}
+        {open?.hasOtherServers ? (
+          <OtherServers row={row} />
+        ) : (
+          <>
+            {open?.isTokenRejected && <PreviousToken row={row} whyNot={open.whyNoPreviousToken} />}
+            {hasNodes && <Nodes row={row} />}
+          </>
+        )}
       </div>
     </Panel>
+  );
+}
+
+function OtherServers({ row }: { row: RestoreDetail }) {
+  const act = useAction(dismissRepairs);
+  const button = (
+    <GuardedButton
+      permission="restore.run"
+      scopes={[row]}
+      loading={act.isPending}
+      onClick={() => act.mutate({ id: row.id })}
+    >
+      Dismiss
+    </GuardedButton>
+  );
+  return (
+    <>
+      <Note title="Snapkeep can't check the remaining repairs." action={button}>
+        {uncheckedRepairsText}
+      </Note>
+      {act.isError && <ErrorNote title="Could not dismiss the repairs." error={act.error} />}
+    </>
   );
 }
 

@@ -83,6 +83,7 @@ const copiedPoint = (row: VerdictFacts, times: Times): string =>
 
 /** What is still wrong although the data is right, or null. */
 function openText({ openRepairs: open }: VerdictFacts): string | null {
+  if (open?.hasOtherServers) return "other servers answer now";
   return open && (leadingNodeTrouble(open)?.title ?? "snapshots fail");
 }
 

@@ -1,3 +1,4 @@
+import type { VerifyReport } from "#core/engine/archive/index.ts";
 import { openArchiveThread } from "#core/engine/archive/thread/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { badArchive } from "../storing/bad-archive.ts";
@@ -20,6 +21,7 @@ export async function deliverUnstored(options: {
   delivery: Delivery;
   signal: AbortSignal;
   onBytes: (bytes: number) => void;
+  assertWanted: (report: VerifyReport) => Promise<void>;
 }): Promise<AppError> {
   const { failure, delivery, signal } = options;
   const thread = openArchiveThread({ kind: "verify" });
@@ -36,6 +38,7 @@ export async function deliverUnstored(options: {
     verifier.end();
     const { report } = await thread.result;
     if (!report.ok) throw badArchive(report, "consul");
+    await options.assertWanted(report);
     delivery.release();
     await delivery.untilReceived();
   } catch (error) {

@@ -22,6 +22,9 @@ export type StoreResult = {
   writer: ArchiveWriter;
 };
 
+/** Can refuse a verified archive by throwing, before a client gets its end. */
+export type AssertWanted = (verified: Omit<StoreResult, "writer">) => Promise<void>;
+
 /**
  * Reads an archive once, and stores and verifies it in the same pass with constant memory. Also writes the index of its
  * contents, or makes an outline instead. The archive only becomes visible with `writer.commit()`, which the caller must
@@ -40,6 +43,7 @@ export async function storeArchive(options: {
   /** All bytes have arrived, but the verifier can still be working on the last ones. */
   onAllRead?: () => void;
   onOutline?: OnOutline | undefined;
+  assertWanted?: AssertWanted;
   /** For the client that requested it. */
   delivery?: Delivery | undefined;
 }): Promise<StoreResult> {
@@ -56,6 +60,7 @@ export async function storeArchive(options: {
         delivery,
         signal,
         onBytes,
+        assertWanted: async (report) => options.assertWanted?.({ report, inspection: null }),
       });
     } finally {
       await source.return?.();
@@ -82,7 +87,10 @@ export async function storeArchive(options: {
     signal.throwIfAborted();
     options.onAllRead?.();
     const [{ report, inspection, isIndexed, outline }] = await Promise.all([thread.result, verifying.end()]);
-    if (report.ok) delivery?.release();
+    if (report.ok) {
+      await options.assertWanted?.({ report, inspection });
+      delivery?.release();
+    }
     if (outline !== undefined) options.onOutline?.(outline);
     if (!isIndexed) await contents.abort();
     return { report, inspection, writer: withContents(archive, contents) };

@@ -6,14 +6,21 @@ import {
 } from "#core/engine/consul/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { serversIn } from "#core/kernel/consul-servers.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { outOfTurn, type Turn } from "#core/platform/jobs/index.ts";
 import type { Delivery } from "../downloading/delivery.ts";
 import { badArchive } from "../storing/bad-archive.ts";
-import { type OnOutline, type StoreResult, storeArchive } from "../storing/store-archive.ts";
+import {
+  type AssertWanted,
+  type OnOutline,
+  type StoreResult,
+  storeArchive,
+} from "../storing/store-archive.ts";
 
 export type FetchDeps = {
   clusters: ClusterService;
+  assertOwnServers: HealthMonitor["assertOwnServers"];
   clock: Clock;
   timeouts: { firstByteMs: number; idleMs: number };
   fingerprintKey: string;
@@ -76,7 +83,13 @@ export async function fetchSnapshot(deps: FetchDeps, options: FetchOptions): Pro
     const transfer = createTransfer(client, answer, token);
     const { fingerprintKey } = deps;
     const source = turn.receive(transfer.bytes());
-    const stored = await storeArchive({ ...options, source, fingerprintKey });
+    const assertWanted: AssertWanted = ({ report, inspection }) =>
+      deps.assertOwnServers(options, {
+        servers: serversIn(report.meta),
+        address: answer.address,
+        archivedNames: inspection?.datacenters.names,
+      });
+    const stored = await storeArchive({ ...options, source, fingerprintKey, assertWanted });
     if (!stored.report.ok) {
       await stored.writer.abort();
       // Behind a gateway, a truncated stream can look complete.

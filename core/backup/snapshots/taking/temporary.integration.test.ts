@@ -16,6 +16,7 @@ it("a temporary snapshot that couldn't get its name can be taken again", async (
     clock,
     clusters: { ...clusters, client: async () => client },
     timeouts: { firstByteMs: minuteMs, idleMs: minuteMs },
+    assertOwnServers: async () => undefined,
     fingerprintKey: testChainKey,
   };
   const take = () =>

@@ -1,7 +1,10 @@
-import { expect, it } from "vitest";
+import { Readable } from "node:stream";
+import { expect, it, onTestFinished } from "vitest";
+import { sendArchive } from "#core/engine/consul/index.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
-import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
+import { connectTo, prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { withAddressCheck } from "./checked-client.ts";
 
@@ -32,4 +35,33 @@ it.each<[string, number, Fault | null, boolean]>([
   hasMoved = true;
   await write("second");
   expect(proxy.requests.some(({ url }) => url === "/v1/kv/second")).toBe(isSent);
+});
+
+it.each(["a change", "an archive"])("the next address is checked before it gets %s", async (kind) => {
+  const { proxy: first } = await consul.behindProxy();
+  const { proxy: second, connection } = await consul.behindProxy();
+  await first.use({ kind: "refuse-connections" });
+  const client = connectTo(first.address, second.address);
+  onTestFinished(client.close);
+  async function assertAddress(address: string): Promise<void> {
+    if (address === second.address) throw conflict("Not sent.");
+  }
+  const sending =
+    kind === "a change"
+      ? withAddressCheck(client, { monotonicMs: () => 0 }, assertAddress).change("/v1/kv/a", {
+          method: "PUT",
+        })
+      : sendArchive({
+          ...connection,
+          client,
+          assertAddress,
+          archive: { bytes: 1, sha256: "", open: async () => Readable.from([Buffer.from("a")]) },
+          idleTimeoutMs: minuteMs,
+          answerTimeoutMs: minuteMs,
+          beforeFirstByte: async () => {},
+          onBytes: () => {},
+          onAllSent: () => {},
+        });
+  expect(await refusal(sending)).toBe("conflict: Not sent.");
+  expect(second.requests.filter(({ method }) => method === "PUT")).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { consulSays } from "#core/engine/consul/index.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
+import { misroutedText } from "#core/platform/clusters/index.ts";
 import type { Impact } from "../contract.ts";
 import { block, type CheckResult, duration, moment, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
@@ -91,6 +92,12 @@ export function unreadableLine(problem: string): CheckResult {
     return block("impact", "The leader can't open its own snapshots, so a restore would crash it", {
       detail: problem,
       todo: "Wait until a snapshot succeeds, then start the restore again.",
+    });
+  // A proxy can have a rule of its own for /v1/snapshot, which the health check doesn't pass.
+  if (problem.includes(misroutedText))
+    return block("impact", "The address leads to other servers", {
+      detail: problem,
+      todo: "Check the cluster's addresses, then run the checks again.",
     });
   return warning("impact", "Impact unknown", {
     reason: "unread",

@@ -51,6 +51,23 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       run: async (_, input) =>
         repairs.repairNodes(await row(input.id), secretsFrom(input).token, input.endSessions),
     }),
+    "restores.dismissRepairs": operation({
+      api: [
+        "DELETE /restores/{id}/repairs",
+        "Dismiss the open repairs of a restore whose servers no longer answer",
+      ],
+      ...common,
+      input: restoreRef,
+      output: restoreRef,
+      permission: "restore.run",
+      audit: "act",
+      auditAction: "restore.dismiss_repairs",
+      target: (_, input) => targetOf(input.id),
+      run: async (_, input) => {
+        await repairs.dismiss(input.id);
+        return input;
+      },
+    }),
     "restores.usePreviousToken": operation({
       api: [
         "POST /restores/{id}/previous-token",

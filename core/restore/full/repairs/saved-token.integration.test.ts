@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
 import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -66,4 +66,20 @@ it("after a comparison with another token, replacing the saved one is the first 
   expect(await words.ended(id)).toMatchObject({ state: "succeeded", openRepairs: { isTokenRejected: true } });
   const firstStep = async () => (await snapkeep.execute("datacenters.check", dc)).verdict.actions[0]?.label;
   await expect.poll(firstStep).toBe("Replace token…");
+});
+
+it("a snapshot of rebuilt servers ends the claim that snapshots fail", async () => {
+  const { id } = await words.restore({ ...dc, tokenAfter: tokens.management });
+  const rebuilt = await startConsulServer({ acl: true, dev: true });
+  onTestFinished(rebuilt.stop);
+  await snapkeep.execute("restores.finishWatch", { id });
+  await expect.poll(() => words.read(id)).toMatchObject({ phase: "done" });
+  const moved = { addresses: [rebuilt.server.httpAddress], token: rebuilt.managementToken ?? "" };
+  await snapkeep.execute("clusters.update", { id: dc.clusterId, ...connection(), ...moved });
+  expect((await words.read(id)).openRepairs).toMatchObject({ isTokenRejected: true });
+  expect(await takesSnapshots()).toBe(true);
+  // A start checks the open repairs at once.
+  await snapkeep.stop();
+  snapkeep = await startRuntime({ consulAddress: "", dataFolder: snapkeep.dataFolder });
+  await expect.poll(() => words.read(id)).toMatchObject({ openRepairs: null });
 });

@@ -59,7 +59,8 @@ export function createRepairs(deps: RepairsDeps) {
 
   /**
    * Asks Consul which repairs are still needed. If a request fails, that part keeps its stored value, and all parts do
-   * if other servers answer. The stored value is only read then, so that a complete result can replace an unreadable one.
+   * if other servers answer. Only a snapshot with the saved token still ends its rejection. The stored value is only read
+   * then, so that a complete result can replace an unreadable one.
    */
   async function findOpen(row: RestoreRecord, token: string | undefined): Promise<OpenRepairs> {
     const replaced = await replacedOf(row);
@@ -72,9 +73,11 @@ export function createRepairs(deps: RepairsDeps) {
       };
     const saved = await whereOf(row);
     const { hasToken } = await clusters.get(row.clusterId ?? "");
-    const isRejectedNow = hasToken && ((await isRejected(saved)) ?? last().isTokenRejected);
+    const hasWorked = await hasWorkedSince(row);
+    const wasRejected = () => last().isTokenRejected && !hasWorked;
+    const isRejectedNow = hasToken && ((await isRejected(saved)) ?? wasRejected());
     // If snapshots have worked since the restore, a new rejection has another cause, such as replaced servers.
-    const isTokenRejected = isRejectedNow && (!(await hasWorkedSince(row)) || last().isTokenRejected);
+    const isTokenRejected = isRejectedNow && (!hasWorked || last().isTokenRejected);
     const working = isTokenRejected
       ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
       : undefined;
@@ -82,7 +85,8 @@ export function createRepairs(deps: RepairsDeps) {
       findStaleNodes({ ...saved, token: used }, replaced).catch(nullIfExpected);
     const nodes = (await read(working)) ?? (token === working ? null : await read(token));
     for (const used of new Set([working, token]))
-      if (await doOtherServersAnswer(deps, row, used)) return last();
+      if (await doOtherServersAnswer(deps, row, used))
+        return { ...last(), isTokenRejected: wasRejected(), hasOtherServers: true };
     if (nodes === null) return { ...last(), isTokenRejected };
     const stranded = areStillStranded(nodes.members, clock.nowMs() - row.startedAt.getTime())
       ? (await store.linesOf(row)).flatMap((line) => line.stranded ?? [])
@@ -107,17 +111,24 @@ export function createRepairs(deps: RepairsDeps) {
     if (openRepairsJson !== row.openRepairsJson) await store.update(id, { openRepairsJson });
   }
 
-  /**
-   * Saves the repairs that this restore still needs. Checks run one at a time, so that an older result can't replace a
-   * newer one.
-   */
-  function check(id: string, token?: string): Promise<void> {
-    const done = (checking.get(id) ?? Promise.resolve()).then(() => checkNow(id, token));
+  /** One change of a restore's repairs at a time, so that an older result can't replace a newer one. */
+  function inTurn(id: string, work: () => Promise<void>): Promise<void> {
+    const done = (checking.get(id) ?? Promise.resolve()).then(work);
     const ended: Promise<unknown> = done
       .catch(() => undefined)
       .then(() => checking.get(id) === ended && checking.delete(id));
     checking.set(id, ended);
     return done;
+  }
+
+  /** Saves the repairs that this restore still needs. */
+  const check = (id: string, token?: string): Promise<void> => inTurn(id, () => checkNow(id, token));
+
+  async function dismissNow(id: string): Promise<void> {
+    const row = await store.find(id);
+    if (row === null || !openRepairsOf(row)?.hasOtherServers)
+      throw conflict("Only open repairs can be dismissed, and only while other servers answer.");
+    await store.update(id, { openRepairsJson: null });
   }
 
   /** @throws AppError `conflict` unless the datacenter may have this restore's data, and nothing else writes there. */
@@ -154,6 +165,7 @@ export function createRepairs(deps: RepairsDeps) {
 
   return {
     check,
+    dismiss: (id: string): Promise<void> => inTurn(id, () => dismissNow(id)),
     /** For the running restore. These skip `assertRepairable`, which would refuse because of that very restore. */
     withinRun: { findOpen, savePreviousToken, saveToken, writeNodes },
 

@@ -149,6 +149,7 @@ const kinds: Readonly<Record<string, Kind>> = {
     act: "Listing nodes for a repair",
   },
   "restore.repair_nodes": { icon: IconRestore, done: "Nodes repaired", act: "Repairing nodes" },
+  "restore.dismiss_repairs": { icon: IconRestore, done: "Repairs dismissed", act: "Dismissing repairs" },
   "restore.previous_token": {
     icon: IconRestore,
     done: "Previous ACL token set",

@@ -1,0 +1,37 @@
+import { openRepairsOf, type RestoreRecord } from "#core/restore/full/index.ts";
+import { uncheckedRepairsText } from "#core/restore/full/names.ts";
+import { leadingNodeTrouble } from "#core/restore/new-servers/names.ts";
+import type { AlertFinding, ConditionContext, Said } from "./condition.ts";
+import { link, nameOf } from "./condition-words.ts";
+
+function wordsOf(row: RestoreRecord): Said {
+  const open = openRepairsOf(row);
+  const name = nameOf(row);
+  const href = `/restores/${row.id}`;
+  if (open?.hasOtherServers)
+    return {
+      severity: "notice",
+      title: `Snapkeep can't check the repairs after the restore of ${name}.`,
+      detail: uncheckedRepairsText,
+      action: link("View", href),
+    };
+  const nodes = open && leadingNodeTrouble(open);
+  const words =
+    nodes !== null
+      ? { title: `${nodes.title} in the catalog of ${name}.`, detail: nodes.detail }
+      : {
+          title: `Snapshots of ${name} have been failing since its restore.`,
+          detail: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
+        };
+  const severity = nodes?.isCritical || open?.isTokenRejected ? "critical" : "warning";
+  // The token comes first, because the repair of nodes needs one.
+  const repair = open?.staleNodes ? "Repair nodes…" : "View";
+  return { severity, ...words, action: link(open?.isTokenRejected ? "Replace token…" : repair, href) };
+}
+
+export async function repairAlerts({ ask }: ConditionContext): Promise<AlertFinding[]> {
+  return (await ask.restores.withOpenRepairs()).map((row) => {
+    const { id, clusterId, clusterName, datacenter } = row;
+    return { id, clusterId, clusterName, datacenter, said: wordsOf(row) };
+  });
+}

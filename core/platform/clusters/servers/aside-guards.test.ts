@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { toServers } from "#testing/data/servers.ts";
+import { chooseAside } from "./aside.ts";
+
+it.each<[string, first: string, second: string, known: string, before: string[], after: string[]]>([
+  ["addresses with a common server agree", "a@1 b@2", "b@2 c@3", "a@1", [], []],
+  ["a rebuild disagrees with nothing", "x@9", "x@9", "a@1", [], []],
+  ["nor does a single answer", "", "x@9", "a@1", [], []],
+  ["the known servers win", "x@9", "a@1", "a@1", [], ["first"]],
+  ["without known servers, the earlier address wins", "x@9", "a@1", "", [], ["second"]],
+  ["a clone has other raft addresses", "a@1", "a@9", "a@1", [], ["second"]],
+  ["raft addresses are enough", "a@1", "@9", "a@1", [], ["second"]],
+  ["an address stays aside during an outage", "", "x@9", "a@1", ["second"], ["second"]],
+  ["also without known servers", "", "x@9", "", ["second"], ["second"]],
+  ["and while it is silent", "a@1", "", "a@1", ["second"], ["second"]],
+  ["and after a rebuild of the others", "x@9", "c@3", "a@1", ["first"], ["first"]],
+  ["the known servers bring it back", "", "a@1", "a@1", ["second"], []],
+])("%s", (_, first, second, known, before, after) => {
+  const answers = Object.entries({ first, second }).map(([address, text]) => ({
+    address,
+    servers: toServers(text),
+  }));
+  expect(chooseAside(answers, toServers(known), before)).toEqual(after);
+});

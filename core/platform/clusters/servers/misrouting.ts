@@ -1,0 +1,49 @@
+import { z } from "zod";
+import { type ConsulClient, readAgentSelf, statusTimeoutMs } from "#core/engine/consul/index.ts";
+import { areApart, haveSameServer, idsOf, type Servers } from "#core/kernel/consul-servers.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
+import { readAnsweringServers, readPeers } from "./answering.ts";
+
+export const misroutedText =
+  "If it is a proxy, make it pass on the query string, which names the datacenter.";
+
+/**
+ * Finds the datacenters for which an address answers with the servers of its agent's own datacenter, as it does behind a
+ * proxy that drops `?dc=`. One check serves all datacenters of a health round, and reads the agent's facts once.
+ * @param names the datacenters that this address has just listed
+ */
+export function createRoutingCheck(client: ConsulClient, address: string, names?: readonly string[]) {
+  const ask = (path: string) =>
+    client.getJson(path, { address, timeoutMs: statusTimeoutMs }).catch(nullIfExpected);
+  let ownPeers: Promise<Servers> | undefined;
+  let agent: Promise<{ datacenter: string } | null> | undefined;
+
+  async function areOfAgent(datacenter: string, servers: Servers): Promise<boolean> {
+    const question = { client, address, datacenter };
+    ownPeers ??= readPeers(question);
+    const peers = await ownPeers;
+    if (peers.length === 0 || servers.length === 0 || areApart(peers, servers)) return false;
+    agent ??= readAgentSelf(client, { address }).catch(nullIfExpected);
+    if (((await agent)?.datacenter ?? datacenter) !== datacenter) return false;
+    const ownServers = await readAnsweringServers(question);
+    if (idsOf(ownServers).length > 0 && idsOf(servers).length > 0) return haveSameServer(ownServers, servers);
+    // Separate networks can use the same raft addresses. But Consul refuses a datacenter that doesn't exist.
+    return (await ask("/v1/status/leader?dc=snapkeep-routing-check")) !== null;
+  }
+
+  return {
+    address,
+    /** @returns the problem, or null if there is none or Snapkeep can't tell. */
+    async problemOf(datacenter: string, servers: Servers): Promise<string | null> {
+      // Consul sorts datacenters by distance, so the agent's own comes first. Unlike `agent/self`, this needs no token.
+      const [own] =
+        names ??
+        z
+          .array(z.string())
+          .catch([])
+          .parse(await ask("/v1/catalog/datacenters"));
+      if (own === undefined || own === datacenter || !(await areOfAgent(own, servers))) return null;
+      return `${address} answers requests for ${datacenter} with the servers of its own datacenter. ${misroutedText}`;
+    },
+  };
+}

@@ -1,0 +1,142 @@
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { type ConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
+import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { endedPreflight } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { startGateway } from "#testing/servers/gateway.ts";
+import { misroutedText } from "./misrouting.ts";
+
+let own: Federation;
+let other: ConsulCluster;
+let proxy: FaultProxy;
+let snapkeep: TestRuntime;
+
+const addressOf = (consul: ConsulCluster): string => consul.target().httpAddress;
+const check = async (dc: Datacenter) => (await snapkeep.execute("datacenters.check", dc)).health;
+
+async function openAlerts() {
+  const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+  return alerts.filter(
+    ({ condition, endedAt }) => ["address", "unreachable"].includes(condition) && endedAt === null,
+  );
+}
+const expectAlertAbout = (address: string) =>
+  expect
+    .poll(openAlerts)
+    .toMatchObject([
+      { condition: "address", severity: "critical", detail: expect.stringContaining(address) },
+    ]);
+
+async function connect(name: string, ...addresses: string[]): Promise<Datacenter> {
+  const { id } = await snapkeep.execute("clusters.create", { name, addresses });
+  const dc = { clusterId: id, datacenter: "dc1" };
+  await expect.poll(() => check(dc)).toMatchObject({ serversTotal: 1 });
+  return dc;
+}
+
+async function restart(): Promise<void> {
+  await snapkeep.stop();
+  snapkeep = await startRuntime({ consulAddress: "", dataFolder: snapkeep.dataFolder });
+}
+
+beforeAll(async () => {
+  [own, other] = await Promise.all([startConsulFederation({ dev: true }), startConsulServer({ dev: true })]);
+});
+afterAll(() => Promise.all([own?.stop(), other?.stop()]));
+beforeEach(async () => {
+  proxy = await startFaultProxy({ target: addressOf(own.primary) });
+  snapkeep = await startRuntime({ consulAddress: "" });
+});
+afterEach(async () => {
+  await snapkeep.remove();
+  await proxy.stop();
+});
+
+it("another cluster's address stays aside through an outage and a restart, until the addresses are saved", async () => {
+  const dc = await connect("shop", proxy.address, addressOf(other));
+  await expectAlertAbout(addressOf(other));
+  expect(await snapkeep.take({ ...dc, mode: "stale", address: addressOf(other) })).toMatchObject({
+    state: "failed",
+  });
+  await proxy.use({ kind: "refuse-connections" });
+  await restart();
+  expect(await snapkeep.take(dc)).toMatchObject({ state: "failed", failureCode: "consul_unreachable" });
+
+  await snapkeep.execute("clusters.update", {
+    id: dc.clusterId,
+    name: "shop",
+    addresses: [addressOf(other)],
+  });
+  expect(await snapkeep.take(dc)).toMatchObject({ state: "verified" });
+  await expect
+    .poll(async () => (await openAlerts()).map(({ condition }) => condition))
+    .not.toContain("address");
+});
+
+it.each([
+  ["health check", async (dc: Datacenter) => (await check(dc)).leader],
+  ["snapshot", async (dc: Datacenter) => (await snapkeep.take(dc)).leader],
+])("a %s doesn't follow the first address into another cluster", async (_, leaderOf) => {
+  // The second address is in another datacenter of the federation.
+  const dc = await connect("shop", proxy.address, addressOf(own.secondary));
+  expect(await snapkeep.take({ ...dc, datacenter: "dc2" })).toMatchObject({ state: "verified" });
+  expect(await openAlerts()).toEqual([]);
+  proxy.retarget(addressOf(other));
+  expect(await leaderOf(dc)).not.toBe(other.servers[0]?.serverAddress);
+  await expectAlertAbout(proxy.address);
+  expect(await leaderOf(dc)).toBe(own.primary.servers[0]?.serverAddress);
+  expect((await check(dc)).newServersSince).toBeUndefined();
+});
+
+it.each([
+  ["every query", /./, "target", true],
+  ["every query, and the servers' IDs are hidden", /./, "target", false],
+  ["the query of snapshots", /snapshot/, "impact", true],
+])("if a proxy drops %s, dc1 doesn't pass as dc2", async (_, dropsQueryOf, blocker, hasIds) => {
+  const gateway = await startGateway({ target: proxy.address, dropsQueryOf });
+  onTestFinished(gateway.stop);
+  const dc1 = await connect("shop", gateway.address);
+  const dc2 = { ...dc1, datacenter: "dc2" };
+  if (!hasIds)
+    await proxy.use(
+      { kind: "answer-at-once", status: 403, text: "Permission denied" },
+      { path: /autopilot|agent\// },
+    );
+  const { id: snapshotId, state } = await snapkeep.take(dc1);
+  expect(state).toBe("verified");
+  const cause = expect.stringContaining(misroutedText);
+  expect(await snapkeep.take(dc2)).toMatchObject({ state: "failed", failureText: cause });
+  const { lines } = await endedPreflight(snapkeep, { ...dc2, snapshotId });
+  expect(lines.filter(({ result }) => result === "block")).toMatchObject([{ name: blocker, detail: cause }]);
+  if (blocker === "impact") return;
+  await expectAlertAbout(gateway.address);
+  const { id } = await snapkeep.execute("recoveries.plan", {
+    ...dc2,
+    snapshotId,
+    selections: [{ prefix: "app/" }],
+  });
+  await expect
+    .poll(() => snapkeep.execute("recoveries.get", { id }))
+    .toMatchObject({ state: "failed", outcomeText: cause });
+});
+
+it("a change to the servers of another connected cluster can be dismissed, and snapshots continue", async () => {
+  await connect("standby", addressOf(other));
+  const dc = await connect("shop", proxy.address);
+  expect(await refusal(snapkeep.execute("clusters.dismissMove", dc))).toContain("no change of servers");
+  proxy.retarget(addressOf(other));
+  await expect.poll(() => check(dc)).toMatchObject({ movedAddress: proxy.address });
+  const { id: snapshotId, state } = await snapkeep.take(dc);
+  expect(state).toBe("verified");
+  await expectAlertAbout(proxy.address);
+
+  await snapkeep.execute("clusters.dismissMove", dc);
+  await restart();
+  expect((await check(dc)).movedAddress).toBeUndefined();
+  await expect.poll(openAlerts).toEqual([]);
+  const { lines } = await endedPreflight(snapkeep, { ...dc, snapshotId });
+  expect(lines.map(({ name }) => name)).toContain("shared_servers");
+});

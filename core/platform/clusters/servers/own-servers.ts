@@ -1,0 +1,69 @@
+import type { ConsulClient } from "#core/engine/consul/index.ts";
+import type { Servers } from "#core/kernel/consul-servers.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { ClusterView } from "../contract.ts";
+import type { KnownDatacenters } from "../known-datacenters.ts";
+import { type HealthReading, readHealth } from "../read-health.ts";
+import type { ClusterService } from "../service.ts";
+import type { AddressComparisons } from "./comparisons.ts";
+import { createRoutingCheck } from "./misrouting.ts";
+
+/** Who has answered for a datacenter. */
+export type Answerer = {
+  servers: Servers;
+  /** Default: the address that responded last. */
+  address?: string;
+  /** The datacenters that an archive names. */
+  archivedNames?: readonly string[] | undefined;
+};
+
+const lastAddressOf = (client: ConsulClient): string => client.addressesInOrder()[0] ?? "";
+
+/** Keeps the answers of other servers from counting as a datacenter's health, snapshot or plan. */
+export function createOwnServers(
+  clusters: ClusterService,
+  known: KnownDatacenters,
+  comparisons: AddressComparisons,
+) {
+  return {
+    /** For one round of a cluster. @param names the datacenters that the client has just listed */
+    healthReader(cluster: ClusterView, client: ConsulClient, names?: readonly string[]) {
+      const routing = createRoutingCheck(client, lastAddressOf(client), names);
+      return async (datacenter: string): Promise<HealthReading> => {
+        const reading = await readHealth(client, datacenter);
+        if (!reading.leader) return reading;
+        const servers = reading.raftServers ?? [{ id: "", address: reading.leader }];
+        const problem = await routing.problemOf(datacenter, servers);
+        if (problem !== null) return { state: "unreachable", problem, misroutedAddress: routing.address };
+        // Servers that the token can't list never become the known ones, and must not cause a comparison in every round.
+        const leaderBefore = known.get(keyOf({ clusterId: cluster.id, datacenter }))?.leader;
+        if (reading.raftServers === undefined && reading.leader === leaderBefore) return reading;
+        const aside = await comparisons.asideAfterSeeing(cluster, datacenter, servers);
+        const isOutdated = aside.some((address) => !cluster.asideAddresses?.includes(address));
+        return {
+          ...(isOutdated ? await readHealth(client, datacenter) : reading),
+          answeredBy: lastAddressOf(client),
+        };
+      };
+    },
+
+    /** @throws AppError `consul_error` if these are known not to be the datacenter's servers. */
+    async assertOwn({ clusterId, datacenter }: Datacenter, answerer: Answerer): Promise<void> {
+      // A snapshot can outlast its cluster.
+      if (!(await clusters.exists(clusterId))) return;
+      const client = await clusters.client(clusterId);
+      const { servers, address = lastAddressOf(client), archivedNames } = answerer;
+      // An archive that only names this datacenter needs no further request.
+      const problem =
+        archivedNames?.join() === datacenter
+          ? null
+          : await createRoutingCheck(client, address).problemOf(datacenter, servers);
+      if (problem !== null) throw new AppError({ code: "consul_error", userMessage: problem });
+      const aside = await comparisons.asideAfterSeeing(await clusters.get(clusterId), datacenter, servers);
+      if (!aside.includes(address)) return;
+      const userMessage = `${address} leads to other servers than the cluster's other addresses, so Snapkeep no longer uses it. Try again with another address.`;
+      throw new AppError({ code: "consul_error", userMessage, retryable: true });
+    },
+  };
+}
