@@ -74,6 +74,8 @@ export const snapshotRow = z.object({
   mode: z.enum(snapshotModes),
   maxStaleMs: z.number().nullable(),
   note: z.string(),
+  /** If the note names a restore: the time of the snapshot that it restored. */
+  noteRestoredTo: z.string().optional(),
   pinned: z.boolean(),
   /** When it is automatically unpinned, or null. */
   pinnedUntil: z.string().nullable(),

@@ -32,6 +32,11 @@ export function createSnapshotStore(db: Database) {
     ...createIndexStore(db),
     create: (row: Prisma.SnapshotUncheckedCreateInput, tx: Tx = prisma) => tx.snapshot.create({ data: row }),
     find: (id: string, tx: Tx = prisma) => tx.snapshot.findUnique({ where: { id } }),
+    restoresAmong: (ids: string[]) =>
+      prisma.restore.findMany({
+        where: { id: { in: ids } },
+        select: { id: true, clusterId: true, datacenter: true, snapshotTakenAt: true },
+      }),
     findByRequest: (requestId: string) =>
       prisma.snapshot.findFirst({ where: { requestId }, orderBy: newestFirst }),
     scopeOf: (id: string) =>

@@ -171,7 +171,7 @@ export const evidence = z.object({
   people: holders,
   /** Who could download secrets in this period, and who can now. An archive contains all secrets of its datacenter. */
   secrets: z.object({ rolesHeld, people: holders }),
-  /** Who did download an archive, reveal a secret, or restore data into another datacenter in this period. */
+  /** Who did download an archive, read a value or reveal a secret, or restore data into another datacenter in this period. */
   disclosures: z.array(
     z.object({
       byName: z.string(),

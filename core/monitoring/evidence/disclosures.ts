@@ -8,7 +8,7 @@ type Disclosure = Evidence["disclosures"][number];
 
 function toAction(action: string, target: string): Pick<Disclosure, "action" | "route"> {
   if (action === "restore.send") return { action: "restore", route: target };
-  return { action: action === "secret.reveal" ? "reveal" : "download" };
+  return { action: action === "snapshot.download" ? "download" : "reveal" };
 }
 
 /** Who took secrets out of each datacenter. They are counted, because a script can download all day. */

@@ -3,6 +3,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import { ofIntentSql, ownOrIntentSql, toStoredTime } from "#core/platform/audit/index.ts";
+import { secretActions } from "#core/platform/audit/names.ts";
 import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
@@ -181,7 +182,7 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
         '"at"',
         '"target"',
       ],
-      `"action" IN ('snapshot.download', 'secret.reveal', 'restore.send')
+      `"action" IN ('${secretActions.replaceAll(",", "', '")}')
         AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%interrupted after % bytes')`,
     ),
     /** The time of the last compared good snapshot of a datacenter before a time. */

@@ -63,10 +63,21 @@ const auditToken = z.object({ id: z.string(), name: z.string(), creator: z.strin
 export type AuditToken = z.infer<typeof auditToken>;
 /** A failed snapshot has no file. */
 export const deletedSnapshot = z.object({ takenAt: z.iso.datetime(), fileName: z.string().nullable() });
+/** What the IDs in an entry stand for now. */
+const mentions = z.object({
+  /** Its snapshots, unless they were deleted. */
+  snapshots: z.array(z.object({ id: z.string(), takenAt: z.string() })),
+  /** If the reason names a restore: the time of the snapshot that it restored. */
+  restoredTo: z.string().nullable(),
+  /** For `restore.send`: the cluster that got the data, unless it was removed. */
+  sentToClusterId: z.string().nullable(),
+});
+export type Mentions = z.infer<typeof mentions>;
 /** An entry in words. They are neither stored nor hashed, and can differ between versions. */
 const inWords = {
   sentence: z.array(sentencePart),
   edits: z.array(edit),
+  mentions,
   /** The API token that acted. */
   token: auditToken.nullable(),
   /** Only for the deletion of a snapshot. Versions up to 1.3 didn't record it. */

@@ -8,6 +8,7 @@ import { everywhere } from "#core/kernel/permission.ts";
 import { actionFiltersOf } from "./action-filters.ts";
 import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
 import {
+  type AuditEntry,
   activity,
   activityInput,
   archiveInput,
@@ -54,16 +55,18 @@ const log = () => wholeLog;
 const reading = { permission: "audit.read" as const, audit: "none" as const, target: log };
 
 /** Removed clusters count for the labels, because the log still has their entries. */
-async function createWithWords(audit: AuditService) {
+async function createWithWords(audit: AuditService, entries: readonly AuditEntry[]) {
+  const mentionsOf = await audit.mentions(entries);
   const clusters = await audit.clusters();
   const labelOf = labelsAmong(clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })));
   const tokens = await audit.tokens();
-  return <Entry extends Shown & { clusterId: string | null; actorId: string | null }>(entry: Entry) => {
+  return <Entry extends Shown & AuditEntry>(entry: Entry) => {
     const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
     return {
       ...entry,
       sentence: sentenceOf({ ...entry, cluster, labelOf }),
       edits: editsOf(entry),
+      mentions: mentionsOf(entry),
       token: tokens.find(({ id }) => id === entry.actorId) ?? null,
       deletedSnapshot:
         entry.action === "snapshot.delete"
@@ -87,7 +90,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const page = await audit.list(input);
-        return { ...page, rows: page.rows.map(await createWithWords(audit)) };
+        return { ...page, rows: page.rows.map(await createWithWords(audit, page.rows)) };
       },
     }),
     "audit.get": operation({
@@ -98,7 +101,7 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const found = await audit.get(input.entry);
-        const withWords = await createWithWords(audit);
+        const withWords = await createWithWords(audit, [found, ...found.correlated]);
         const correlated = found.correlated.map(withWords);
         return {
           ...withWords(found),

@@ -44,5 +44,6 @@ export const otherWords = new Map([
   ["session.sign_out", "logout logoff signout log logged"],
   // An archive has all secrets of its datacenter.
   ["snapshot.download", "secret has a copy of"],
+  ["snapshot.values", "secret has a copy of"],
   ["restore.send", "secret has a copy of"],
 ]);

@@ -17,8 +17,10 @@ import type {
 } from "./contract.ts";
 import { exportRows } from "./export.ts";
 import { createFeeds, type Receiver } from "./feeds.ts";
+import { createFiling } from "./filing.ts";
 import { createFolderFiles } from "./folder-files.ts";
 import { openIntentsSql } from "./lookups-sql.ts";
+import { readMentions } from "./mentions.ts";
 import { prepareChain } from "./prepare.ts";
 import { createReads } from "./reads.ts";
 import { toEntry, toStoredTime } from "./rows.ts";
@@ -69,6 +71,7 @@ export function createAuditService(deps: AuditDeps) {
   const seals = createSeals(deps.chainKey, deps.earlierKeys);
   const store = createAuditStore(db, seals, deps.assertKey);
   const { list, get, facets, activity, ...reads } = createReads(store);
+  const filing = createFiling(store);
   const folderFiles = createFolderFiles({ store, folder, host: deps.host });
   const settings = deps.anchors ?? nowhere;
   const anchors = createAnchors({ store, seals, clock, log, settings, folder, folderFiles });
@@ -89,14 +92,20 @@ export function createAuditService(deps: AuditDeps) {
   let archiving: Promise<unknown> = Promise.resolve();
 
   /** @param detail details of the outcome; must not contain secrets */
-  function write(
+  async function write(
     subject: AuditSubject,
     outcome: AuditOutcome,
     detail: string | null = null,
     tx?: Tx,
   ): Promise<number> {
+    const target = await filing.targetOf(subject, tx);
     const at = toStoredTime(new Date(clock.nowMs()));
-    const row = { ...actor(subject.caller), ...common(subject), outcome, detail: shortened(detail) };
+    const row = {
+      ...actor(subject.caller),
+      ...common({ ...subject, target }),
+      outcome,
+      detail: shortened(detail),
+    };
     return store.append({ at, ...row }, tx);
   }
 
@@ -115,6 +124,8 @@ export function createAuditService(deps: AuditDeps) {
     activity,
     clusters: () => knownClusters(store),
     tokens: () => knownTokens(store),
+    mentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
+    setWriterLookup: filing.setWriterLookup,
     correlated: reads.correlated,
     beginsAt: reads.beginsAt,
     anchors,

@@ -199,6 +199,26 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       return (await db.prisma.snapshot.findMany({ where, select: { id: true } })).map(({ id }) => id);
     },
 
+    /** The uploaded and imported ones of these snapshots, with their labels. */
+    filesAmong: (ids: string[], tx: Tx = db.prisma) =>
+      tx.snapshot.findMany({
+        where: { id: { in: ids }, mode: "file" },
+        select: { id: true, clusterId: true, datacenter: true },
+      }),
+
+    /** The snapshots, restores and partial restores with these IDs. */
+    async mentioned(ids: string[]) {
+      const where = { id: { in: ids } };
+      const select = { id: true, clusterId: true, snapshotTakenAt: true } as const;
+      return {
+        snapshots: await db.prisma.snapshot.findMany({ where, select: { id: true, takenAt: true } }),
+        restores: [
+          ...(await db.prisma.restore.findMany({ where, select })),
+          ...(await db.prisma.recovery.findMany({ where, select })),
+        ],
+      };
+    },
+
     /** Adds a row. With `tx`, it is committed or rolled back together with the change it describes. */
     async append(entry: NewAuditEntry, tx?: Tx): Promise<number> {
       if (tx !== undefined && tx !== db.prisma) return appendIn(tx, entry);

@@ -2,6 +2,7 @@ export { originOf } from "./origin.ts";
 export {
   areOfOtherCluster,
   findOrigin,
+  findOtherWriter,
   isMislabelled,
   type OriginDeps,
   serversOfLatest,

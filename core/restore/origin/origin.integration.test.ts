@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { type Datacenter, everywhere } from "#core/kernel/permission.ts";
 import { evidence } from "#core/monitoring/evidence/contract.ts";
+import { secretActions } from "#core/platform/audit/names.ts";
 import { alwaysRequired } from "#core/restore/full/names.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { oldAddress } from "#testing/consul/rebuilt-cluster.ts";
@@ -154,6 +155,49 @@ describe("into another cluster", { tags: ["linux"] }, () => {
       { byName: "ada", action: "restore", route: "production/dc1 to staging/dc1", completed: 6 },
     ]);
   });
+
+  it("the warning of a copy keeps its facts if the source is hidden, and so does the step", async () => {
+    const { preflight, restore } = words(snapshots["wrongly labelled"]);
+    const user = userWith("restorer", staging);
+    await writeKey(servers.staging.target(), "app/owner", "staging");
+    const { id } = await preflight(staging);
+    const { lines, isCopy } = await snapkeep.execute("restores.preflight", { id }, user);
+    expect(isCopy).toBe(true);
+    expect(lines.find(({ name }) => name === "origin")?.detail).toContain(
+      "gets all secrets and tokens of another datacenter",
+    );
+    expect(lines.filter(({ isFolded }) => isFolded).map(({ name }) => name)).toEqual(
+      expect.arrayContaining(["age", "nodes"]),
+    );
+    const restored = await restore({ ...staging, preflightId: id, accepted: [...alwaysRequired] });
+    const { nextSteps } = await snapkeep.execute("restores.get", { id: restored.id }, user);
+    expect(nextSteps[0]?.text).toContain("live hosts of another datacenter");
+  });
+
+  it.each(["wrongly labelled", "unlabelled"])(
+    "entries about a file that is %s go under its writer",
+    async (name) => {
+      const label = name === "unlabelled" ? everywhere : staging;
+      const id = await uploadArchive(snapkeep, readFileSync(snapkeep.archivePath(snapshots.taken)), label);
+      await snapkeep.execute("snapshots.download", { id });
+      await snapkeep.execute("contents.value", { id, key: "app/owner" }, userWith("restorer", label));
+      await snapkeep.execute("snapshots.delete", { id });
+      const actionsOf = async (filter: object) =>
+        (
+          await snapkeep.execute("audit.list", { targetId: id, clusterId: production.clusterId, ...filter })
+        ).rows.map(({ action }) => action);
+      expect(await actionsOf({ action: secretActions })).toEqual(["snapshot.values", "snapshot.download"]);
+      expect(await actionsOf({ outcome: "ok" })).toEqual([
+        "snapshot.delete",
+        "snapshot.values",
+        "snapshot.upload",
+      ]);
+      const report = await snapkeep.execute("evidence.report", { ...production, format: "json" });
+      expect(evidence.parse(JSON.parse(report.content)).disclosures.map(({ action }) => action)).toContain(
+        "reveal",
+      );
+    },
+  );
 
   it("a user whose role only covers the target never sees the source's name", async () => {
     const id = snapshots["wrongly labelled"];

@@ -7,9 +7,10 @@ import {
   createUsualCounts,
 } from "#core/inspect/changes/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { withOutageHolds } from "#core/monitoring/datacenters/index.ts";
 import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
-import { serversOfLatest } from "#core/restore/origin/index.ts";
+import { findOtherWriter, serversOfLatest } from "#core/restore/origin/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
 import { createOwnWrites } from "./own-writes.ts";
@@ -50,6 +51,9 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     isUnreachable: health.isUnreachable,
     checksEveryMs: options.archiveChecksEveryMs,
   });
+  deps.audit.setWriterLookup(async (id) =>
+    findOtherWriter(health, await snapshots.get(id).catch(nullIfExpected)),
+  );
   const contents = createContentsService({ ...deps, snapshots });
   const lossReports = createLossReports({ ...deps, store: stores.lossRows, datacenters: health.lastKnown });
   const usualCounts = createUsualCounts({

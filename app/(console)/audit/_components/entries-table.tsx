@@ -13,7 +13,7 @@ import { groupByDay } from "../_lib/days.ts";
 import { shortDetail } from "../_lib/short-detail.ts";
 import css from "./entries.module.css";
 import { EntryLink } from "./entry-link.tsx";
-import { Sentence } from "./sentence.tsx";
+import { Reason, Sentence, SentSecrets } from "./sentence.tsx";
 
 type Props = {
   rows: readonly AuditRow[];
@@ -106,9 +106,13 @@ function What({ row }: { row: AuditRow }) {
       <span>
         <Sentence entry={row} />
       </span>{" "}
+      {row.action === "restore.send" && <SentSecrets mentions={row.mentions} />}
       {reason && (
         <span className="t2">
-          Reason: <bdi>{reason}</bdi>{" "}
+          Reason:{" "}
+          <bdi>
+            <Reason entry={row} />
+          </bdi>{" "}
         </span>
       )}
       {evidence !== "" && (

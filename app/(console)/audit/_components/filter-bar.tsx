@@ -96,7 +96,7 @@ function useOptions(page: AuditPage | undefined): Record<"clusters" | "actors" |
     actors: (data?.actors ?? sorted(rows.map((row) => row.actorName))).map(toOption),
     actions: [
       { value: restoreActions, label: "All restores", hint: "full and partial" },
-      { value: secretActions, label: "All access to secrets", hint: "downloaded, revealed, sent" },
+      { value: secretActions, label: "All access to secrets", hint: "downloaded, read, revealed, sent" },
       ...(data?.actionFilters ?? []),
     ],
   };

@@ -1,19 +1,32 @@
 import { Fragment } from "react";
-import { Time } from "#app/_ui/text/time.tsx";
-import type { AuditRow, AuditToken } from "#core/platform/audit/contract.ts";
+import { withQuery } from "#app/_client/with-query.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
+import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import type { AuditRow, AuditToken, Mentions } from "#core/platform/audit/contract.ts";
+import { secretActions } from "#core/platform/audit/names.ts";
 
 const classes = { name: "med", code: "mono" } as const;
 
-type Props = { entry: Pick<AuditRow, "sentence" | "token" | "deletedSnapshot"> };
+type Props = { entry: Pick<AuditRow, "sentence" | "token" | "deletedSnapshot" | "mentions"> };
 
 /** Who did what. Each text from a user is isolated, so that its writing direction can't reorder the sentence. */
-export function Sentence({ entry: { sentence, token, deletedSnapshot } }: Props) {
+export function Sentence({ entry: { sentence, token, deletedSnapshot, mentions } }: Props) {
   return (
     <>
       {sentence.map(({ text, kind }, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never move.
         <Fragment key={at}>
-          {kind === "words" ? text : <bdi className={classes[kind]}>{text}</bdi>}
+          {kind === "words" ? (
+            text
+          ) : (
+            <Named
+              text={text}
+              className={classes[kind]}
+              snapshots={mentions.snapshots}
+              hasNoun={sentence[at - 1]?.text.endsWith("snapshot ") === true}
+            />
+          )}
           {at === 0 && token !== null && <Creator token={token} />}
         </Fragment>
       ))}
@@ -23,6 +36,45 @@ export function Sentence({ entry: { sentence, token, deletedSnapshot } }: Props)
         </>
       )}
     </>
+  );
+}
+
+type NamedProps = { text: string; className: string; snapshots: Mentions["snapshots"]; hasNoun: boolean };
+
+/** Replaces the IDs of snapshots by their times, with links. A deleted snapshot keeps its ID. */
+function Named({ text, className, snapshots, hasNoun }: NamedProps) {
+  const times = useTimes();
+  const pieces = text.split(/(s-\w+)/).map((piece, at) => {
+    const snapshot = snapshots.find(({ id }) => id === piece);
+    if (snapshot === undefined) return piece;
+    return (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never move.
+      <Link key={at} className="link" href={`/snapshots/${piece}`} title={piece}>
+        {hasNoun ? "" : "snapshot "}
+        {times.exact(snapshot.takenAt)}
+      </Link>
+    );
+  });
+  return <bdi className={snapshots.some(({ id }) => id === text) ? undefined : className}>{pieces}</bdi>;
+}
+
+/** The reason of an entry, in which a restore is a link. */
+export function Reason({ entry: { reason, mentions } }: { entry: Pick<AuditRow, "reason" | "mentions"> }) {
+  return <SnapshotNote row={{ note: reason ?? "", noteRestoredTo: mentions.restoredTo ?? undefined }} />;
+}
+
+/** For `restore.send`. Snapkeep doesn't track which of the target's snapshots have the data. */
+export function SentSecrets({ mentions: { sentToClusterId } }: { mentions: Mentions }) {
+  return (
+    <span className="t2">
+      The target's later snapshots have these secrets, too.{" "}
+      <Link
+        className="link"
+        href={withQuery("/audit", { cluster: sentToClusterId ?? undefined, action: secretActions })}
+      >
+        Who accessed them
+      </Link>{" "}
+    </span>
   );
 }
 

@@ -13,6 +13,7 @@ const row = (entry: number): AuditRow => ({
   cluster: null,
   token: null,
   deletedSnapshot: null,
+  mentions: { snapshots: [], restoredTo: null, sentToClusterId: null },
   signedInWith: "password",
   address: "10.44.2.9",
   userAgent: null,

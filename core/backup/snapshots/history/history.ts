@@ -14,6 +14,7 @@ import type {
 } from "../contract.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import type { createDiskSpace } from "../storing/disk-space.ts";
+import { readNotedRestores } from "./noted-restores.ts";
 import { toSnapshotRow } from "./rows.ts";
 import { chartsOf, readLatest, summarize, withSlack } from "./summary.ts";
 import { trendsOf } from "./trends.ts";
@@ -35,9 +36,13 @@ export function createHistory(deps: {
     /** @param reach where the caller can read; null: everywhere. */
     async page(input: z.output<typeof listInput>, reach: Reach = null): Promise<SnapshotPage> {
       const page = await store.page(input, reach);
-      return { ...page, rows: page.rows.map((snapshot) => toSnapshotRow(snapshot, progressOf(snapshot.id))) };
+      const rows = page.rows.map((snapshot) => toSnapshotRow(snapshot, progressOf(snapshot.id)));
+      return { ...page, rows: rows.map(await readNotedRestores(store, rows)) };
     },
-    get: async (id: string, reach?: Reach): Promise<SnapshotDetail> => detailOf(await row(id), reach),
+    async get(id: string, reach?: Reach): Promise<SnapshotDetail> {
+      const detail = await detailOf(await row(id), reach);
+      return (await readNotedRestores(store, [detail]))(detail);
+    },
     /** The datacenter of a snapshot. @throws AppError `not_found`. */
     async scopeOf(id: string): Promise<Scope> {
       const scope = await store.scopeOf(id);

@@ -14,7 +14,7 @@ import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { editText } from "#core/platform/audit/names.ts";
 import { clientWords } from "../../_lib/client-words.ts";
 import { initialsOf } from "../../_lib/initials.ts";
-import { Sentence } from "../sentence.tsx";
+import { Reason, Sentence, SentSecrets } from "../sentence.tsx";
 import { ChainPanel } from "./chain-panel.tsx";
 import css from "./entry-drawer.module.css";
 import { RelatedPanel } from "./related-panel.tsx";
@@ -80,7 +80,11 @@ function exactTime(at: string, times: Times): string {
 function factsOf(detail: AuditEntryDetail): Fact[] {
   const { actorKind, role, signedInWith, address, detail: words, reason, datacenter } = detail;
   const facts: (Fact | false)[] = [
-    reason !== null && { label: "Reason", value: reason },
+    reason !== null && { label: "Reason", value: <Reason entry={detail} /> },
+    detail.action === "restore.send" && {
+      label: "Secrets",
+      value: <SentSecrets mentions={detail.mentions} />,
+    },
     words !== null && { label: "Result", value: words },
     detail.edits.length > 0 && {
       label: "Changed",

@@ -1,0 +1,47 @@
+import type { Tx } from "#core/engine/db/index.ts";
+import type { ActSubject } from "#core/kernel/operation.ts";
+import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import type { AuditStore } from "./store.ts";
+
+type Target = ActSubject["target"];
+/** The datacenter whose servers wrote a file. null: it is the one of its label, or unknown. */
+type FindWriter = (snapshotId: string) => Promise<Scope | null>;
+
+/** Puts entries about an uploaded or imported file under the datacenter whose secrets it has, whatever its label says. */
+export function createFiling(store: Pick<AuditStore, "filesAmong">) {
+  let findWriter: FindWriter = async () => null;
+  // When the outcome of a deletion is written, only its intent still knows the file.
+  const filedTargets = new WeakMap<Target, Target>();
+  return {
+    /** The services that know servers are created after the log. */
+    setWriterLookup(lookup: FindWriter): void {
+      findWriter = lookup;
+    },
+
+    async targetOf({ action, target }: ActSubject, tx?: Tx): Promise<Target> {
+      // A restore also names a snapshot, but is about its target. The source gets `restore.send`.
+      if (!target.id?.startsWith("s-") && !action.startsWith("drill.")) return target;
+      const ids = [target.id, target.snapshotId].filter((id) => id != null);
+      for (const file of await store.filesAmong(ids, tx)) {
+        const writer = await findWriter(file.id);
+        if (writer !== null)
+          filedTargets.set(target, moved(filedTargets.get(target) ?? target, file, writer));
+      }
+      return filedTargets.get(target) ?? target;
+    },
+  };
+}
+
+function moved(target: Target, file: Scope & { id: string }, writer: Scope): Target {
+  const { label, scopes = [] } = target;
+  return {
+    ...target,
+    label: label.replace(
+      `${file.datacenter ?? "archive"}, ${file.id}`,
+      () => `${writer.datacenter}, ${file.id}`,
+    ),
+    // The other side of a comparison keeps its datacenter.
+    scopes:
+      scopes.length < 2 ? [writer] : scopes.map((scope) => (keyOf(scope) === keyOf(file) ? writer : scope)),
+  };
+}
