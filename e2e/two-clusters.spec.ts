@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
+import { desktop, expectGoodLooks } from "./support/accessible.ts";
 import { ended, send } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
@@ -15,12 +15,38 @@ const startServer = () => startConsulServer({ acl: { management: "bootstrapped" 
 const headline = () => page.getByRole("region", { name: "Result" }).getByRole("heading");
 const rowWith = (text: string) => page.getByRole("row").filter({ hasText: text });
 
+const hostsIn = (consul: SingleServer) => callConsul(consul.target(), "GET", "/v1/catalog/service/orders-db");
+const timeTravel = /dead addresses|after the snapshot|stopped service|revoked|orders-db/;
+let formUrl: string;
+
+/** Fills in the open form, and waits until staging has the data of production. */
+async function copyProduction(reason: string, { savesToken }: { savesToken: boolean }): Promise<void> {
+  await page.getByRole("button", { name: "Check token…" }).click();
+  await page
+    .getByRole("dialog")
+    .getByLabel("ACL token", { exact: true })
+    .fill(` ${production.managementToken} `);
+  await page.keyboard.press("Enter");
+  await page.getByRole("checkbox", { name: /^Save it as the token of staging/ }).setChecked(savesToken);
+  await page.getByLabel("Reason").fill(reason);
+  await page.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
+  await page.getByRole("checkbox", { name: /^I confirm/ }).click();
+  await page.getByRole("button", { name: "Replace staging/dc1 with production/dc1" }).click();
+  await expect(headline()).toHaveText(/^staging\/dc1 was replaced with production\/dc1 as of /);
+}
+
 async function connect(name: string, consul: SingleServer): Promise<string> {
   await writeKey(consul.target(), "owner", name);
+  await callConsul(consul.target(), "PUT", "/v1/catalog/register", {
+    Node: `${name}-db`,
+    Address: "127.0.0.1",
+    Service: { Service: "orders-db", Port: 5432 },
+  });
   const connection = { name, addresses: [consul.server.httpAddress], token: consul.managementToken };
   return (await send<{ id: string }>(page, "post", "/clusters", connection)).id;
 }
 
+test.describe.configure({ mode: "serial" });
 test.beforeAll(async ({ browser }) => {
   [production, staging, snapkeep] = await Promise.all([startServer(), startServer(), startSnapkeep()]);
   page = await browser.newPage({ baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) });
@@ -60,16 +86,14 @@ test("a download of production is restored into staging and rolled back, and pro
     "href",
     new RegExp(stagingId),
   );
-  await page.getByRole("button", { name: "Check token…" }).click();
-  await dialog.getByLabel("ACL token", { exact: true }).fill(` ${production.managementToken} `);
-  await page.keyboard.press("Enter");
-  await page.getByRole("checkbox", { name: /^Save it as the token of staging/ }).click();
-  await page.getByLabel("Reason").fill("fill staging");
-  await page.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
-  await decisions.getByRole("checkbox").click();
+  await expect(page.getByRole("list", { name: "Preflight checks" }).getByRole("listitem")).toHaveText([
+    /live hosts.*loses its data, and gets all secrets and tokens of production/,
+    /token stops working/,
+  ]);
   await expectGoodLooks(page, "the form for another cluster");
-  await page.getByRole("button", { name: /^Restore staging\/dc1 to / }).click();
-  await expect(headline()).toHaveText(/^staging\/dc1 was restored to .* with data from production\/dc1$/);
+  formUrl = page.url().replace(/&?preflight=[^&]+/, "");
+  await copyProduction("fill staging", { savesToken: true });
+  await expect(headline()).not.toContainText("but");
   await expect(page.getByText("Reason: fill staging")).toBeVisible();
   const restoreUrl = page.url();
 
@@ -96,7 +120,57 @@ test("a download of production is restored into staging and rolled back, and pro
   ])
     await expect(rowWith(deed).first()).toBeVisible();
   await expect(rowWith("ran the preflight")).toHaveCount(2);
+  await expect(
+    rowWith("restored staging/dc1").getByRole("link", { name: /^snapshot .*\d:\d\d/ }),
+  ).toBeVisible();
+  await expectGoodLooks(page, "the audit log of a copy");
+  await rowWith("sent data from").getByRole("link", { name: "Who accessed them" }).click();
+  await expect(page).toHaveURL(new RegExp(`cluster=${stagingId}&action=snapshot.download`));
+  await page.setViewportSize(desktop);
+  await page.goto("/snapshots");
+  await page
+    .getByRole("link", { name: /^before the restore to / })
+    .last()
+    .click();
+  await expect(page).toHaveURL(restoreUrl);
   expect(await readKey(staging.target(), "owner")).toBe("staging");
   expect(await readKey(production.target(), "owner")).toBe("production");
   expect(await callConsul(production.target(), "GET", "/v1/agent/members")).toHaveLength(1);
+});
+
+test("the rollback of a copy waits for a token that works, and leaves the services of staging alone", async () => {
+  test.slow();
+  await page.goto(formUrl);
+  await copyProduction("load test", { savesToken: false });
+  await expect(
+    page.getByText("Keep applications away from the hosts of production/dc1", { exact: true }),
+  ).toBeVisible();
+  await expect(page.getByRole("main")).not.toContainText(timeTravel);
+
+  // A script has no dialog that stops it.
+  const failed = await send<{ id: string }>(page, "post", `${new URL(page.url()).pathname}/return`, {
+    confirmDatacenter: "dc1",
+    reason: "test is over",
+  });
+  await page.goto(`/restores/${failed.id}`);
+  await page.getByRole("button", { name: "Roll back again…" }).click();
+  const dialog = page.getByRole("dialog");
+  const rollBack = dialog.getByRole("button", { name: /^Roll back staging/ });
+  await expect(dialog.getByLabel("Reason")).toHaveValue("test is over");
+  await dialog.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
+  await expect(dialog).toContainText("The token can't restore snapshots");
+  await expect(rollBack).toBeDisabled();
+  await expectGoodLooks(page, "a rollback without a token");
+  await dialog.getByLabel("Token for this restore", { exact: true }).fill(` ${production.managementToken} `);
+  await expect(dialog).toContainText("The rollback removes");
+  await expect(dialog).not.toContainText(timeTravel);
+  await rollBack.click();
+
+  await expect(headline()).toHaveText(/^staging\/dc1 was rolled back to [^,]+$/);
+  await expect(
+    page.getByText("Restart workloads that started since the copy", { exact: true }),
+  ).toBeVisible();
+  await expect(page.getByRole("main")).not.toContainText(timeTravel);
+  expect(await hostsIn(staging)).toMatchObject([{ Node: "staging-db" }]);
+  expect(await hostsIn(production)).toMatchObject([{ Node: "production-db" }]);
 });
