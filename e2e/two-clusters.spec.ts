@@ -89,6 +89,7 @@ test("a download of production is restored into staging and rolled back, and pro
   await expect(page.getByRole("list", { name: "Preflight checks" }).getByRole("listitem")).toHaveText([
     /live hosts.*loses its data, and gets all secrets and tokens of production/,
     /token stops working/,
+    /same name but a new ID/,
   ]);
   await expectGoodLooks(page, "the form for another cluster");
   formUrl = page.url().replace(/&?preflight=[^&]+/, "");
@@ -126,6 +127,7 @@ test("a download of production is restored into staging and rolled back, and pro
   await expectGoodLooks(page, "the audit log of a copy");
   await rowWith("sent data from").getByRole("link", { name: "Who accessed them" }).click();
   await expect(page).toHaveURL(new RegExp(`cluster=${stagingId}&action=snapshot.download`));
+  await expect(rowWith("sent data from")).toBeHidden();
   await page.setViewportSize(desktop);
   await page.goto("/snapshots");
   await page

@@ -9,7 +9,7 @@ export async function readMentions(
 ): Promise<(entry: AuditEntry) => Mentions> {
   const notedId = ({ reason }: AuditEntry) => parseRestoreNote(reason ?? "")?.id;
   const ids = new Set(entries.flatMap((entry) => [entry.targetId, entry.snapshotId, notedId(entry)]));
-  const { snapshots, restores } = await store.mentioned([...ids].filter((id) => id != null));
+  const { snapshots, restores, partialRestores } = await store.mentioned([...ids].filter((id) => id != null));
   return (entry) => ({
     snapshots: snapshots
       .filter(({ id }) => id === entry.targetId || id === entry.snapshotId)
@@ -17,7 +17,7 @@ export async function readMentions(
     restoredTo: restores.find(({ id }) => id === notedId(entry))?.snapshotTakenAt?.toISOString() ?? null,
     sentToClusterId:
       entry.action === "restore.send"
-        ? (restores.find(({ id }) => id === entry.targetId)?.clusterId ?? null)
+        ? ([...restores, ...partialRestores].find(({ id }) => id === entry.targetId)?.clusterId ?? null)
         : null,
   });
 }

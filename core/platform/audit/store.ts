@@ -209,13 +209,11 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     /** The snapshots, restores and partial restores with these IDs. */
     async mentioned(ids: string[]) {
       const where = { id: { in: ids } };
-      const select = { id: true, clusterId: true, snapshotTakenAt: true } as const;
+      const select = { id: true, clusterId: true } as const;
       return {
         snapshots: await db.prisma.snapshot.findMany({ where, select: { id: true, takenAt: true } }),
-        restores: [
-          ...(await db.prisma.restore.findMany({ where, select })),
-          ...(await db.prisma.recovery.findMany({ where, select })),
-        ],
+        restores: await db.prisma.restore.findMany({ where, select: { ...select, snapshotTakenAt: true } }),
+        partialRestores: await db.prisma.recovery.findMany({ where, select }),
       };
     },
 

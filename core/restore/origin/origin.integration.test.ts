@@ -154,6 +154,8 @@ describe("into another cluster", { tags: ["linux"] }, () => {
     expect(evidence.parse(JSON.parse(report.content)).disclosures).toMatchObject([
       { byName: "ada", action: "restore", route: "production/dc1 to staging/dc1", completed: 6 },
     ]);
+    const { rows } = await snapkeep.execute("audit.list", { action: "restore.send" });
+    expect(rows.map(({ mentions }) => mentions.sentToClusterId)).toEqual(Array(6).fill(staging.clusterId));
   });
 
   it("the warning of a copy keeps its facts if the source is hidden, and so does the step", async () => {
@@ -166,9 +168,7 @@ describe("into another cluster", { tags: ["linux"] }, () => {
     expect(lines.find(({ name }) => name === "origin")?.detail).toContain(
       "gets all secrets and tokens of another datacenter",
     );
-    expect(lines.filter(({ isFolded }) => isFolded).map(({ name }) => name)).toEqual(
-      expect.arrayContaining(["age", "nodes"]),
-    );
+    expect(lines.find(({ name }) => name === "age")).toMatchObject({ result: "warning", isFolded: true });
     const restored = await restore({ ...staging, preflightId: id, accepted: [...alwaysRequired] });
     const { nextSteps } = await snapkeep.execute("restores.get", { id: restored.id }, user);
     expect(nextSteps[0]?.text).toContain("live hosts of another datacenter");

@@ -1,3 +1,4 @@
+import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
 import { formatAge, formatBytes, formatChange } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
@@ -50,7 +51,9 @@ export function sideFacts(side: Side, against: Side | null): string {
       ? "Scheduled"
       : `${sourceVerbs.get(side.source) ?? "Taken"} by ${side.byName}`,
   ];
-  if (side.note !== "") facts.push(`“${side.note}”`);
+  const restore = parseRestoreNote(side.note);
+  if (restore !== null) facts.push(`${restore.when} a restore`);
+  else if (side.note !== "") facts.push(`“${side.note}”`);
   if (side.archiveBytes !== null) facts.push(formatBytes(side.archiveBytes));
   if (against !== null && against.archiveBytes !== null && side.archiveBytes !== null) {
     const change = side.archiveBytes - against.archiveBytes;

@@ -113,7 +113,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
             After the restore, Snapkeep
             {review.snapshot?.mode === "file" || isWithoutAcls(preflight.lines)
               ? ""
-              : " switches back to its previous ACL token,"}{" "}
+              : ` switches ${preflight.isCopy ? "to the ACL token that took the snapshot" : "back to its previous ACL token"},`}{" "}
             repairs the nodes and takes a snapshot, where needed and permitted. It doesn't end any sessions.
           </p>
         )}

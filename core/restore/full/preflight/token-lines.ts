@@ -137,7 +137,7 @@ function tokenLine(
   return warning("token", "The current token stops working after the restore", {
     reason: "gone",
     detail: `Accessor ${short(accessorId)} isn't in the snapshot. After the restore, Consul rejects it with "ACL not found".`,
-    todo: "Have a token ready that existed when the snapshot was taken.",
+    todo: "Have a token ready that is in the snapshot.",
     accept: "I can still sign in to Consul with a token that is in this snapshot",
   });
 }
