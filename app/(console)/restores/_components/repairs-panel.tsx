@@ -16,6 +16,7 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
 import { dismissRepairs, restorePreviousToken } from "../actions.ts";
+import { previousTokenVerb } from "./rejected-token-note.tsx";
 
 const RepairNodesDialog = lazy(() =>
   import("./repair-nodes-dialog.tsx").then((module) => ({ default: module.RepairNodesDialog })),
@@ -77,7 +78,7 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
         ? { loading: act.isPending, onClick: () => act.mutate({ id: row.id }) }
         : { href: `/clusters?edit=${row.clusterId}` })}
     >
-      {whyNot === null ? "Use the previous token again" : "Replace token…"}
+      {whyNot === null ? previousTokenVerb(row) : "Replace token…"}
     </GuardedButton>
   );
   return (
