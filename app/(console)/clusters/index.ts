@@ -1,10 +1,10 @@
 export { draftOf, testInputOf, toInput } from "./_components/cluster-draft.ts";
 export { ConnectionFields } from "./_components/connection-fields.tsx";
 export { ConnectionTest } from "./_components/connection-test.tsx";
+export { fetchCluster } from "./_components/fetch-cluster.ts";
 export { followSchedule } from "./_components/follow-schedule.ts";
 export { ObjectiveNote, ObjectiveNotes } from "./_components/objective-note.tsx";
 export { PemField } from "./_components/pem-field.tsx";
-export { fetchCluster } from "./_components/saved-cluster.ts";
 export { unmetObjective } from "./_components/unmet-objective.ts";
 export { useClusterForm } from "./_components/use-cluster-form.ts";
 export { useConnectionTest } from "./_components/use-connection-test.ts";

@@ -2,7 +2,7 @@
 import { Checkbox, Select, Switch } from "@mantine/core";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
-import { fetchSaved } from "#app/_client/outdated-form.ts";
+import { fetchSaved } from "#app/_client/fetch-saved.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";

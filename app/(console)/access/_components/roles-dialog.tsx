@@ -1,6 +1,6 @@
 "use client";
 import { useState } from "react";
-import { fetchSaved } from "#app/_client/outdated-form.ts";
+import { fetchSaved } from "#app/_client/fetch-saved.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";

@@ -8,7 +8,7 @@ import type { ClusterView, ConnectionReport } from "#core/platform/clusters/cont
 import { createCluster, updateCluster } from "../actions.ts";
 import { type ClusterDraft, draftOf, newDraft, toInput, toTestInput } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
-import { useClusterConflictCheck } from "./saved-cluster.ts";
+import { useClusterConflictCheck } from "./use-cluster-conflict-check.ts";
 import { keyOfInput, useConnectionTest } from "./use-connection-test.ts";
 
 /** The state of the form, its test and its save, for the dialog and for the first run. */

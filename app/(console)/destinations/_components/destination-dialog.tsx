@@ -3,7 +3,7 @@ import { Checkbox, SegmentedControl, Switch, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
-import { fetchSaved } from "#app/_client/outdated-form.ts";
+import { fetchSaved } from "#app/_client/fetch-saved.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import { choiceOf, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";

@@ -1,4 +1,4 @@
-import { fetchSaved } from "#app/_client/outdated-form.ts";
+import { fetchSaved } from "#app/_client/fetch-saved.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import type { Retention } from "#core/backup/retention/contract.ts";

@@ -2,7 +2,7 @@
 
 import { Button, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
-import { fetchSaved } from "#app/_client/outdated-form.ts";
+import { fetchSaved } from "#app/_client/fetch-saved.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";

@@ -1,15 +1,7 @@
-import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { fetchSaved } from "#app/_client/outdated-form.ts";
 import { useConflictCheck } from "#app/_client/use-conflict-check.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { type ClusterDraft, draftOf, type SecretDraft, toInput } from "./cluster-draft.ts";
-
-/** An update sends all settings, so it has to start from those that are saved now. */
-export async function fetchCluster({ id, name }: Pick<ClusterView, "id" | "name">): Promise<ClusterView> {
-  const cluster = (await fetchSaved(clustersQuery)).clusters.find((saved) => saved.id === id);
-  if (cluster === undefined) throw new Error(`${name} was removed.`);
-  return cluster;
-}
+import { fetchCluster } from "./fetch-cluster.ts";
 
 function stateOf(secret: SecretDraft): "saved" | "new" | "none" {
   if (secret.act === "keep") return "saved";

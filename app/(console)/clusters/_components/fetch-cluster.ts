@@ -1,0 +1,10 @@
+import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { fetchSaved } from "#app/_client/fetch-saved.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+
+/** An update sends all settings, so it has to start from those that are saved now. */
+export async function fetchCluster({ id, name }: Pick<ClusterView, "id" | "name">): Promise<ClusterView> {
+  const cluster = (await fetchSaved(clustersQuery)).clusters.find((saved) => saved.id === id);
+  if (cluster === undefined) throw new Error(`${name} was removed.`);
+  return cluster;
+}
