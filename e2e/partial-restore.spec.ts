@@ -81,6 +81,7 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   await page.getByLabel("Reason").press("Tab");
   await restorePart.click();
   await expect(page.getByRole("heading", { name: "5 keys restored in dc1" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Result" })).toContainText(/shop\/.*Applied by .*CHG-4821/);
   expect(await below(world.dc1, "shop/")).toEqual(wanted);
   expect(await readKey(world.dc1, "shopping/list")).toBe("changed since");
   expect(await partialRestoreOf(page)).toMatchObject({ state: "applied", counts: { create: 5, applied: 5 } });
