@@ -302,7 +302,7 @@ test("a snapshot's page shows its history, and links to the same entries in the 
     await expect(rows(page).getByRole("link", { name: action }).first()).toBeVisible();
   }
   await page.goto(`/audit?q=${(await download).suggestedFilename()}`);
-  await expect(rows(page).filter({ hasText: `downloaded snapshot ${second}` })).toHaveCount(1);
+  await expect(rows(page).filter({ hasText: "downloaded snapshot" }).getByTitle(second)).toHaveCount(1);
 });
 
 test("the log and an entry are accessible, and fit a phone", async ({ page }) => {
