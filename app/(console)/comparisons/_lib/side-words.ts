@@ -1,10 +1,10 @@
-import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
 import { formatAge, formatBytes, formatChange } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ComparisonSide } from "#core/inspect/comparisons/contract.ts";
+import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 
 export type Side = Omit<ComparisonSide, "state"> & { state: StateName };
 
