@@ -34,7 +34,8 @@ export function createOwnServers(
         const reading = await readHealth(client, datacenter);
         if (!reading.leader) return reading;
         const servers = reading.raftServers ?? [{ id: "", address: reading.leader }];
-        const problem = await routing.problemOf(datacenter, servers);
+        // With a rejected token, the agent can't confirm its datacenter, and the token is the first thing to fix.
+        const problem = reading.tokenProblem ? null : await routing.problemOf(datacenter, servers);
         if (problem !== null) return { state: "unreachable", problem, misroutedAddress: routing.address };
         // Servers that the token can't list never become the known ones, and must not cause a comparison in every round.
         const leaderBefore = known.get(keyOf({ clusterId: cluster.id, datacenter }))?.leader;
