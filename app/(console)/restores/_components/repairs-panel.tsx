@@ -124,9 +124,7 @@ function Nodes({ row }: { row: RestoreDetail }) {
           names. {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
         </Note>
       ) : (
-        <Note action={button}>
-          The last check found no nodes to repair. You can still end the sessions of old hosts.
-        </Note>
+        <Note action={button}>No node repairs are open. You can still end the sessions of old hosts.</Note>
       )}
       {unsyncedNodes > 0 && (
         <Note tone="warn" title={`Waiting for ${countOf(unsyncedNodes, "agent")}.`}>
