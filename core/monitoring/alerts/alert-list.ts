@@ -32,7 +32,13 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
     const stalled = stalledCheck(supervisor.states());
     if (stalled === null) return saved;
     const { action, ...words } = stalled;
-    const unsaved = { id: words.key, since: new Date(clock.nowMs()), endedAt: null, toldJson: "{}" };
+    const unsaved = {
+      id: words.key,
+      since: new Date(clock.nowMs()),
+      endedAt: null,
+      reasons: null,
+      toldJson: "{}",
+    };
     const own = saved.find(({ key }) => key === words.key) ?? unsaved;
     return [{ ...own, ...words, actionJson: JSON.stringify(action) }, ...saved.filter((one) => one !== own)];
   }

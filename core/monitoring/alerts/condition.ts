@@ -95,10 +95,13 @@ export type Said = {
   /** A complete sentence: "dc1 in prod has no leader." */
   title: string;
   detail: string;
+  /** Constant names for what the texts list, separated by commas. Code decides by these, so the texts can change. */
+  reasons?: string | null;
   action: ConditionAction;
   /** It asks for a decision that can wait. Channels get it once, and after a day it is a notice. */
   canWait?: true;
 };
+export type AlertWords = Pick<Said, "title" | "detail" | "reasons">;
 
 /**
  * The location. Together with the condition's name, it identifies an incident in services like PagerDuty, so it must
@@ -131,9 +134,12 @@ export type AlertFinding = Where & ({ said: Said } | { said: "as before" });
 export type Outcome =
   | "works"
   | { why: string | null; title?: string; severity?: Severity }
-  | { stays: Partial<Pick<OpenAlert, "severity" | "title" | "detail" | "actionJson">>; isNews?: boolean };
+  | {
+      stays: Partial<Pick<OpenAlert, "severity" | "title" | "detail" | "reasons" | "actionJson">>;
+      isNews?: boolean;
+    };
 export type OpenAlert = Scope &
-  Pick<Said, "severity" | "title" | "detail"> & { key: string; since: Date; actionJson: string | null };
+  Pick<Said, "severity" | keyof AlertWords> & { key: string; since: Date; actionJson: string | null };
 export type OutcomeRule = (alert: OpenAlert, known: ConditionContext) => Outcome | Promise<Outcome>;
 
 export type ConditionKind = {
@@ -148,6 +154,6 @@ export type ConditionKind = {
   /** For how long after its start channels get reminders, unless it is critical. Default: until it ends. */
   remindsForMs?: number;
   /** Whether it has become worse than a message has said, although its severity is the same. */
-  hasSpread?: (now: Pick<Said, "title" | "detail">, sent: Pick<Said, "title" | "detail">) => boolean;
+  hasSpread?: (now: AlertWords, sent: AlertWords) => boolean;
   find: (known: ConditionContext) => readonly AlertFinding[] | Promise<readonly AlertFinding[]>;
 };

@@ -11,6 +11,7 @@ const alertText: z.ZodType<AlertText> = z.looseObject({
   severity: z.enum(severities),
   title: z.string(),
   detail: z.string(),
+  reasons: z.string().exactOptional(),
   since: z.string(),
   manual: z.string().exactOptional(),
   link: z.string().exactOptional(),

@@ -16,6 +16,7 @@ export type Condition = {
   severity: Severity;
   title: string;
   detail: string;
+  reasons?: string | null;
   action: ConditionAction;
   canWait?: true;
 };

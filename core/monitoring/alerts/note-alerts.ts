@@ -10,7 +10,9 @@ import type { Alerts, Sendable } from "./pending-messages.ts";
 import type { AlertRecord, AlertStore } from "./store.ts";
 
 type Deps = { store: AlertStore; log: Logger };
-type Words = Partial<Pick<AlertRecord, "condition" | "title" | "detail" | "severity" | "actionJson">>;
+type Words = Partial<
+  Pick<AlertRecord, "condition" | "title" | "detail" | "reasons" | "severity" | "actionJson">
+>;
 
 /** Past alerts keep the details of the fault, which are no longer true for a channel. */
 const worksText = "Snapkeep has checked again, and the problem is gone.";
@@ -95,6 +97,6 @@ export async function noteAlerts(
 }
 
 const isChanged = (alert: AlertRecord, words: Words): boolean =>
-  (["condition", "title", "detail", "severity", "actionJson"] as const).some(
+  (["condition", "title", "detail", "reasons", "severity", "actionJson"] as const).some(
     (name) => name in words && alert[name] !== words[name],
   );

@@ -417,6 +417,7 @@ async function raise(name: ConditionName, fault: Change) {
   const found = (await find(fault)).conditions.find(({ condition }) => condition === name);
   if (found === undefined) throw new Error(`The fault doesn't raise ${name}.`);
   return {
+    reasons: null,
     ...found,
     id: "a-1",
     actionJson: JSON.stringify(found.action),

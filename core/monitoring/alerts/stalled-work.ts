@@ -1,12 +1,10 @@
 import { stalledAfterMinutes, type WorkerState } from "#core/kernel/supervisor.ts";
 import type { WorkerName } from "#core/kernel/worker-names.ts";
-import type { OutcomeRule, Said } from "./condition.ts";
+import type { AlertWords, OutcomeRule, Said } from "./condition.ts";
 import { link } from "./condition-words.ts";
+import { releasedTasks } from "./released-tasks.ts";
 
-/**
- * Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. Never reword them:
- * `namesTask` looks for them in stored alerts and messages, and would send an open alert again.
- */
+/** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */
 const tasks: Record<WorkerName, string> = {
   schedules: "take scheduled snapshots",
   alerts: "keep its alerts up to date",
@@ -38,18 +36,22 @@ const anyOf = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
 const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || state === "fails";
 
-type Words = Pick<Said, "title" | "detail">;
-const namesTask = ({ title, detail }: Words, task: string): boolean => `${title} ${detail}`.includes(task);
+function workersIn({ reasons, title, detail }: AlertWords): string[] {
+  if (reasons) return reasons.split(",");
+  return Object.entries(releasedTasks).flatMap(([name, task]) =>
+    `${title} ${detail}`.includes(task) ? [name] : [],
+  );
+}
 
 /** A warning about a cleanup that can wait must not hide that snapshots have stopped, too. */
-export const namesMoreTasks = (now: Words, sent: Words): boolean =>
-  Object.values(tasks).some((task) => namesTask(now, task) && !namesTask(sent, task));
+export const namesMoreTasks = (now: AlertWords, sent: AlertWords): boolean =>
+  workersIn(now).some((name) => !workersIn(sent).includes(name));
 
-function wordsOf(workers: readonly WorkerState[], ending: string): Words {
+function wordsOf(workers: readonly WorkerState[], ending: string): AlertWords {
   const theirs = new Set(workers.map(({ name }) => tasks[name]));
   const [first, ...others] = Object.values(tasks).filter((task) => theirs.has(task));
   const detail = others.length === 0 ? ending : `It also can't ${anyOf.format(others)}. ${ending}`;
-  return { title: `Snapkeep can't ${first}.`, detail };
+  return { title: `Snapkeep can't ${first}.`, detail, reasons: workers.map(({ name }) => name).join(",") };
 }
 
 /** One alert for all workers that hang or keep failing, because one fault often stops many. */
@@ -76,7 +78,7 @@ export function stalledCheck(workers: readonly WorkerState[]) {
 export const afterStall: OutcomeRule = (alert, { ask }) => {
   const unproven = ask.supervisor
     .states()
-    .filter(({ name, state }) => state !== "works" && namesTask(alert, tasks[name]));
+    .filter(({ name, state }) => state !== "works" && workersIn(alert).includes(name));
   if (unproven.length === 0) return "works";
   return { stays: wordsOf(unproven, "The alert ends when Snapkeep has seen this work succeed again.") };
 };

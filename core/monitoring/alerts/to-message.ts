@@ -27,6 +27,7 @@ export function toMessage(
       severity: alert.severity,
       title: titleWithLabel(alert, labelOf),
       detail: alert.detail,
+      ...(alert.reasons ? { reasons: alert.reasons } : {}),
       since: alert.since.toISOString(),
       link: linkOf([alert], alertsUrl),
       ...(kind === "resolved"

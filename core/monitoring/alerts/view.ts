@@ -79,7 +79,7 @@ export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
 }
 
 export function toAlert(
-  { key, toldJson: _, actionJson, ...alert }: AlertRecord,
+  { key, toldJson: _, reasons: _reasons, actionJson, ...alert }: AlertRecord,
   told: AlertView["told"] = [],
   silence?: Silence,
 ): AlertView {

@@ -11,6 +11,8 @@ export type AlertText = {
   /** "prod/dc1 has no good snapshot since 14:32" */
   title: string;
   detail: string;
+  /** The alert's reasons, to compare it with this message later. No channel sends them. */
+  reasons?: string;
   /** ISO 8601 */
   since: string;
   /** The URL of its section in the manual. Resolved alerts, and messages that older versions stored, have none. */

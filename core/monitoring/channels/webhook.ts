@@ -16,7 +16,7 @@ export const webhook: Channel<{ url: string; secret: string }> = (
   const [type, data] =
     kind === "snapshot"
       ? ["snapshot.changed", { ...snapshot, link }]
-      : [`alarm.${kind}`, { alarms: alerts, link }];
+      : [`alarm.${kind}`, { alarms: alerts.map(({ reasons: _, ...alert }) => alert), link }];
   const body = JSON.stringify({ type, timestamp: now.toISOString(), data });
   const headers = {
     "content-type": "application/json",

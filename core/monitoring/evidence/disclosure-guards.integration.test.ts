@@ -11,6 +11,7 @@ beforeAll(async () => {
   const { write } = fixture.audit;
   for (const [outcome, detail] of [
     ["ok", "2 MB"],
+    // As released versions have signed it.
     ["failed", "interrupted after 900 bytes"],
     ["failed", "The link was never used."],
     ["denied", "Requires the restorer role."],

@@ -3,7 +3,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import { ofIntentSql, ownOrIntentSql, toStoredTime } from "#core/platform/audit/index.ts";
-import { secretActions } from "#core/platform/audit/names.ts";
+import { interruptedDetail, secretActions } from "#core/platform/audit/names.ts";
 import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
@@ -183,7 +183,7 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
         '"target"',
       ],
       `"action" IN ('${secretActions.replaceAll(",", "', '")}')
-        AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%interrupted after % bytes')`,
+        AND (${unindexed('"outcome"')} IN ('ok', 'unknown') OR "detail" LIKE '%${interruptedDetail("%")}')`,
     ),
     /** The time of the last compared good snapshot of a datacenter before a time. */
     async lastCompared(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {
@@ -209,7 +209,7 @@ export function createEvidenceStore({ prisma, dialect }: Database) {
       prisma.alarm.findMany({
         where: { since: within(slice) },
         orderBy: { since: "asc" },
-        omit: { detail: true, actionJson: true, toldJson: true },
+        omit: { detail: true, actionJson: true, toldJson: true, reasons: true },
       }),
     /** With the entries around the period, because a request can wait for days, and an outcome follows its intent. */
     async partialRestores({ from, until }: Span, scope: ScopeFilter) {

@@ -11,11 +11,16 @@ export const versionsOf = (rows: readonly Stored[]): string =>
     .sort()
     .join(" ") || "none";
 
+export const rewordedTexts = {
+  raiseRpo: "raise the RPO from",
+  stopDeletionCheck: "stop checking for deletions between snapshots",
+} as const;
+
 /** A waiting request has a hash of its texts, so a reworded text must count as it was released. */
 const asHashed = (text: string): string =>
   text
-    .replace("raise the RPO from", "raise the objective from")
-    .replace("stop checking for deletions between snapshots", "turn off the live check");
+    .replace(rewordedTexts.raiseRpo, "raise the objective from")
+    .replace(rewordedTexts.stopDeletionCheck, "turn off the live check");
 
 /**
  * Identifies what a request asks for: the versions of the rows that it changes, and what it weakens. An approval only

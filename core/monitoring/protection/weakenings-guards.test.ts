@@ -12,6 +12,8 @@ import {
 import type { Settings } from "./protection.ts";
 import { weakenings } from "./weakenings.ts";
 
+// Waiting requests have a hash of these texts. If you reword one, map it to its released words in request-state.ts.
+
 const now = new Date("2027-03-01T12:00:00Z");
 const found = (before: Partial<Settings>, after: Partial<Settings>) =>
   weakenings(settingsWith(before), settingsWith(after), now);

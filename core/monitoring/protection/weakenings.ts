@@ -15,6 +15,7 @@ import {
   type ScheduleSettings,
   type Settings,
 } from "./protection.ts";
+import { rewordedTexts } from "./request-state.ts";
 
 /** `text`: a part of a sentence, "disable the schedule". The datacenter "" stands for all without their own settings. */
 export type Weakening = Datacenter & { topic: keyof Protection; text: string };
@@ -95,7 +96,7 @@ function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
       (removalPercent === 0
         ? "turn off the alert for removed records"
         : `alert only when less than ${removalPercent}% of the records are left, instead of ${before.removalPercent}%`),
-    before.liveCheck && !after.liveCheck && "stop checking for deletions between snapshots",
+    before.liveCheck && !after.liveCheck && rewordedTexts.stopDeletionCheck,
     // Without its name, because the text is sent to notification channels.
     before.watchedFolders.some((folder) => !after.watchedFolders.includes(folder)) &&
       "stop watching a folder",
@@ -105,7 +106,7 @@ function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
 function ofObjective(before: Protection, after: Protection, now: Date): Texts {
   const old = objectiveOf(before.cluster, before.schedule, now);
   const next = objectiveOf(after.cluster, after.schedule, now);
-  return [next > old && `raise the RPO from ${durationText(old)} to ${durationText(next)}`];
+  return [next > old && `${rewordedTexts.raiseRpo} ${durationText(old)} to ${durationText(next)}`];
 }
 
 function durationText(minutes: number): string {

@@ -45,3 +45,6 @@ export const editText = ({
   before: string | null;
   after: string;
 }): string => (before === null ? `${label}: ${after}` : `${label}: ${before} → ${after}`);
+
+/** The detail of an incomplete download. Reports find signed entries by these words, so they can never change. */
+export const interruptedDetail = (sentBytes: number | "%"): string => `interrupted after ${sentBytes} bytes`;

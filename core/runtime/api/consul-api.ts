@@ -8,6 +8,7 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import { evaluate, reachOf, touches } from "#core/platform/access/contract.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
+import { interruptedDetail } from "#core/platform/audit/names.ts";
 import type { AgentQuestion } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
@@ -152,7 +153,7 @@ export function createConsulApi(deps: {
           audit.write(
             auditSubject,
             isComplete ? "ok" : "failed",
-            isComplete ? bytesText(sentBytes) : `interrupted after ${sentBytes} bytes`,
+            isComplete ? bytesText(sentBytes) : interruptedDetail(sentBytes),
           ),
       };
     },

@@ -28,6 +28,7 @@ import {
 } from "#core/platform/access/index.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { type AuditService, exportName, exportTypes } from "#core/platform/audit/index.ts";
+import { interruptedDetail } from "#core/platform/audit/names.ts";
 import { createRefusalRows } from "../execution/refusal-rows.ts";
 
 const storedUpload = storedJson("the details of an upload", uploadContext);
@@ -158,7 +159,7 @@ export function createStreams(deps: {
           audit.write(
             auditSubject,
             complete ? "ok" : "failed",
-            `${before}${complete ? bytesText(sentBytes) : `interrupted after ${sentBytes} bytes`}`,
+            `${before}${complete ? bytesText(sentBytes) : interruptedDetail(sentBytes)}`,
           ),
       };
     },
@@ -187,7 +188,7 @@ export function createStreams(deps: {
           audit.write(
             auditSubject,
             complete ? "ok" : "failed",
-            complete ? bytesText(sentBytes) : `interrupted after ${sentBytes} bytes`,
+            complete ? bytesText(sentBytes) : interruptedDetail(sentBytes),
           ),
       };
     },
@@ -208,7 +209,7 @@ export function createStreams(deps: {
         pieces: differences(JSON.stringify({ a, b, summary }).slice(0, -1), comparisons.rows(objectId)),
         // The export was recorded when the ticket was created, so only a failure is added.
         finished: async (sentBytes, complete) =>
-          complete ? null : audit.write(auditSubject, "failed", `interrupted after ${sentBytes} bytes`),
+          complete ? null : audit.write(auditSubject, "failed", interruptedDetail(sentBytes)),
       };
     },
 
