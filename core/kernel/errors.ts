@@ -65,6 +65,9 @@ export const errorTable: Record<ErrorCode, Row> = {
   internal: { status: 500, logLevel: "error", expected: false },
 };
 
+/** For code that treats one cause of an error code differently. It must never look for that in the message. */
+export type ErrorReason = "other_servers";
+
 export type AppErrorInit = {
   code: ErrorCode;
   /**
@@ -83,6 +86,9 @@ export type AppErrorInit = {
   retryAfterS?: number;
   /** The invalid input field, for forms. */
   field?: string;
+  reason?: ErrorReason;
+  /** The response of Consul, or of a gateway in front of it. */
+  response?: { status: number; hasText: boolean };
   cause?: unknown;
 };
 
@@ -99,6 +105,8 @@ export class AppError extends Error {
   readonly isPublic: boolean;
   readonly retryAfterS: number | undefined;
   readonly field: string | undefined;
+  readonly reason: ErrorReason | undefined;
+  readonly response: AppErrorInit["response"];
   readonly [brand] = true;
 
   constructor(init: AppErrorInit) {
@@ -111,6 +119,8 @@ export class AppError extends Error {
     this.isPublic = init.isPublic ?? false;
     this.retryAfterS = init.retryAfterS;
     this.field = init.field;
+    this.reason = init.reason;
+    this.response = init.response;
   }
 }
 

@@ -113,3 +113,9 @@ function otherName({ host, cert }: TlsFault): TlsReading {
   const rest = names.length === 0 ? " and contains no other name" : `, only for ${shown}`;
   return { problem: "other_name", what: `the server's certificate isn't valid${asked}${rest}`, names };
 }
+
+/** Whether a message of this process describes an expired certificate. It asks the table, so that its words can change. */
+export const describesExpiry = (message: string): boolean =>
+  causes.some(
+    ({ problem, what }) => (problem === "expired" || problem === "client_expired") && message.includes(what),
+  );

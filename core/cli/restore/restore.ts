@@ -4,7 +4,6 @@ import { type RestoreFacts, readRestoreFacts } from "#core/engine/archive/identi
 import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
-import { namesOtherServers } from "#core/restore/full/names.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { joinSteps } from "#core/restore/verdict/index.ts";
 import { type ArchiveFile, asBuffers, assertFree, unreadable } from "../archive-file.ts";
@@ -153,9 +152,9 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
   const sendOutcome = await send(run);
   io.progress.hide();
   const isSent = sendOutcome.state === "succeeded" || sendOutcome.state === "unknown";
-  const { token, ...outcome } = isSent
+  const { token, reason, ...outcome } = isSent
     ? await compareAfterRestore(run, sendOutcome)
-    : { ...fromRefusal(sendOutcome), token: undefined };
+    : { ...fromRefusal(sendOutcome), token: undefined, reason: sendOutcome.reason };
   const where = { client: target.client, datacenter: target.datacenter, token };
   const nodeCheck = outcome.outcome === "restored" ? await checkNodes(where, before.nodes, options) : null;
   const safetyFile = safety?.file ?? null;
@@ -172,19 +171,20 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
     warnings: warningsIn(before.lines),
     nodes: nodeCheck?.nodes ?? null,
     // The command for a rollback would reach the other servers, too.
-    nextSteps: namesOtherServers(outcome.text)
-      ? []
-      : nextSteps(
-          { outcome: outcome.outcome, safetyFile },
-          {
-            hasAclTokens: facts.hasAclTokens,
-            hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
-            isSecondary: target.primary !== null,
-            ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
-            hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
-            nodeSteps: [...joining, ...(nodeCheck?.steps ?? [])],
-          },
-        ),
+    nextSteps:
+      reason === "other_servers"
+        ? []
+        : nextSteps(
+            { outcome: outcome.outcome, safetyFile },
+            {
+              hasAclTokens: facts.hasAclTokens,
+              hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
+              isSecondary: target.primary !== null,
+              ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
+              hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
+              nodeSteps: [...joining, ...(nodeCheck?.steps ?? [])],
+            },
+          ),
     ...outcome,
   };
   if (options.format === "json") await io.out.write(`${JSON.stringify(restoreResult)}\n`);
@@ -241,11 +241,12 @@ async function compareAfterRestore(run: Run, sendOutcome: Outcome) {
     isAnswered: sendOutcome.state === "succeeded",
     say,
   }).catch((error: unknown) => {
-    const { code, message } = toAppError(error);
-    return { problem: message, code };
+    const { code, message, reason } = toAppError(error);
+    return { problem: message, code, reason };
   });
   const token = "problem" in examination ? undefined : tokens[examination.tokenAt];
-  return { ...fromCheck(target.datacenter, sendOutcome, examination, safety !== null), token };
+  const reason = "problem" in examination ? examination.reason : undefined;
+  return { ...fromCheck(target.datacenter, sendOutcome, examination, safety !== null), token, reason };
 }
 
 function sourceOf(archive: ArchiveFile, { report }: RestoreFacts) {

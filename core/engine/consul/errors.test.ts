@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { faultWords } from "#core/kernel/network-faults.ts";
-import { fromAnswer, fromFault } from "./errors.ts";
+import { fromAnswer, fromFault, isBareStatus } from "./errors.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 
 const management = 'Snapshots and restores require an ACL token with acl = "write" (a management token).';
@@ -272,3 +272,12 @@ it.each(["", "Request Entity Too Large", "http: request body too large"])(
     expect(userMessage).not.toContain("instead of Consul");
   },
 );
+
+it.each([
+  [404, "", true],
+  [400, "", false],
+  [404, "<html><title>Not Found</title></html>", false],
+  [500, "the upstream responded with 404", false],
+])("%i with the text %j is Consul's bare 404: %s", (status, text, isBare) => {
+  expect(isBareStatus(fromAnswer({ status, text }), 404)).toBe(isBare);
+});

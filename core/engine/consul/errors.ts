@@ -1,5 +1,5 @@
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { faultWords, innermostFault, type NetworkFault } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { toRefusal } from "./consul-refusals.ts";
@@ -15,8 +15,11 @@ export const tooLargeHelp =
 export function fromAnswer(answer: ConsulAnswer): AppError {
   const { status, text } = answer;
   const consulText = cleanText(text);
+  const response = { status, hasText: consulText !== "" };
   const fail = (code: AppError["code"], words: string, retryable = false) =>
-    isRateLimited(answer) ? new RateLimitError(words) : new AppError({ code, userMessage: words, retryable });
+    isRateLimited(answer)
+      ? new RateLimitError(words)
+      : new AppError({ code, userMessage: words, retryable, response });
 
   if (consulSays("needsHttps", consulText)) {
     return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
@@ -44,6 +47,10 @@ export function fromAnswer(answer: ConsulAnswer): AppError {
     status >= 500,
   );
 }
+
+/** Whether Consul has responded with only this status. A gateway's page with the same status means something else. */
+export const isBareStatus = (error: unknown, status: number): boolean =>
+  isAppError(error) && error.response?.status === status && !error.response.hasText;
 
 function sentences(consulText: string, help: string): string {
   return help === "" ? consulText : `${sentence(consulText)} ${help}`;

@@ -17,7 +17,7 @@ export { assertTarget, type ConsulConnection } from "./connection.ts";
 export { tokenHelp } from "./consul-refusals.ts";
 export { consulSays, unknownFieldsIn, withoutForwarding } from "./consul-texts.ts";
 export { assertWhole, caOfFile, caOfFolder, readPem } from "./credential-files.ts";
-export { fromAnswer, fromFault, tooLargeHelp } from "./errors.ts";
+export { fromAnswer, fromFault, isBareStatus, tooLargeHelp } from "./errors.ts";
 export {
   parseAs,
   readAgentSelf,

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { cleanText } from "#core/kernel/clean-text.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, type ErrorReason } from "#core/kernel/errors.ts";
 import { borrowChunks } from "#core/kernel/free-buffer.ts";
 import { faultWords } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
@@ -23,6 +23,7 @@ export type Outcome = {
   state: "succeeded" | "refused" | "failed" | "unknown" | "cancelled";
   text: string;
   consulStatus: number | null;
+  reason?: ErrorReason | undefined;
   /** The time limit of Consul that ended the restore, if any: `http_config.read_timeout of …`. */
   cutBy?: string;
   /** Only for `unknown`: whether the whole archive was sent. */

@@ -1,3 +1,4 @@
+import { describesExpiry } from "#core/kernel/tls-faults.ts";
 import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
@@ -11,7 +12,7 @@ type Voters = ReturnType<typeof votersOf>;
 
 export const takeStale: DatacenterAction = { kind: "take", label: "Take stale snapshot…", mode: "stale" };
 const plain = { code: null, action: null };
-/** Snapkeep's words for its own connection, and Go's for that of an agent to the servers. */
+/** Go's words for the connection of an agent to the servers. */
 const expiredCertificate = /certificate has expired|expired certificate/i;
 
 /**
@@ -22,7 +23,9 @@ const expiredCertificate = /certificate has expired|expired certificate/i;
 export function stepsOf(situation: OutageSituation, restore: DatacenterAction | null = null): OutageStep[] {
   const { health, quorum } = situation;
   const problems = [health.problem ?? "", ...(quorum?.answers.map(({ answerText }) => answerText) ?? [])];
-  const first = problems.some((problem) => expiredCertificate.test(problem)) ? [renewCertificate] : [];
+  const first = problems.some((problem) => describesExpiry(problem) || expiredCertificate.test(problem))
+    ? [renewCertificate]
+    : [];
   const last = newServersStep(situation, restore);
   if (health.state === "unreachable" && health.isListed) return [...first, startAny, last];
   if (health.state !== "no_leader") return [];

@@ -1,7 +1,5 @@
 // Lists and limits, without zod: the browser imports these.
 
-import { otherServersText } from "#core/platform/clusters/names.ts";
-
 /**
  * The state of a restore.
  * - `waiting`: for approval. `declined` and `expired`: it was not approved, and nothing was sent.
@@ -131,16 +129,6 @@ export function newRestoreHref(
 }
 
 export const removedUnknownText = "It is unknown which records were removed.";
-
-/** Only for a text that this process has just written. A stored restore has `hasMetOtherServers`. */
-export const namesOtherServers = (text: string): boolean => text.includes(otherServersText);
-
-/** Released versions have stored this title without a reason, so `isWithoutAcls` must keep recognizing it. */
-export const aclsDisabledTitle = "ACLs are disabled in the target";
-
-/** Whether a preflight has found that its target has no ACLs. */
-export const isWithoutAcls = (lines: readonly { title: string }[]): boolean =>
-  lines.some(({ title }) => title === aclsDisabledTitle);
 
 export const uncheckedRepairsText =
   "Other servers answer at the cluster's address now. Check the address, or dismiss the repairs if the restored servers are gone.";

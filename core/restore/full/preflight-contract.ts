@@ -111,6 +111,8 @@ export const preflight = z.object({
   validUntil: z.string().nullable(),
   /** Blockers first, then warnings, then passed checks. Grows during the preflight. */
   lines: z.array(preflightLine),
+  /** The checks have found that ACLs are disabled in the target. */
+  isWithoutAcls: z.boolean(),
   /** null until it is ready, or if the live state could not be read (a blocker says why). */
   impact: impact.nullable(),
   failureText: z.string().nullable(),

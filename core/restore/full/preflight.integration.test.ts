@@ -369,6 +369,7 @@ describe("three servers without ACLs", () => {
   it("ACLs off passes; a store without room warns", async () => {
     const found = await runPreflight();
     expect(line(found, "token")).toMatchObject({ result: "pass", title: "ACLs are disabled in the target" });
+    expect(found.isWithoutAcls).toBe(true);
     expect(line(found, "room")).toMatchObject({
       result: "warning",
       title: "The safety snapshot may not fit on the disk",

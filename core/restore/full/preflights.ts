@@ -22,7 +22,7 @@ import { type Preflight, preflightLine, type startPreflightInput, type TokenChec
 import { copyWords, foldForCopy } from "./copy/lines.ts";
 import { type CopyRole, copyRoleOf } from "./copy/role.ts";
 import type { PreflightFindings } from "./preflight/deps.ts";
-import { type CheckResult, storedLines } from "./preflight/line.ts";
+import { type CheckResult, isWithoutAcls, storedLines } from "./preflight/line.ts";
 import { originIn } from "./preflight/origin-line.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
@@ -205,6 +205,7 @@ export function createPreflights(deps: PreflightsDeps) {
             ? null
             : validUntil(preflight.finishedAt),
         lines,
+        isWithoutAcls: isWithoutAcls(results),
         impact: impactOf(preflight),
         failureText: preflight.failureText,
       };

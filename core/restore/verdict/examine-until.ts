@@ -1,4 +1,4 @@
-import { AppError, type ErrorCode, toAppError } from "#core/kernel/errors.ts";
+import { AppError, type ErrorCode, type ErrorReason, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { systemTimer, type Timer } from "#core/kernel/timer.ts";
 
@@ -12,6 +12,7 @@ const lasting: ReadonlySet<ErrorCode> = new Set(["not_found", "archive_invalid",
 export type Unexamined = {
   problem: string;
   code: ErrorCode;
+  reason?: ErrorReason | undefined;
   /** The comparison before the failed one saw a new leader without the restored data. */
   isMissingOnNewLeader?: boolean;
 };
@@ -45,13 +46,13 @@ export async function examineUntil<Result>(
       limits.signal.throwIfAborted();
       if (limit.isOver()) return tooLate(last);
       const failure = toAppError(error);
-      const { code } = failure;
+      const { code, reason } = failure;
       const problem = code === "internal" ? failure.message : failure.userMessage;
       const nowMs = limits.nowMs();
       deniedSinceMs = code === "consul_denied" ? (deniedSinceMs ?? nowMs) : null;
       const isDenied = deniedSinceMs !== null && nowMs - deniedSinceMs > (await limits.deniedForMs());
       const pauseMs = pausesMs[Math.min(round, pausesMs.length - 1)] ?? 0;
-      if (isDenied || lasting.has(code) || nowMs + pauseMs > limits.untilMs) return { problem, code };
+      if (isDenied || lasting.has(code) || nowMs + pauseMs > limits.untilMs) return { problem, code, reason };
       if (problem !== last) await limits.onRetry(problem);
       last = problem;
       await pause(pauseMs, limits.signal, limits.sleep);

@@ -13,7 +13,6 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, useNow } from "#app/_ui/text/time.tsx";
 import type { Preflight } from "#core/restore/full/contract.ts";
-import { isWithoutAcls } from "#core/restore/full/names.ts";
 import {
   type ActDraft,
   blockedBy,
@@ -111,7 +110,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
         {preflight !== undefined && includesRepairs(preflight) && (
           <p className="fs12 t3">
             After the restore, Snapkeep
-            {review.snapshot?.mode === "file" || isWithoutAcls(preflight.lines)
+            {review.snapshot?.mode === "file" || preflight.isWithoutAcls
               ? ""
               : ` switches ${preflight.isCopy ? "to the ACL token that took the snapshot" : "back to its previous ACL token"},`}{" "}
             repairs the nodes and takes a snapshot, where needed and permitted. It doesn't end any sessions.

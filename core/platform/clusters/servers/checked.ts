@@ -19,6 +19,7 @@ export class OtherServersError extends AppError {
   constructor(remedy: string) {
     super({
       code: "conflict",
+      reason: "other_servers",
       userMessage: `${otherServersText} If the servers were really replaced, ${remedy}.`,
     });
   }

@@ -103,3 +103,11 @@ export function moment(iso: string): string {
   const [, day = "", date = "", month = ""] = /^(\w+), 0?(\d+) (\w+)/.exec(new Date(iso).toUTCString()) ?? [];
   return `${day} ${date} ${month} ${iso.slice(11, 16)} UTC`;
 }
+
+export const aclsDisabledReason = "acls_disabled";
+/** Up to 1.4, that check was stored without a reason. */
+const releasedAclsDisabledTitle = "ACLs are disabled in the target";
+
+/** Whether a preflight has found that its target has no ACLs. */
+export const isWithoutAcls = (lines: readonly CheckResult[]): boolean =>
+  lines.some(({ reason, title }) => reason === aclsDisabledReason || title === releasedAclsDisabledTitle);

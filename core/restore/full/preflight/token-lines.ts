@@ -10,8 +10,7 @@ import {
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { aclsDisabledTitle } from "../names.ts";
-import { block, type CheckResult, pass, warning } from "./line.ts";
+import { aclsDisabledReason, block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The token according to the target. `accessorId` null: ACLs are disabled or Consul can't tell. */
@@ -81,7 +80,7 @@ type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
 export function tokenLines(token: TokenInUse, survivor: string | null, facts: Tokens): CheckResult[] {
   if (!token.acl) {
     const brings = facts.tokens > 0 ? "the ACL tokens in the snapshot won't be used" : "";
-    return [pass("token", aclsDisabledTitle, brings)];
+    return [{ ...pass("token", "ACLs are disabled in the target", brings), reason: aclsDisabledReason }];
   }
   if (token.mayRestore === false && !facts.hasToken)
     return [

@@ -3,7 +3,6 @@ import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { createSaveEnd } from "#core/platform/jobs/index.ts";
 import { originWithin, storedLabelOf } from "#core/restore/origin/index.ts";
 import { sourceName } from "#core/restore/origin/names.ts";
-import { namesOtherServers } from "../names.ts";
 import { unacceptedWarnings, warningText } from "../preflight/line.ts";
 import { originOfRestore } from "../stored-origin.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
@@ -39,7 +38,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   const saveEnd = createSaveEnd(deps);
   await job.write(async () => {
     const text = `${await sourceText(deps, row)}${outcome.text}${await unacceptedText(deps, row)}`;
-    const doubts = await changedDoubts(deps, row.id, ended.outcomeText);
+    const doubts = ended.outcomeText === undefined ? {} : await changedDoubts(deps, row.id, outcome);
     const before = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
     progress.phase = phase;
@@ -63,10 +62,10 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
 }
 
 /** Stores the reason beside a new outcome's text, so that later versions can reword that text. */
-async function changedDoubts({ store }: Deps, id: string, outcomeText: string | undefined) {
+async function changedDoubts({ store }: Deps, id: string, { reason }: Outcome) {
   const row = await store.find(id);
-  if (row === null || outcomeText === undefined) return {};
-  const hasMetOtherServers = namesOtherServers(outcomeText);
+  if (row === null) return {};
+  const hasMetOtherServers = reason === "other_servers";
   const isChanged = hasMetOtherServers !== (doubtsOf(row).hasMetOtherServers ?? false);
   return isChanged ? withDoubts(row, { hasMetOtherServers }) : {};
 }

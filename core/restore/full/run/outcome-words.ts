@@ -11,7 +11,7 @@ import {
   unexaminedText,
 } from "#core/restore/verdict/index.ts";
 import type { PreflightName } from "../contract.ts";
-import { namesOtherServers, preflightNames } from "../names.ts";
+import { preflightNames } from "../names.ts";
 import { moment } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
 import { doubtsOf } from "./doubts.ts";
@@ -42,10 +42,10 @@ export function notCompared(row: RestoreRecord, failure: Unexamined): Outcome {
     mayServersDiffer: isDoubted,
   });
   const next =
-    isDoubted || failure.code === "consul_denied" || namesOtherServers(text)
+    isDoubted || failure.code === "consul_denied" || failure.reason === "other_servers"
       ? ""
       : " Compare again as soon as Consul responds.";
-  return { state: "unknown", text: `${text}${next}`, consulStatus };
+  return { state: "unknown", text: `${text}${next}`, consulStatus, reason: failure.reason };
 }
 
 const stateOf: Record<Proof["end"], Outcome["state"]> = {
@@ -109,6 +109,7 @@ export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean):
       state: "unknown",
       text: `${sentence(failure.message)} Part of the archive had been sent, so the data may have been replaced.`,
       consulStatus: null,
+      reason: failure.reason,
     };
   }
   const text = failure.code === "internal" ? failure.message : failure.userMessage;
@@ -117,5 +118,6 @@ export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean):
     state: isAborted ? "cancelled" : "failed",
     text: `${sentence(why)} Nothing was sent to Consul.`.trim(),
     consulStatus: null,
+    reason: failure.reason,
   };
 }

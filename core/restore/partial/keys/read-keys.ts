@@ -1,4 +1,4 @@
-import { type ConsulClient, consulSays, fromAnswer } from "#core/engine/consul/index.ts";
+import { type ConsulClient, consulSays, fromAnswer, isBareStatus } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { transactionOpsMax } from "../contract.ts";
 import { isNameRefused, isPathKey, isTransactionKey, toKeyPath } from "./keys.ts";
@@ -98,7 +98,7 @@ async function readByPath({ client, datacenter, token, signal }: Reading, key: B
 
 /** Whether Consul doesn't take a name as a path. If it has unprintable characters, Consul responds with 400 and no text. */
 export const isPathRefused = (error: unknown): boolean =>
-  consulSays("keyNameInvalid", error) || (isAppError(error) && /responded with 400/i.test(error.userMessage));
+  consulSays("keyNameInvalid", error) || isBareStatus(error, 400);
 
 /** Whether Consul knows the token but denies the permission. */
 export function isHidden(error: unknown): boolean {

@@ -1,6 +1,5 @@
 import { globalManagementId } from "#core/engine/archive/index.ts";
-import { consulSays, type Right } from "#core/engine/consul/index.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import { consulSays, isBareStatus, type Right } from "#core/engine/consul/index.ts";
 import type { Reading } from "../keys/read-keys.ts";
 import { getOne } from "./ask.ts";
 import { isFields, listIn, type PlainFields, pick, textIn } from "./kind.ts";
@@ -57,8 +56,7 @@ export async function getIfExists(reading: Reading, path: string): Promise<Plain
   try {
     return await getOne(reading, path);
   } catch (error) {
-    const isBare404 = isAppError(error) && /responded with 404/i.test(error.userMessage);
-    if (!isBare404 && !consulSays("aclNotFound", error)) throw error;
+    if (!isBareStatus(error, 404) && !consulSays("aclNotFound", error)) throw error;
     await getOne(reading, `/v1/acl/policy/${globalManagementId}`);
     return null;
   }
