@@ -73,7 +73,12 @@ function toComparisons(of, snapshotTarget) {
   const restore = (name) => ({ against: "consul snapshot restore", rival: of("consulEmpty", name) });
   const both = (name) => againstBoth(of, name);
   return [
-    { name: "empty servers, data is back", ours: of("empty", "backMs"), ...restore("backMs"), target: 1.5 },
+    { name: "empty servers, data is back", ours: of("empty", "backMs"), ...restore("backMs"), target: 1.25 },
+    {
+      name: "empty servers, from the confirmation",
+      ours: of("empty", "sinceConfirmedMs"),
+      ...restore("backMs"),
+    },
     { name: "empty servers, result checked", ours: of("empty"), ...restore("ms"), target: 2.5 },
     { name: "full restore, data is back", ours: of("full", "backMs"), ...both("backMs"), target: 1.8 },
     { name: "full restore, result checked", ours: of("full"), ...both("ms"), target: 2.8 },
@@ -126,7 +131,14 @@ async function afterLoss(stage, lose, bringBack) {
   });
   const [result, backMs] = await Promise.all([work, untilBack()]);
   await stage.finishBackgroundWork();
-  return { ...result, backMs, ms: endedAt - startedAt, backgroundMs: performance.now() - endedAt };
+  const sinceConfirmedMs = startedAt + backMs - (result.confirmedAt ?? startedAt);
+  return {
+    ...result,
+    backMs,
+    sinceConfirmedMs,
+    ms: endedAt - startedAt,
+    backgroundMs: performance.now() - endedAt,
+  };
 }
 
 async function isAnswered({ consul }, route, request = {}) {

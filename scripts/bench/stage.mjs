@@ -180,9 +180,10 @@ export class Stage {
       reason: "bench",
     };
     const ask = { name: "restores.start", read: "restores.get", input, everyMs: 200 };
+    const confirmedAt = performance.now();
     const done = await this.ask("runToEnd", ask);
     if (done.row.state !== "succeeded") throw new Trouble(`The restore failed: ${done.row.outcomeText}`);
-    return { sentMs: done.row.steps.find(({ step }) => step === "sent").tookMs };
+    return { confirmedAt, sentMs: done.row.steps.find(({ step }) => step === "sent").tookMs };
   }
 
   async downloadUrl(id) {

@@ -3,7 +3,7 @@ import { Trouble } from "../../lib/trouble.mjs";
 import { peakBytes } from "../memory.mjs";
 import { callEveryOperation } from "./operations.mjs";
 
-const pages = ["/", "/snapshots", "/schedules", "/destinations", "/alerts", "/audit"];
+const pages = ["/", "/snapshots", "/restores", "/schedules", "/destinations", "/alerts", "/audit"];
 const jobs = ["sweep", "summarize", "watch", "checkRemovals", "checkLive", "metrics"];
 
 /** Snapkeep starts the backups of SQLite within 15 seconds, one destination after the other. */
