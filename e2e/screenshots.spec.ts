@@ -161,7 +161,7 @@ test("a small laptop shows twelve snapshots, each in one line with its staleness
     const rows = page.locator("[data-row-id]");
     await expect(rows.filter({ hasText: "during the outage" })).toContainText("No leader");
     await expect(rows.filter({ hasText: "from a follower" })).toContainText("dc1-server-");
-    await expect(page.getByRole("button", { name: "Show archive size as a table" })).toBeEnabled();
+    await expect(page.getByRole("button", { name: "Show the values as a table" })).toBeEnabled();
     await expect(rows.nth(11)).toBeInViewport({ ratio: 0.99 });
     expect(Math.max(...(await rows.evaluateAll((all) => all.map((row) => row.clientHeight))))).toBeLessThan(
       32,
