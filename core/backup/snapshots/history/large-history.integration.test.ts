@@ -128,7 +128,8 @@ it("the status and the charts leave out datacenters in which the user has no rol
   const viewer = userWith("viewer", { clusterId: "c-many", datacenter: "dc1" });
   const { recent } = await snapkeep.execute("snapshots.status", {}, viewer);
   const { datacenters, charted } = await snapkeep.execute("snapshots.charts", {}, viewer);
-  for (const rows of [recent, datacenters, charted])
+  const { trends } = await snapkeep.execute("snapshots.trends", {}, viewer);
+  for (const rows of [recent, datacenters, charted, trends])
     expect(new Set(rows.map(({ datacenter }) => datacenter))).toEqual(new Set(["dc1"]));
 });
 

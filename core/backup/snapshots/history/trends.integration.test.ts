@@ -1,7 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import type { Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
+import { trendsInput } from "../contract.ts";
+import { createSnapshotStore } from "../store.ts";
+import { trendsOf } from "./trends.ts";
 
 const count = 10_000;
 const startMs = Date.now() - 365 * dayMs;
@@ -16,9 +21,6 @@ const usual = (n: number) =>
     state: "verified",
     source: "api",
     mode: "stale",
-    // Remote archives aren't looked for on the disk.
-    awayAt: timeOf(n),
-    recordChangesJson: '{"added":0,"changed":0,"removed":0,"isFirst":true}',
     archiveBytes: 10_000 + n,
     durationMs: 100,
     lastContactMs: 10,
@@ -35,10 +37,15 @@ const unusual = [
   { id: "s-no-datacenter", mode: "file", datacenter: null },
 ] as const;
 let snapkeep: TestRuntime;
+let db: Database;
+const read = (filter: object, reach: Reach = null) =>
+  trendsOf(createSnapshotStore(db), Date.now(), reach, trendsInput.parse(filter));
 
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "127.0.0.1:1" });
-  const db = await openTestDatabase(snapkeep.dataFolder);
+  // It would notice that these rows have no archives, and mark them.
+  await snapkeep.stop();
+  db = await openTestDatabase(snapkeep.dataFolder);
   for (let at = 0; at < count; at += 1_000)
     await db.prisma.snapshot.createMany({ data: Array.from({ length: 1_000 }, (_, n) => usual(at + n)) });
   await db.prisma.snapshot.createMany({ data: unusual.map((row, n) => ({ ...usual(4_050 + n), ...row })) });
@@ -49,9 +56,11 @@ beforeAll(async () => {
       { ...restore, id: "r-declined", state: "declined" },
     ],
   });
-  await db.close();
 });
-afterAll(() => snapkeep?.remove());
+afterAll(async () => {
+  await db?.close();
+  await snapkeep?.remove();
+});
 
 it.each([
   ["size", ["s-largest", "s-smallest", "s-file"]],
@@ -60,7 +69,7 @@ it.each([
 ] as const)(
   "a year is thinned without hiding its ends, a failure or a peak in %s",
   async (measure, peaks) => {
-    const [trend] = (await snapkeep.execute("snapshots.trends", { ...dc, measure })).trends;
+    const [trend] = (await read({ ...dc, measure })).trends;
     const ids = trend?.points.map(({ id }) => id);
     expect(ids).toEqual(expect.arrayContaining(["s-0", "s-9999", "s-failed", "s-no-leader", ...peaks]));
     expect(ids?.length).toBeLessThan(130);
@@ -70,7 +79,7 @@ it.each([
 
 it("a short period has all its snapshots, and no value that says nothing", async () => {
   const period = { from: timeOf(4_000).toISOString(), to: timeOf(4_100).toISOString() };
-  const [trend] = (await snapkeep.execute("snapshots.trends", { ...dc, ...period })).trends;
+  const [trend] = (await read({ ...dc, ...period })).trends;
   expect(trend).toMatchObject({ isThinned: false, restores: [], points: { length: 107 } });
   expect(Object.fromEntries(trend?.points.map((point) => [point.id, point]) ?? [])).toMatchObject({
     "s-4000": { takenAt: period.from, isFile: false, size: 14_000, duration: 100, staleness: 10 },
@@ -81,14 +90,14 @@ it("a short period has all its snapshots, and no value that says nothing", async
 });
 
 it("files without a complete label have trends of their own, which a role for one datacenter doesn't see", async () => {
-  const { trends } = await snapkeep.execute("snapshots.trends", {});
+  const { trends } = await read({});
   expect(trends.map(({ points }) => points[0]?.id)).toEqual(["s-no-datacenter", "s-0", "s-no-cluster"]);
-  expect(await snapkeep.execute("snapshots.trends", {}, userWith("viewer", dc))).toMatchObject({
+  expect(await read({}, [dc])).toMatchObject({
     matching: 1,
     trends: [dc],
   });
-  const stranger = userWith("viewer", { ...dc, datacenter: "dc2" });
-  expect(await snapkeep.execute("snapshots.trends", {}, stranger)).toEqual({
+  const stranger = [{ ...dc, datacenter: "dc2" }];
+  expect(await read({}, stranger)).toEqual({
     datacenters: [],
     matching: 0,
     trends: [],
