@@ -109,7 +109,7 @@ export const operationTable: Record<OperationName, Line> = {
   "schedules.remove": ["change", "schedule.remove", administrator, "target"],
   "retention.list": ["none", "retention.list", all, "somewhere"],
   "retention.outlook": ["none", "retention.outlook", all, "somewhere", "outlook"],
-  "retention.stored": ["none", "retention.outlook", all, "somewhere", "outlook"],
+  "retention.stored": ["none", "retention.outlook", all, "somewhere"],
   "retention.preview": ["none", "retention.preview", all, "somewhere", "preview"],
   "retention.why": ["none", "retention.why", all, "target", "preview"],
   "retention.save": ["change", "retention.set", administrator, "target"],
