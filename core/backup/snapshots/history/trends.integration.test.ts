@@ -56,6 +56,8 @@ beforeAll(async () => {
       { ...restore, id: "r-declined", state: "declined" },
     ],
   });
+  // A history that grew over a year has statistics, by which PostgreSQL chooses the index.
+  if (db.dialect.database === "postgresql") await db.prisma.$executeRaw`ANALYZE "Snapshot"`;
 });
 afterAll(async () => {
   await db?.close();

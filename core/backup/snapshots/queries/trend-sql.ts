@@ -1,9 +1,10 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Scope } from "#core/kernel/permission.ts";
-import type { Measure } from "../names.ts";
+import type { Measure, SnapshotState } from "../names.ts";
 import { allOf, isKeptSql, measureSql, type Sql, sql } from "./page-sql.ts";
 import { type Span, withDatacenters } from "./summary-sql.ts";
 
+const markedStates: readonly SnapshotState[] = ["failed", "stale", "corrupt"];
 const inSpan = `"takenAt" >= ? AND "takenAt" < ?`;
 const isDrawn = `${inSpan} AND (${isKeptSql} OR "state" = 'failed')`;
 const ofDatacenter = `FROM "Snapshot" WHERE "clusterId" = "dc"."id" AND "datacenter" = "dc"."datacenter"`;
@@ -40,8 +41,8 @@ export function seriesOf({ clusterId, datacenter }: Scope, measure: Measure): Se
       rows: allOf([...inScope, sql(`${origin} AND ${isKeptSql} AND ${value} IS NOT NULL`)]),
       orders: [value, `${value} DESC`],
     })),
-    ...["failed", "stale", "corrupt"].map((state) => ({
-      rows: allOf([...inScope, sql(`"state" = '${state}'`)]),
+    ...markedStates.map((state) => ({
+      rows: allOf([...inScope, sql(`"state" = ?`, state)]),
       orders: [`"takenAt" DESC`],
     })),
   ];
