@@ -25,7 +25,7 @@ const pages: Record<string, Row> = {
   account: { address: "account", says: "this session" },
   alerts: { address: "alerts", says: "Notification channels" },
   "alerts/history": { address: "alerts/history", says: "Recently resolved" },
-  "api-reference": { address: "api-reference", says: "List snapshots, newest first" },
+  "api-reference": { address: "api-reference", says: "List snapshots, by default newest first" },
   audit: { address: "audit", says: "took a snapshot" },
   clusters: { address: "clusters", says: "environment" },
   comparisons: {
