@@ -20,6 +20,7 @@ it.each([
   ["9f8b722", 9, rotatedKey],
   ["0dbe5e9", 11, rotatedKey],
   ["4f6e1b4", 8, rotatedKey],
+  ["4ff0517", 8, rotatedKey],
 ])("the data folder of the release %s is rotated, and still verifies", async (release, secrets, oldKey) => {
   const folder = makeTempFolder("snapkeep-released-");
   onTestFinished(() => removeTempFolder(folder));
