@@ -27,7 +27,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
   oldDatabase: { view: async () => null },
   outages: {
     offers: async () => [],
-    aftermathOf: async () => ({ offers: [], isInDoubt: false, mayHaveDropped: false }),
+    aftermathOf: async () => ({ offers: [], isInDoubt: false, mayHaveDropped: false, hasClosedOffer: false }),
   },
   ownWrites: { writtenIn: () => Readable.from([]) },
   restores: {

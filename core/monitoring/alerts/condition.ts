@@ -25,7 +25,12 @@ export type AlertOffer = Datacenter & {
   proofText: string | null;
 };
 /** What an outage has left. `isInDoubt`: the leader's raft index looks too low, and the next checks will tell. */
-export type Aftermath = { offers: readonly AlertOffer[]; isInDoubt: boolean; mayHaveDropped: boolean };
+export type Aftermath = {
+  offers: readonly AlertOffer[];
+  isInDoubt: boolean;
+  mayHaveDropped: boolean;
+  hasClosedOffer: boolean;
+};
 
 /** The data for the entries of `conditions.ts`. */
 export type ConditionContext = SystemStatus & {

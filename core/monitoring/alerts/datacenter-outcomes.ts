@@ -9,6 +9,8 @@ import type { DatacenterStatus } from "./system-status.ts";
 
 /** A live check that fails for another reason must not keep an outage open for ever. */
 const liveCheckWaitMs = 30 * minuteMs;
+const closedOfferText =
+  "The offer of its snapshot was dismissed or has expired. Writes may still be missing.";
 
 export const datacenterOf = ({ clusterId, datacenter }: OpenAlert, { datacenters }: ConditionContext) =>
   datacenters.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
@@ -47,7 +49,7 @@ export const afterOutage = (past: string): OutcomeRule =>
     const isLargeLossNew = large !== null && large.id !== removal?.id;
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return stays("It has a leader again, but records are missing.");
-    const { offers, isInDoubt, mayHaveDropped } = await ask.outages.aftermathOf(facts, since);
+    const { offers, isInDoubt, mayHaveDropped, hasClosedOffer } = await ask.outages.aftermathOf(facts, since);
     const openKeys = (await ask.alerts.openAlerts()).map(({ key }) => key);
     const offer = offers.find((candidate) => !openKeys.includes(wentBackKeyOf(candidate)));
     if (offer !== undefined) {
@@ -58,7 +60,8 @@ export const afterOutage = (past: string): OutcomeRule =>
       return isNews ? { stays: { ...outcome.stays, severity: "warning" }, isNews } : outcome;
     }
     if (isInDoubt) return stays("It has a leader again. Snapkeep is checking its raft index.");
-    const over = mayHaveDropped ? { why: `It has a leader again. ${droppedEntriesText}` } : "works";
+    const remark = hasClosedOffer ? closedOfferText : mayHaveDropped ? droppedEntriesText : null;
+    const over = remark === null ? "works" : { why: `It has a leader again. ${remark}` };
     if (isRead) return over;
     const doubt = doubtAfterOutage(health, since);
     if (doubt !== null) return stays(doubt);

@@ -127,6 +127,7 @@ const outageEnds: Row["ends"] = {
     "works",
   ],
   "the leader's index looks too low": [aftermath({ isInDoubt: true }), "stays"],
+  "its offer was dismissed": [aftermath({ hasClosedOffer: true }), "Writes may still be missing"],
   "peers.json may have been used": [
     aftermath({ mayHaveDropped: true }),
     "config entries may have been dropped",

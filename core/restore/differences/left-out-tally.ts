@@ -1,17 +1,22 @@
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceList, LeftOutReason } from "./contract.ts";
-import { restorableKindOf } from "./left-out.ts";
+import { keyTextOf, restorableKindOf } from "./left-out.ts";
 
 /** `lostLine`: the datacenter went back, and this difference may be one of its lost writes. */
 export type LeftOutDifference = { reason: LeftOutReason; lostLine?: DifferenceLine };
 
 const namesMax = 10;
 const tokensMax = 200;
-/** Their owners write these again. */
-const selfHealing: readonly LeftOutReason[] = ["locks", "replicated"];
 /** The ID ends up in a shell command. */
 const accessorId = /^[\da-f-]{36}$/i;
+
+/** Whether its owner writes it again. Nobody does that for an external service. */
+function isSelfHealing(reason: LeftOutReason, line: DifferenceLine): boolean {
+  if (reason === "catalog") return line.kind !== "service" || line.id.endsWith("/consul");
+  if (reason === "vault") return /(^|\/)core\/(leader\/|lock$)/.test(keyTextOf(line));
+  return reason === "locks" || reason === "replicated";
+}
 
 /** Counts what the list leaves out, and names the lost writes among it. */
 export function createLeftOutTally(labelOf: (line: DifferenceLine) => string) {
@@ -22,9 +27,7 @@ export function createLeftOutTally(labelOf: (line: DifferenceLine) => string) {
       const entry = entries.get(reason) ?? { reason, count: 0 };
       entries.set(reason, entry);
       entry.count += 1;
-      if (line === undefined || selfHealing.includes(reason)) return;
-      // Agents keep their own records up to date, but nobody registers an external service again.
-      if (reason === "catalog" && line.kind !== "service") return;
+      if (line === undefined || isSelfHealing(reason, line)) return;
       const isToken = line.kind === "acl-token" && line.change === "added" && reason !== "unsupported";
       if (isToken && accessorId.test(line.id) && returnedTokens.length < tokensMax) {
         returnedTokens.push({ label: labelOf(line), command: `consul acl token delete -id ${line.id}` });

@@ -65,6 +65,7 @@ it("after any fork, old versions are preselected, and nothing that was written s
         const isLost = now === undefined ? (old?.created ?? 0) > shared : now.modified <= shared;
         expect(isSelected).toBe(isForkKnown && isLost && old !== undefined && line.kind !== "acl-token");
         if (isLost) expect(fate).toBeOneOf(["lost", "unsure"]);
+        else expect(fate).not.toBe("lost");
       }
     }),
     { numRuns: 300 },

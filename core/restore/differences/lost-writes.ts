@@ -37,7 +37,12 @@ export async function findLostWrites(
 
   function fateOf(line: DifferenceLine): Fate | "newer" {
     const { kind, before, after } = line;
-    if (before === null) return wasCreatedLater(line) ? "newer" : hasFork ? "lost" : "unsure";
+    if (before === null) {
+      if (wasCreatedLater(line)) return "newer";
+      // Its deletion was lost, but a hotfix must stay. A revoked token is dangerous even if someone has edited it.
+      if ((after?.modifyIndex ?? 0) > high) return kind === "acl-token" ? "unsure" : "newer";
+      return hasFork ? "lost" : "unsure";
+    }
     if (before.modifyIndex === null || after?.modifyIndex === null) return "unsure";
     if (after === null) {
       if (wasCreatedLater(line)) return "lost";

@@ -16,15 +16,21 @@ import { Groups } from "./pick-groups.tsx";
 import css from "./picked.module.css";
 import split from "./split.module.css";
 
-type Props = { picked: PickedSnapshot; dc: Datacenter; onChoose: () => void };
+type Props = {
+  picked: PickedSnapshot;
+  dc: Datacenter;
+  onChoose: () => void;
+  /** After a datacenter went back, only the list of lost writes knows what is safe to preselect. */
+  preselects: boolean;
+};
 
 /** What Snapkeep knows without a comparison: the missing names. */
-export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose }: Props) {
+export function KnownParts({ picked: { snapshot, comesBack, note }, dc, onChoose, preselects }: Props) {
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
   const { accessorIds: leftOutTokens, toggle: toggleLeftOut } = useLeftOutTokens();
   const [token, setToken] = useState("");
   const plan = usePlan();
-  const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? isPreselected;
+  const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? (preselects && isPreselected);
   const toggle = (group: PickGroup) => {
     setChoices(new Map(choices).set(group.id, !isChosen(group)));
     onChoose();

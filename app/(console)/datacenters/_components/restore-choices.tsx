@@ -40,7 +40,7 @@ export function RestoreChoices({ picked, dc, focus, onChoose }: Props) {
           <DifferencesFromNow key={compare.data.id} id={compare.data.id} dc={dc} focus={focus} />
         </Suspense>
       ) : (
-        <KnownParts picked={picked} dc={dc} onChoose={onChoose} />
+        <KnownParts preselects={focus.view !== "lost"} picked={picked} dc={dc} onChoose={onChoose} />
       )}
       <div className={css.way}>
         <p>{compareWords(focus)}</p>

@@ -107,3 +107,20 @@ it.each([
   await prove("c");
   expect((await store.list()).map(({ proof }) => proof?.isRecurring)).toEqual([isRecurring, false]);
 });
+
+it.each([
+  [40, []],
+  [39, ["a"]],
+])(
+  "after a dismissed fork at 40, a snapshot that allows one up to %i offers %j",
+  async (highestFork, offered) => {
+    const { db, store, tracker, offeredIds } = await openScene();
+    const outage = { ...dc1, since: daysAgo(5) };
+    await store.begin(outage, allIds);
+    await store.end(outage, { offer: "behind", snapshotId: "a", forkIndex: 40 }, daysAgo(0));
+    await store.dismiss(dc1, "a", db.prisma);
+    const taken = async (id: string) => (await store.taken(dc1, id)) ?? expect.unreachable();
+    await tracker.prove(dc1, await taken("a"), { ...(await taken("b")), highestFork });
+    expect(await offeredIds()).toEqual(offered);
+  },
+);

@@ -16,7 +16,9 @@ export type ProofDeps = OfferDeps & {
   clusters: Pick<ClusterService, "get">;
 };
 /** A later snapshot or a health check that contradicts a snapshot. */
-export type Sighting = Pick<TakenSnapshot, "raftIndex" | "serverIds" | "takenAt" | "durationMs">;
+export type Sighting = Pick<TakenSnapshot, "raftIndex" | "serverIds" | "takenAt" | "durationMs"> & {
+  highestFork?: number;
+};
 
 const recurringWithinMs = 30 * dayMs;
 
@@ -28,6 +30,12 @@ export const proofText = ({ raftIndex, laterIndex }: Proof): string =>
     ? `Its raft index fell from ${formatCount(raftIndex)} to ${formatCount(laterIndex)}.`
     : `Its records no longer match what it had written up to raft index ${formatCount(raftIndex)}.`;
 
+/** The datacenter went back further than in an outage whose offer is closed, so that outage doesn't explain it. */
+const wentFurther = (
+  { isClosed, forkIndex }: Outage,
+  { highestFork = Number.POSITIVE_INFINITY }: Sighting,
+): boolean => isClosed && highestFork < (forkIndex ?? 0);
+
 /** Whether Snapkeep knows already why the datacenter doesn't continue this snapshot. */
 export async function isExplained(
   { store }: OfferDeps,
@@ -35,7 +43,12 @@ export async function isExplained(
   snapshot: TakenSnapshot,
   later: Sighting,
 ): Promise<boolean> {
-  if ((await store.withFindings(dc)).some(({ proof }) => proof?.snapshotId === snapshot.id)) return true;
+  if (
+    (await store.withFindings(dc)).some(
+      (outage) => outage.proof?.snapshotId === snapshot.id && !wentFurther(outage, later),
+    )
+  )
+    return true;
   if (await store.hasRestoreBetween(dc, snapshot, new Date(later.takenAt.getTime() + later.durationMs)))
     return true;
   const formerIds = await store.formerAmong(later.serverIds, { ...dc, since: snapshot.takenAt });
@@ -52,7 +65,7 @@ export async function saveProof(
 ): Promise<void> {
   const { store, db, audit, clock } = deps;
   const outages = (await store.between(dc, snapshot.takenAt, later.takenAt)).filter(
-    ({ proof }) => proof === null,
+    (outage) => outage.proof === null && !wentFurther(outage, later),
   );
   const outage = outages.findLast(({ offer }) => offer !== null) ?? outages[0];
   const wasRecentlyWithoutOutage = ({ proof, endedSeenAt }: Outage): boolean =>

@@ -140,6 +140,7 @@ export function createOutages(deps: Deps) {
       const recent = await store.between(dc, new Date(since.getTime() - minuteMs), new Date(clock.nowMs()));
       return {
         offers: await offersForAlerts(await store.list(dc)),
+        hasClosedOffer: recent.some(({ isClosed }) => isClosed),
         isInDoubt: tracker.isInDoubt(dc),
         mayHaveDropped: recent.some(({ mayHaveDropped, offer }) => mayHaveDropped && offer === null),
       };
