@@ -1,9 +1,14 @@
 "use client";
 import { IconX } from "@tabler/icons-react";
-import type { ReactNode } from "react";
-import { hasSearch, type ListOption, OptionList } from "../popups/option-list.tsx";
+import { lazy, type ReactNode } from "react";
+import { hasSearch } from "../popups/has-search.ts";
+import type { ListOption } from "../popups/option-list.tsx";
 import { PopupChip } from "../popups/popup-chip.tsx";
 import css from "./chip.module.css";
+
+const OptionList = lazy(() =>
+  import("../popups/option-list.tsx").then((module) => ({ default: module.OptionList })),
+);
 
 export type ChipOption = ListOption;
 

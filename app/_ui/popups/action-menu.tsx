@@ -1,10 +1,9 @@
 "use client";
-import { ActionIcon } from "@mantine/core";
-import { type Icon, IconDots } from "@tabler/icons-react";
-import { type ReactNode, useId, useRef } from "react";
+import type { Icon } from "@tabler/icons-react";
+import type { ComponentProps } from "react";
 import { Link } from "../controls/link.tsx";
+import { MenuButton } from "./menu-button.tsx";
 import css from "./popup.module.css";
-import { type Placement, Popup } from "./popup.tsx";
 
 export type MenuAction = {
   label: string;
@@ -20,57 +19,28 @@ export type MenuAction = {
   rule?: boolean;
 };
 
-type Props = {
-  /** The accessible name: "Actions for dc1 02:32:04". */
-  label: string;
-  actions: readonly MenuAction[];
-  icon?: ReactNode;
-  size?: "xs" | "sm";
-  variant?: "ghost" | "default";
-  placement?: Placement;
-};
+type Actions = { actions: readonly MenuAction[] };
 
-/**
- * The three dots of a row or page. Supports arrow keys, Home, End and Esc. Disabled items stay visible with the reason.
- */
 export function ActionMenu({
-  label,
   actions,
-  icon,
-  size = "xs",
-  variant = "ghost",
-  placement = "bottom-end",
-}: Props) {
-  const id = useId();
-  const anchor = useRef<HTMLButtonElement>(null);
+  ...button
+}: Omit<ComponentProps<typeof MenuButton>, "children"> & Actions) {
+  return <MenuButton {...button}>{(close) => <ActionItems actions={actions} close={close} />}</MenuButton>;
+}
+
+/** Disabled items stay visible with the reason. */
+export function ActionItems({ actions, close }: Actions & { close: () => void }) {
   const reasons = [...new Set(actions.flatMap((action) => action.disabledReason ?? []))];
   return (
     <>
-      <ActionIcon
-        ref={anchor}
-        size={size}
-        variant={variant}
-        aria-label={label}
-        aria-haspopup="menu"
-        popoverTarget={id}
-        onClick={(event) => event.stopPropagation()}
-      >
-        {icon ?? <IconDots aria-hidden />}
-      </ActionIcon>
-      <Popup id={id} anchor={anchor} placement={placement} role="menu" label={label} width={220}>
-        {(close) => (
-          <>
-            {actions.map((action) => (
-              <ActionItem key={action.label} action={action} close={close} />
-            ))}
-            {reasons.map((reason) => (
-              <p key={reason} className={css.note}>
-                {reason}
-              </p>
-            ))}
-          </>
-        )}
-      </Popup>
+      {actions.map((action) => (
+        <ActionItem key={action.label} action={action} close={close} />
+      ))}
+      {reasons.map((reason) => (
+        <p key={reason} className={css.note}>
+          {reason}
+        </p>
+      ))}
     </>
   );
 }

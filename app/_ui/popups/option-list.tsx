@@ -3,6 +3,7 @@ import { IconCheck } from "@tabler/icons-react";
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { filterRows } from "../table/arrange.ts";
 import { inSentence } from "../text/format.ts";
+import { hasSearch } from "./has-search.ts";
 import popup from "./popup.module.css";
 
 export type ListOption = { value: string; label: string; icon?: ReactNode; hint?: ReactNode };
@@ -16,9 +17,6 @@ type Props = {
   onPick: (value: string) => void;
   close: () => void;
 };
-
-/** A long list has a search field. Its popup must then have the role `dialog`, and otherwise that of the list. */
-export const hasSearch = (options: readonly ListOption[]): boolean => options.length >= 9;
 
 /** The content of a popup that chooses one option. It is mounted for every opening, so the search starts empty. */
 export function OptionList({ label, role, options, value, onPick, close }: Props) {

@@ -3,6 +3,7 @@ import {
   type KeyboardEvent,
   type ReactNode,
   type RefObject,
+  Suspense,
   type ToggleEvent,
   useCallback,
   useEffect,
@@ -93,9 +94,20 @@ export function Popup({
       onToggle={onToggle}
       onKeyDown={(event) => onMenuKey(event, close)}
     >
-      {opened && children(close)}
+      {opened && (
+        <Suspense fallback={<Loading onEnd={() => settle(popup.current, anchor.current, placement)} />}>
+          {children(close)}
+        </Suspense>
+      )}
     </div>
   );
+}
+
+/** Content whose code is loaded on demand gets its position and the focus once it is there. */
+function Loading({ onEnd }: { onEnd: () => void }) {
+  const end = useEffectEvent(onEnd);
+  useEffect(() => () => end(), []);
+  return null;
 }
 
 function settle(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {

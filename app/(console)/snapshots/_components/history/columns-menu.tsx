@@ -1,12 +1,15 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { IconCheck, IconColumns3 } from "@tabler/icons-react";
-import { useId, useRef } from "react";
-import popup from "#app/_ui/popups/popup.module.css";
+import { IconColumns3 } from "@tabler/icons-react";
+import { lazy, useId, useRef } from "react";
 import { Popup } from "#app/_ui/popups/popup.tsx";
-import { type Column, type ColumnChoices, columns, isChosen } from "./columns.ts";
+import type { ColumnChoices } from "./columns.ts";
 import classes from "./filters.module.css";
+
+const ColumnItems = lazy(() =>
+  import("./column-items.tsx").then((module) => ({ default: module.ColumnItems })),
+);
 
 type Props = { choices: ColumnChoices; onChoices: (choices: ColumnChoices) => void };
 
@@ -14,7 +17,6 @@ type Props = { choices: ColumnChoices; onChoices: (choices: ColumnChoices) => vo
 export function ColumnsMenu({ choices, onChoices }: Props) {
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
-  const hideable = columns.filter((column: Column) => column.fixed !== true);
   return (
     <>
       <Button
@@ -28,50 +30,8 @@ export function ColumnsMenu({ choices, onChoices }: Props) {
         <span className={classes.columnsLabel}>Columns</span>
       </Button>
       <Popup id={id} anchor={anchor} role="menu" label="Columns" placement="bottom-end" width={200}>
-        {(close) => (
-          <>
-            {hideable.map((column) => (
-              <ColumnItem
-                key={column.key}
-                label={column.label}
-                shown={isChosen(column, choices)}
-                onChange={(shown) => onChoices({ ...choices, [column.key]: shown })}
-              />
-            ))}
-            <hr className={popup.rule} />
-            <button
-              type="button"
-              role="menuitem"
-              className={popup.item}
-              data-popup-item
-              onClick={() => {
-                onChoices({});
-                close();
-              }}
-            >
-              Reset columns
-            </button>
-          </>
-        )}
+        {(close) => <ColumnItems choices={choices} onChoices={onChoices} close={close} />}
       </Popup>
     </>
-  );
-}
-
-type ItemProps = { label: string; shown: boolean; onChange: (shown: boolean) => void };
-
-function ColumnItem({ label, shown, onChange }: ItemProps) {
-  return (
-    <button
-      type="button"
-      role="menuitemcheckbox"
-      aria-checked={shown}
-      className={`${popup.item} ${classes.columnItem}`}
-      data-popup-item
-      onClick={() => onChange(!shown)}
-    >
-      {label}
-      {shown && <IconCheck size={14} className={popup.end} aria-hidden />}
-    </button>
   );
 }

@@ -1,89 +1,21 @@
 "use client";
 
-import {
-  IconDownload,
-  IconFolderOpen,
-  IconPinned,
-  IconPinnedOff,
-  IconRestore,
-  IconTrash,
-} from "@tabler/icons-react";
-import { waysHref } from "#app/_client/restore-url.ts";
-import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
-import { type Permission, useCan } from "#app/_client/use-viewer.ts";
-import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
+import { lazy } from "react";
+import { MenuButton } from "#app/_ui/popups/menu-button.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import type { Scope } from "#core/kernel/permission.ts";
+import type { RowActs } from "./row-actions.tsx";
 
-/**
- * Actions that the page runs for a menu or the selection bar. The functions don't change, so rows don't render again.
- */
-export type RowActs = {
-  download: (row: SnapshotRow) => void;
-  pin: (row: SnapshotRow, pinned: boolean) => void;
-  remove: (rows: readonly SnapshotRow[]) => void;
-};
+export type { RowActs };
 
-type Props = { row: SnapshotRow; acts: RowActs };
+const RowActions = lazy(() => import("./row-actions.tsx").then((module) => ({ default: module.RowActions })));
 
-/** The actions of one row. Disabled ones stay visible with the reason. */
-export function RowMenu({ row, acts }: Props) {
+export function RowMenu({ row, acts }: { row: SnapshotRow; acts: RowActs }) {
   const times = useTimes();
-  const why = useReasons(row);
-  const actions: MenuAction[] = [
-    { label: "Open", icon: IconFolderOpen, href: `/snapshots/${row.id}` },
-    {
-      label: "Download",
-      icon: IconDownload,
-      disabledReason: why.download,
-      onSelect: () => acts.download(row),
-    },
-    {
-      label: row.pinned ? "Unpin" : "Pin",
-      icon: row.pinned ? IconPinnedOff : IconPinned,
-      disabledReason: why.pin,
-      onSelect: () => acts.pin(row, !row.pinned),
-    },
-    {
-      label: "Restore…",
-      icon: IconRestore,
-      disabledReason: why.restore,
-      href: waysHref(row.id),
-    },
-    {
-      label: "Delete…",
-      icon: IconTrash,
-      danger: true,
-      rule: true,
-      disabledReason: why.remove,
-      onSelect: () => acts.remove([row]),
-    },
-  ];
   return (
-    <ActionMenu label={`Actions for ${datacenterOf(row)} ${times.exact(row.takenAt)}`} actions={actions} />
+    <MenuButton label={`Actions for ${datacenterOf(row)} ${times.exact(row.takenAt)}`}>
+      {(close) => <RowActions row={row} acts={acts} close={close} />}
+    </MenuButton>
   );
-}
-
-/** The reason why each action is disabled, permissions first; null if it is enabled. */
-function useReasons(row: SnapshotRow) {
-  const noArchive = whyNoArchive(row);
-  const cannotPin = isKept(row) ? null : noArchive;
-  const cannotDelete = isInProgress(row) ? "Still in progress" : null;
-  return {
-    download: useReason("snapshot.download", row, noArchive),
-    pin: useReason("snapshot.pin", row, cannotPin),
-    restore: useReason("restore.run", row, whyNotRestorable(row)),
-    remove: useReason(
-      "snapshot.delete",
-      row,
-      row.pinned ? "Pinned snapshots can't be deleted" : cannotDelete,
-    ),
-  };
-}
-
-function useReason(permission: Permission, scope: Scope, reason: string | null): string | null {
-  const verdict = useCan(permission, scope);
-  return verdict.allowed ? reason : verdict.reason;
 }

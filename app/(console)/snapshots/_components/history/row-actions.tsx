@@ -1,0 +1,84 @@
+"use client";
+
+import {
+  IconDownload,
+  IconFolderOpen,
+  IconPinned,
+  IconPinnedOff,
+  IconRestore,
+  IconTrash,
+} from "@tabler/icons-react";
+import { waysHref } from "#app/_client/restore-url.ts";
+import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { type Permission, useCan } from "#app/_client/use-viewer.ts";
+import { ActionItems, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import type { Scope } from "#core/kernel/permission.ts";
+
+/**
+ * Actions that the page runs for a menu or the selection bar. The functions don't change, so rows don't render again.
+ */
+export type RowActs = {
+  download: (row: SnapshotRow) => void;
+  pin: (row: SnapshotRow, pinned: boolean) => void;
+  remove: (rows: readonly SnapshotRow[]) => void;
+};
+
+type Props = { row: SnapshotRow; acts: RowActs; close: () => void };
+
+/** The actions of one row. Disabled ones stay visible with the reason. */
+export function RowActions({ row, acts, close }: Props) {
+  const why = useReasons(row);
+  const actions: MenuAction[] = [
+    { label: "Open", icon: IconFolderOpen, href: `/snapshots/${row.id}` },
+    {
+      label: "Download",
+      icon: IconDownload,
+      disabledReason: why.download,
+      onSelect: () => acts.download(row),
+    },
+    {
+      label: row.pinned ? "Unpin" : "Pin",
+      icon: row.pinned ? IconPinnedOff : IconPinned,
+      disabledReason: why.pin,
+      onSelect: () => acts.pin(row, !row.pinned),
+    },
+    {
+      label: "Restore…",
+      icon: IconRestore,
+      disabledReason: why.restore,
+      href: waysHref(row.id),
+    },
+    {
+      label: "Delete…",
+      icon: IconTrash,
+      danger: true,
+      rule: true,
+      disabledReason: why.remove,
+      onSelect: () => acts.remove([row]),
+    },
+  ];
+  return <ActionItems actions={actions} close={close} />;
+}
+
+/** The reason why each action is disabled, permissions first; null if it is enabled. */
+function useReasons(row: SnapshotRow) {
+  const noArchive = whyNoArchive(row);
+  const cannotPin = isKept(row) ? null : noArchive;
+  const cannotDelete = isInProgress(row) ? "Still in progress" : null;
+  return {
+    download: useReason("snapshot.download", row, noArchive),
+    pin: useReason("snapshot.pin", row, cannotPin),
+    restore: useReason("restore.run", row, whyNotRestorable(row)),
+    remove: useReason(
+      "snapshot.delete",
+      row,
+      row.pinned ? "Pinned snapshots can't be deleted" : cannotDelete,
+    ),
+  };
+}
+
+function useReason(permission: Permission, scope: Scope, reason: string | null): string | null {
+  const verdict = useCan(permission, scope);
+  return verdict.allowed ? reason : verdict.reason;
+}
