@@ -2,7 +2,7 @@
 
 import { Button, InputBase } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useEffect, useEffectEvent, useRef, useState } from "react";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { useCan } from "#app/_client/viewer.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -65,6 +65,12 @@ function Fields({
   const hasMoved = input.addresses.some((address) => !cluster.addresses.includes(address));
   const hasTls = input.addresses.some((address) => /^https:/i.test(address));
   const startsAtAddresses = health.state !== "ok" && whyFixed === null;
+  const addressField = useRef<HTMLTextAreaElement>(null);
+  // The form can open with the health from before the outage.
+  const focusAddresses = useEffectEvent(() => takesFocus && token === "" && addressField.current?.focus());
+  useEffect(() => {
+    if (startsAtAddresses) focusAddresses();
+  }, [startsAtAddresses]);
   function connect(event: FormEvent) {
     event.preventDefault();
     move.reset();
@@ -91,7 +97,7 @@ function Fields({
         placeholder={cluster.addresses.join("\n")}
         disabled={whyFixed !== null}
         spellCheck={false}
-        autoFocus={takesFocus && startsAtAddresses}
+        ref={addressField}
         value={addresses}
         onChange={(event) => setAddresses(event.currentTarget.value)}
       />
