@@ -78,6 +78,8 @@ test("the dialog says if an archive contradicts its label", async ({ page, world
   );
   // Other tests share this history.
   const href = await dialog.getByRole("link", { name: "Open" }).getAttribute("href");
+  // An open dialog would ask for the deleted snapshot's origin again.
+  await page.goto("/manual");
   await send(page, "delete", href ?? "", {});
 });
 
