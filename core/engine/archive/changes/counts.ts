@@ -2,6 +2,7 @@ import { allKeys, type KvReader, keysBelow } from "../contents-index/kv-reader.t
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import type { RecordCounts } from "./contract.ts";
+import { keptFactsOf } from "./kept-facts.ts";
 import { isLastingToken, recordsOf } from "./records.ts";
 
 /** Under which the keys of a folder are counted. */
@@ -20,7 +21,7 @@ export async function countRecords(
   const counter = createCounter();
   for (const kind of ["acl-token", "intention"] as const)
     for await (const record of recordsOf(index, kind)) counter.add(record);
-  const counts = counter.result(kinds, await countKeys(index.kv));
+  const counts = counter.result(kinds, keptFactsOf(index).keysWithoutLock ?? (await countKeys(index.kv)));
   for (const folder of folders)
     counts[folderName(folder)] = await countKeys(index.kv, keysBelow(Buffer.from(folder)));
   return counts;

@@ -2,6 +2,7 @@ export { type ChangedKeys, type ChangedPath, findChangedKeys } from "./changed-k
 export * from "./contract.ts";
 export { countRecords, folderName } from "./counts.ts";
 export { compareHistories, type History } from "./histories.ts";
+export { agentNodesOf, keptFactsOf } from "./kept-facts.ts";
 export { type Earlier, type FoundMissing, findLastHolders } from "./last-holders.ts";
 export {
   addKey,
@@ -17,7 +18,7 @@ export {
 export { readManagementLinks } from "./management-tokens.ts";
 export { findMissingKeys, type KeyTest, type MissingKeyFinder } from "./missing-keys.ts";
 export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
-export { type Outline, outlineOf } from "./outline.ts";
+export { type Outline, outlineOf, outlineWithoutWorkloads } from "./outline.ts";
 export { outlineArchive } from "./outline-archive.ts";
 export { compareRecords } from "./record-changes.ts";
 export { isLasting, recordsOf, versionOf } from "./records.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { sourceOf } from "../contents-index/index-for-tests.ts";
 import { openContentsIndex } from "../contents-index/open.ts";
 import { readInThread } from "../thread/index.ts";
-import { type Outline, outlineOf } from "./outline.ts";
+import { type Outline, outlineOf, outlineWithoutWorkloads } from "./outline.ts";
 
 const key = { fingerprintKey: "a key for tests" };
 /** An index has its records by type, and an archive in Consul's order. */
@@ -13,7 +13,7 @@ const sorted = (outline: Outline | undefined) => ({
 });
 
 it.each(["1.8.7", "1.21", "2.1"])(
-  "an archive of Consul %s has the same outline as its index, without writing one",
+  "an archive of Consul %s has the same outline as its index, with or without kept facts",
   async (version) => {
     const open = async () =>
       createReadStream(new URL(`../../../../testing/consul-snapshots/${version}/full.snap`, import.meta.url));
@@ -28,5 +28,13 @@ it.each(["1.8.7", "1.21", "2.1"])(
     const index = await openContentsIndex(sourceOf(Buffer.concat(output)));
     expect(sorted(outlined.outline)).toEqual(sorted(await outlineOf(index)));
     expect(outlined.inspection).toEqual(indexed.inspection);
+
+    const { kept, ...factsBefore15 } = index.facts;
+    expect(kept).toMatchObject({ hasVault: false, agentNodes: expect.arrayContaining([expect.any(String)]) });
+    const outline = await outlineOf(index);
+    expect(await outlineOf({ ...index, facts: factsBefore15 })).toEqual(outline);
+    const servers = outline.instances.filter(({ name }) => name === "consul");
+    expect(servers).not.toEqual([]);
+    expect(await outlineWithoutWorkloads(index)).toEqual({ ...outline, instances: servers });
   },
 );

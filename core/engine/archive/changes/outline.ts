@@ -5,9 +5,9 @@ import { fieldsOf, textOf } from "../records/identity.ts";
 import type { KvRecord, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { redactRecord } from "../redaction/redact-record.ts";
 import type { Fingerprinter } from "../redaction/redacted-value.ts";
-import { looksSecret } from "../redaction/secret-shapes.ts";
 import type { RecordCounts } from "./contract.ts";
 import { countRecords, createCounter } from "./counts.ts";
+import { agentNodeIn, agentNodesOf, isWithoutLock, publicText } from "./kept-facts.ts";
 
 type OutlinedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
 
@@ -51,9 +51,9 @@ export function createOutliner(fingerprintOf: Fingerprinter) {
   const { add, ...collected } = createCollector((record) => redactRecord(record, fingerprintOf));
   let keysWithoutLock = 0;
   return {
-    kv({ lockIndex, session }: KvRecord): void {
+    kv(record: KvRecord): void {
       count("kv");
-      if (lockIndex === 0 && session === "") keysWithoutLock += 1;
+      if (isWithoutLock(record)) keysWithoutLock += 1;
     },
     other(record: OtherRecord): void {
       count(record.kind);
@@ -79,15 +79,23 @@ export async function outlineOf(index: ContentsIndex): Promise<Outline> {
   return outline;
 }
 
-async function readOutline(index: ContentsIndex): Promise<Outline> {
+/** An outline without the instances of other services than Consul's own. Decoding those takes most of the time. */
+export const outlineWithoutWorkloads = (index: ContentsIndex): Promise<Outline> =>
+  readOutline(index, (line) => line.includes('"Service":"consul"'));
+
+async function readOutline(
+  index: ContentsIndex,
+  isWantedService?: (line: string) => boolean,
+): Promise<Outline> {
   const { add, ...collected } = createCollector((record) => record);
   const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
   for (const kind of kinds.keys()) {
-    if (kind !== "service" && kind !== "check" && keptFields[kind] === undefined) continue;
+    if (kind !== "service" && keptFields[kind] === undefined) continue;
     for await (const lines of index.lines(kind))
       for (const line of lines)
-        if (kind !== "check" || line.includes("serfHealth")) add(decodeRecord(kind, line));
+        if (kind !== "service" || (isWantedService?.(line) ?? true)) add(decodeRecord(kind, line));
   }
+  for (const node of await agentNodesOf(index)) collected.agentNodes.add(node.toLowerCase());
   const { loadFaults } = index.facts.inspection as unknown as Inspection;
   return { ...collected, kinds, counts: await countRecords(index), loadFaults };
 }
@@ -99,8 +107,8 @@ function createCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord
 
   function add(record: OutlinedRecord): void {
     const { kind, fields } = record;
-    if (kind === "check" && textOf(fieldsOf(fields, "Check"), "CheckID") === "serfHealth")
-      agentNodes.add(publicText(fields, "Node").toLowerCase());
+    const agentNode = kind === "check" ? agentNodeIn(fields) : null;
+    if (agentNode !== null) agentNodes.add(agentNode.toLowerCase());
     const instance = kind === "service" ? toInstance(fields) : null;
     if (instance !== null) instances.push(instance);
     const names = keptFields[kind];
@@ -125,10 +133,4 @@ function toInstance(fields: RecordFields): Instance | null {
     name: publicText(service, "Service"),
     node: node.toLowerCase(),
   };
-}
-
-/** An index redacts a text that looks like a secret, whatever its field. */
-function publicText(fields: RecordFields, name: string): string {
-  const text = fields[name];
-  return typeof text === "string" && !looksSecret(text) ? text : "";
 }

@@ -1,10 +1,7 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
+import { createFactKeeper } from "../changes/kept-facts.ts";
 import { createOutlinePass } from "../changes/outline-archive.ts";
-import {
-  type ContentsFacts,
-  type ContentsIndexWriter,
-  createContentsIndexWriter,
-} from "../contents-index/index.ts";
+import { type ContentsFacts, createContentsIndexWriter } from "../contents-index/index.ts";
 import type { VerifyReport } from "../contract.ts";
 import type { Inspection } from "../inspect/contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
@@ -58,6 +55,7 @@ export function createIndexing(
 ): Indexing {
   // The index has the totals of every prefix, so there is no need to collect a hundred thousand of them here.
   const inspector = createInspector({ kvDepth: 0 });
+  const keeper = createFactKeeper();
   const writer = createContentsIndexWriter({
     onBytes: output.put,
     fingerprintOf: createFingerprinter(fingerprintKey),
@@ -75,30 +73,31 @@ export function createIndexing(
     visitor: {
       kv: (record) => {
         inspector.kv?.(record);
+        keeper.kv(record);
         unlessFailed(() => writer.kv(record));
       },
       other: (record) => {
         inspector.other?.(record);
+        keeper.other(record);
         unlessFailed(() => writer.other(record));
       },
     },
     finish: (report) => {
       if (!report.ok) return nothing;
       const inspection = inspector.result(report);
-      unlessFailed(() => finishIndex(writer, report, inspection));
+      unlessFailed(() => writer.finish({ ...factsOf(report, inspection), kept: keeper.result() }));
       output.flush();
       return { inspection, isIndexed: fault === null, indexFault: fault };
     },
   };
 }
 
-function finishIndex(writer: ContentsIndexWriter, report: VerifyReport, inspection: Inspection): void {
-  const facts: ContentsFacts = {
+function factsOf(report: VerifyReport, inspection: Inspection): ContentsFacts {
+  return {
     stateSha256: report.digests.stateSha256 ?? "",
     lastIndex: report.lastIndex ?? 0,
     stateBytes: report.stateBytes,
     // Only plain numbers, texts and lists, so JSON loses nothing.
     inspection: parseTransientJson(JSON.stringify(inspection)),
   };
-  writer.finish(facts);
 }

@@ -1,6 +1,6 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { verifyStored } from "#core/backup/snapshots/index.ts";
-import { type Outline, outlineOf } from "#core/engine/archive/changes/index.ts";
+import { type Outline, outlineOf, outlineWithoutWorkloads } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertUnchanged } from "#core/engine/consul/index.ts";
 import { allEnded } from "#core/kernel/all-ended.ts";
@@ -28,10 +28,15 @@ export function createArchiveChecks(deps: PreflightDeps) {
     const index = await contents.indexOf(await snapshots.stored(snapshotId));
     let live: Outline | undefined;
     let servers: Servers = [];
+    let onOutlined: () => void;
+    const outlined = new Promise<void>((resolve) => {
+      onOutlined = resolve;
+    });
     const { id, start } = await comparisons.prepare(input, "preflight", {
       token: context.token,
       onOutline: (outline) => {
         live = outline;
+        onOutlined();
       },
       onServers: (liveServers) => {
         servers = liveServers;
@@ -41,13 +46,17 @@ export function createArchiveChecks(deps: PreflightDeps) {
       canWait: () => live !== undefined && isEmpty(live) && !isSecondary && index.count("unknown") === 0,
     });
     context.onComparison(id);
+    // The snapshot's outline is read while a thread compares the archives. An empty target has no workloads to lose.
+    const compared = start(null);
     const [impact, snapshot] = await allEnded([
-      start(null).then(() => impactOf(id, index, context.signal)),
-      outlineOf(index),
+      compared.then(() => impactOf(id, index, context.signal)),
+      Promise.race([outlined, compared]).then(
+        () => live && (isEmpty(live) ? outlineWithoutWorkloads(index) : outlineOf(index)),
+      ),
     ]);
     return {
       comparison: comparisons.get(id),
-      result: impact === null || live === undefined ? null : { impact, servers, live, snapshot },
+      result: impact && live && snapshot ? { impact, servers, live, snapshot } : null,
     };
   }
 

@@ -1,4 +1,4 @@
-import { readManagementLinks, recordsOf } from "#core/engine/archive/changes/index.ts";
+import { agentNodesOf, readManagementLinks, recordsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   type FieldValue,
@@ -33,8 +33,6 @@ export type SnapshotFacts = {
 export async function readSnapshotFacts(index: ContentsIndex, nowMs: number): Promise<SnapshotFacts> {
   const inspection = index.facts.inspection as unknown as Inspection;
   const { counts, types, kv, configEntriesByKind } = inspection;
-  const agentNodes = agentNodesOf.get(index) ?? (await findAgentNodes(index));
-  agentNodesOf.set(index, agentNodes);
   return {
     inspection,
     types,
@@ -42,7 +40,7 @@ export async function readSnapshotFacts(index: ContentsIndex, nowMs: number): Pr
     lockedKeys: kv.locked,
     tokens: counts.aclTokens,
     administrators: await findAdministrators(index, nowMs),
-    agentNodes,
+    agentNodes: (await agentNodesOf(index)).toSorted(compareNames),
     configKinds: configEntriesByKind.names.map(({ name }) => name),
   };
 }
@@ -73,21 +71,6 @@ export async function findAdministrators(index: ContentsIndex, nowMs: number): P
     }
   }
   return administrators;
-}
-
-/**
- * Cached, because finding the agents reads all health checks, and the quick checks before the restore need them again.
- */
-const agentNodesOf = new WeakMap<ContentsIndex, string[]>();
-
-async function findAgentNodes(index: ContentsIndex): Promise<string[]> {
-  const nodes = new Set<string>();
-  for await (const { fields } of recordsOf(index, "check", (id) => /serfHealth$/i.test(id))) {
-    const check = fields.Check;
-    const owner = isMap(check) ? check : fields;
-    if (text(owner.CheckID) === "serfHealth") nodes.add(text(owner.Node));
-  }
-  return [...nodes].sort(compareNames);
 }
 
 export function hasExpired({ ExpirationTime: expires }: RecordFields, nowMs: number): boolean {

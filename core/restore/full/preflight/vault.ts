@@ -1,3 +1,4 @@
+import { keptFactsOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { vaultMarks, vaultStorageOf } from "#core/engine/archive/index.ts";
 import { vaultWarning } from "#core/engine/consul/index.ts";
@@ -22,9 +23,10 @@ export type VaultSearch = {
 
 /** Searches Vault's usual folders first, which is quick at any size, and then the names of all keys. */
 export async function findVault(
-  { kv }: Pick<ContentsIndex, "kv">,
+  { kv, facts }: Pick<ContentsIndex, "kv" | "facts">,
   { budgetMs, signal }: { budgetMs: number; signal: AbortSignal },
 ): Promise<VaultSearch> {
+  if (keptFactsOf({ facts }).hasVault === false) return { path: null, isWhole: true };
   const usual = await findUsual(kv);
   if (usual !== null) return { path: usual, isWhole: true };
   const untilMs = performance.now() + budgetMs;

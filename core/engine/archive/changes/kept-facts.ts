@@ -1,0 +1,75 @@
+// Facts that never change, and that would take a pass over the whole index each time. They are collected while the index
+// is built. An index from before 1.5 has none of them, so each reader can also work its fact out.
+import type { ContentsIndex } from "../contents-index/open.ts";
+import { fieldsOf, textOf } from "../records/identity.ts";
+import type { KvRecord, OtherRecord, RecordFields } from "../records/visitor.ts";
+import { looksSecret } from "../redaction/secret-shapes.ts";
+import { createVaultFinder } from "../vault-storage.ts";
+import { recordsOf } from "./records.ts";
+
+type KeptFacts = {
+  /** Keys that neither hold nor held a lock. */
+  readonly keysWithoutLock?: number;
+  readonly hasVault?: boolean;
+  readonly agentNodes?: readonly string[];
+};
+
+/** The facts of an open index stay in memory, so a longer list is left out. This is enough for about 10,000 agents. */
+const agentNodeCharsMax = 300_000;
+
+/** Collects the facts as a visitor of an archive's records. */
+export function createFactKeeper() {
+  const vaults = createVaultFinder();
+  const agentNodes = new Set<string>();
+  let agentNodeChars = 0;
+  let keysWithoutLock = 0;
+  return {
+    kv(record: KvRecord): void {
+      vaults.take(record.key);
+      if (isWithoutLock(record)) keysWithoutLock += 1;
+    },
+    other({ kind, fields }: OtherRecord): void {
+      const node = kind === "check" ? agentNodeIn(fields) : null;
+      if (node === null) return;
+      agentNodeChars += node.length;
+      if (agentNodeChars <= agentNodeCharsMax) agentNodes.add(node);
+    },
+    result: (): KeptFacts => ({
+      keysWithoutLock,
+      hasVault: vaults.result().length > 0,
+      ...(agentNodeChars <= agentNodeCharsMax && { agentNodes: [...agentNodes] }),
+    }),
+  };
+}
+
+export const keptFactsOf = ({ facts }: Pick<ContentsIndex, "facts">): KeptFacts =>
+  (facts.kept ?? {}) as KeptFacts;
+
+export const isWithoutLock = ({ lockIndex, session }: KvRecord): boolean => lockIndex === 0 && session === "";
+
+/** The preflight, its outline and the quick checks before the restore all ask for the agents. */
+const readAgentNodes = new WeakMap<ContentsIndex, readonly string[]>();
+
+/** The nodes with a Consul agent: those with a serfHealth check. */
+export async function agentNodesOf(index: ContentsIndex): Promise<readonly string[]> {
+  const knownNodes = keptFactsOf(index).agentNodes ?? readAgentNodes.get(index);
+  if (knownNodes !== undefined) return knownNodes;
+  const nodes = new Set<string>();
+  for await (const { fields } of recordsOf(index, "check", (id) => /serfHealth$/i.test(id))) {
+    const node = agentNodeIn(fields);
+    if (node !== null) nodes.add(node);
+  }
+  readAgentNodes.set(index, [...nodes]);
+  return [...nodes];
+}
+
+/** The node of a serfHealth check. null: it is another check. */
+export function agentNodeIn(fields: RecordFields): string | null {
+  return textOf(fieldsOf(fields, "Check"), "CheckID") === "serfHealth" ? publicText(fields, "Node") : null;
+}
+
+/** An index redacts a text that looks like a secret, whatever its field. */
+export function publicText(fields: RecordFields, name: string): string {
+  const text = fields[name];
+  return typeof text === "string" && !looksSecret(text) ? text : "";
+}
