@@ -80,7 +80,7 @@ function behindWarning(situation: OutageSituation): {
     warning:
       standing === "behind"
         ? `Every remaining server is behind ${snapshot}, so old values and deleted tokens would come back. After this step, this page offers to restore the lost writes from that snapshot.`
-        : `The remaining servers may be behind ${snapshot}. After this step, compare that snapshot with the datacenter.`,
+        : `The remaining servers may be behind ${snapshot}. After this step, this page offers that snapshot if writes may have been lost.`,
     isBehind: standing === "behind",
     action: { kind: "link", label: "Open snapshot", href: `/snapshots/${newest.id}` },
   };

@@ -162,7 +162,7 @@ it.each<[string, ServerAnswer[], number, RegExp]>([
     /Every remaining server .+ restore the lost writes/,
   ],
   ["one is current", [atIndex(1, 99), atIndex(2, 100)], 2, /^From here, a network partition [^.]+\.\n/],
-  ["the index of one is unknown", [atIndex(1, 99), atIndex(2, null)], 2, /may be behind .+ compare that/],
+  ["the index of one is unknown", [atIndex(1, 99), atIndex(2, null)], 2, /may be behind .+ offers that/],
   ["a client agent got a stale snapshot from the only one", [clientAgent], 1, /Every remaining server/],
   ["it got one from either of two", [clientAgent], 2, /may be behind/],
 ])(
@@ -180,7 +180,7 @@ it.each<[string, ServerAnswer[], number, RegExp]>([
 
 it.each([
   ["refuse connections", oneOfThree.slice(1), "restore the lost writes"],
-  ["can't be asked", [], "compare that snapshot"],
+  ["can't be asked", [], "offers that snapshot if writes may have been lost"],
 ])("advises on a server that is behind if the others aren't in gossip, and %s", (_, others, advice) => {
   const quorum = quorumOf(raft(3), [atIndex(1, 99), ...others], gossip(true));
   expect(stepsIn({ quorum, outage: { good, stale: [], survivors: [] } })[2]?.text).toContain(advice);

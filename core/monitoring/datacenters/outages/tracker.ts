@@ -126,6 +126,7 @@ export function createOutageTracker(deps: TrackerDeps) {
       if (reading !== undefined && isOpen(outage)) await settle(outage, reading);
     mayHaveRows = true;
     await saveProof(deps, dc, snapshot, later);
+    await store.removeEndedBefore(new Date(clock.seenMs() - keptMs));
   }
 
   async function judgeLeader(reading: Reading): Promise<void> {
