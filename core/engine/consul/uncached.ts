@@ -13,7 +13,7 @@ export const uncached = (url: URL): URL =>
 /** Removes that parameter from the target of a redirect, which usually repeats the query. */
 export const withoutUniqueParameter = (url: URL): URL => withParameters(url, otherParameters(url));
 
-/** `searchParams` would encode the parameters anew. */
+/** `searchParams` would encode the parameters again. */
 const otherParameters = ({ search }: URL): string[] =>
   search
     .slice(1)

@@ -1,65 +1,23 @@
 import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { nobodyAsked } from "#testing/data/known-conditions.ts";
-import type { ConditionContext } from "./condition.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import {
+  ago,
+  asked,
+  type Change,
+  dc,
+  disk,
+  gives,
+  good,
+  knownWith,
+  nowMs,
+} from "#testing/data/healthy-installation.ts";
 import { type ConditionName, conditionNames, findConditions } from "./find-conditions.ts";
 import { outcomeOf } from "./outcomes.ts";
 import { toMessage } from "./to-message.ts";
 
-const nowMs = Date.parse("2027-03-01T12:00:00Z");
-const ago = (hours: number): string => new Date(nowMs - hours * hourMs).toISOString();
-const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
-const good = (hours: number) => ({ lastGood: { id: "s-1", takenAt: ago(hours), verifiedAt: ago(hours) } });
-const gives = (value: unknown) => async () => value;
 const workers = (states: Record<string, string>) =>
   asked("supervisor", { states: () => Object.entries(states).map(([name, state]) => ({ name, state })) });
-const disk = {
-  id: "d-1",
-  name: "disk",
-  enabled: true,
-  heldFor: null,
-  failingSince: null,
-  clusterId: null,
-  datacenter: null,
-};
-
-/** What differs from an installation in which all is well. Rows have only the fields that their condition reads. */
-type Change = { facts?: object; health?: object; own?: object; ask?: object; datacenters?: object[] };
-
-function knownWith({ facts, health, own, ask, datacenters }: Change): ConditionContext {
-  const well = {
-    ...dc,
-    ...good(0),
-    objectiveMinutes: 1_440,
-    removal: null,
-    lastAttempt: null,
-    ahead: null,
-    sizes: [],
-    lastProven: { at: ago(0) },
-    copies: { bad: 0 },
-    unlocked: { count: 0 },
-    health: { state: "ok", since: ago(0.1), problem: null, serversHealthy: 3, serversTotal: 3, ...health },
-  };
-  const lists = { certificates: [], tokens: [], unreached: [], destinations: [], listings: [] };
-  return {
-    nowMs,
-    datacenters: datacenters ?? [{ ...well, ...facts }],
-    own: { store: { state: "ok", freeBytes: 1e12 }, recordsFault: null, unlisted: 0, ...lists, ...own },
-    ask: {
-      ...nobodyAsked,
-      alerts: { ...nobodyAsked.alerts, actorOf: gives("ada") },
-      clusters: { list: gives([{ id: "c-1" }]) },
-      copies: { destinations: gives([disk]) },
-      backups: gives([{ ...disk, ageMs: 0, lastAt: ago(0), fault: null }]),
-      ...ask,
-    },
-  } as ConditionContext;
-}
-
-const asked = (source: keyof ConditionContext["ask"], answers: object): Change => ({
-  ask: { [source]: { ...nobodyAsked[source], ...answers } },
-});
 const diskIs = (change: object): Change => ({
   ask: { copies: { destinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
 });
