@@ -1,4 +1,4 @@
-// Follows the guides "Getting started" and "Snapshots". With `npm run screenshots`, it replaces their pictures.
+// Follows the guides "Getting started" and "Snapshots". With `npm run screenshots`, it replaces their pictures and the README's.
 import { execFile } from "node:child_process";
 import path from "node:path";
 import { promisify } from "node:util";
@@ -6,12 +6,14 @@ import type { Page } from "@playwright/test";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
-import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
+import { startWebhookReceiver } from "#testing/servers/webhook-receiver.ts";
 import { applyPlan, ended, openTake, send, stored } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
-import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
+import { admin, type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
+import { signInAs } from "./support/users.ts";
 
 const key = "tutorial/greeting";
 
@@ -43,14 +45,13 @@ async function setUp(page: Page, consulAddress: string): Promise<void> {
   await shoot(page, "gaps");
 }
 
-async function take(page: Page, mode: "consistent" | "stale", note: string): Promise<string> {
+async function prodId(page: Page): Promise<string | undefined> {
   const { clusters } = await stored<{ clusters: ClusterView[] }>(page, "/api/v1/clusters");
-  const input = {
-    clusterId: clusters.find(({ name }) => name === "prod")?.id,
-    datacenter: "dc1",
-    mode,
-    note,
-  };
+  return clusters.find(({ name }) => name === "prod")?.id;
+}
+
+async function take(page: Page, mode: "consistent" | "stale", note: string): Promise<string> {
+  const input = { clusterId: await prodId(page), datacenter: "dc1", mode, note };
   const { id } = await send<{ id: string }>(page, "post", "/snapshots", input);
   return (await ended(page, `/snapshots/${id}`)).state;
 }
@@ -123,7 +124,35 @@ async function sampleHistory(clusters: string[]): Promise<string> {
   return folder;
 }
 
-test("a small laptop shows twelve snapshots, each in one line with its staleness and leader", async ({
+async function drillLatest(page: Page): Promise<void> {
+  const { rows } = await stored<{ rows: { id: string }[] }>(page, "/api/v1/snapshots?limit=1");
+  const { id } = await send<{ id: string }>(page, "post", "/drills", { snapshotId: rows[0]?.id });
+  await expect
+    .poll(async () => (await stored<{ state: string }>(page, `/api/v1/drills/${id}`)).state)
+    .toBe("passed");
+}
+
+/** The engineer on call restores a deleted folder. */
+async function restoreFolder(page: Page, snapkeep: Snapkeep, consul: ConsulTarget): Promise<void> {
+  const adminCookies = await page.context().cookies();
+  await page.context().addCookies((await signInAs(snapkeep, "on-call", ["--role", "restorer"])).cookies);
+  await callConsul(consul, "DELETE", "/v1/kv/payments/?recurse");
+  await page.goto(`/datacenters/${await prodId(page)}/dc1`);
+  await expect(partsOf(page).headline).toContainText("lost payments/");
+  await expect(
+    partsOf(page)
+      .picked.getByRole("checkbox", { name: /payments/ })
+      .first(),
+  ).toBeChecked();
+  await shoot(page, "deleted-folder");
+  await press(page, "Restore 242 keys…");
+  await page.getByLabel("Reason").fill("INC-215: a cleanup job deleted the routes");
+  await page.getByRole("button", { name: /^Restore 242 keys in / }).click();
+  await expect(page.getByRole("heading", { name: /^242 keys restored in / })).toBeVisible();
+  await page.context().addCookies(adminCookies);
+}
+
+test("a small laptop shows twelve snapshots in one line each, a deleted folder, and who restored it", async ({
   browser,
 }) => {
   test.slow(process.env.SCREENSHOTS !== undefined);
@@ -135,6 +164,7 @@ test("a small laptop shows twelve snapshots, each in one line with its staleness
   const follower = prod.servers.find((server) => server !== leader) ?? leader;
   const others = prod.servers.filter((server) => server !== follower);
   const snapkeep = await startSnapkeep({
+    CONSUL_BIN: process.env.CONSUL_BIN ?? "consul",
     SNAPKEEP_DATA: await sampleHistory([
       `prod=${follower.httpAddress}`,
       `staging=${staging.server.httpAddress}`,
@@ -147,7 +177,9 @@ test("a small laptop shows twelve snapshots, each in one line with its staleness
     viewport: laptop,
   });
   const knownLeader = async () => (await fetch(`${follower.httpAddress}/v1/status/leader`)).json();
+  const receiver = await startWebhookReceiver();
   try {
+    await send(page, "put", "/alerts/channels", { name: "pager", config: receiver.config });
     expect(await take(page, "stale", "from a follower")).toBe("verified");
     for (const server of others) await server.kill("SIGKILL");
     await expect.poll(knownLeader).toBe("");
@@ -166,12 +198,26 @@ test("a small laptop shows twelve snapshots, each in one line with its staleness
     expect(Math.max(...(await rows.evaluateAll((all) => all.map((row) => row.clientHeight))))).toBeLessThan(
       32,
     );
-    await shoot(page, "history", { x: 0, y: 0, ...laptop });
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(rows.getByText("No leader", { exact: true })).toBeVisible();
+
+    const tall = { ...screen, height: 860 };
+    await page.setViewportSize(tall);
+    await page.goto("/snapshots?chart=size");
+    await expect(page.getByRole("slider").first()).toBeVisible();
+    await shoot(page, "history", { x: 0, y: 0, ...tall });
+
+    await page.setViewportSize(screen);
+    await drillLatest(page);
+    await restoreFolder(page, snapkeep, prod.target());
+    await page.goto("/audit");
+    await expect(page.getByText(/^Hash chain verified up to entry [\d,]+$/)).toBeVisible();
+    await expect(rows.filter({ hasText: /restored .*payments/ }).first()).toContainText("on-call");
+    await shoot(page, "audit");
   } finally {
     await page.close();
     await snapkeep.stop();
+    receiver.stop();
     await Promise.all([prod.stop(), staging.stop()]);
   }
 });

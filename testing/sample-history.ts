@@ -25,15 +25,19 @@ const pipeline: Caller = {
   grants: [{ role: "operator", ...everywhere }],
 };
 
+const platform: Caller = { ...administrator, userId: "u-platform", name: "platform" };
+const onCall: Caller = { ...administrator, userId: "u-on-call", name: "on-call" };
+const prefixes = ["app/config/", "app/features/", "infra/dns/", "payments/routes/", "search/synonyms/"];
+
 let behindMs = Number(days) * dayMs + 2 * everyMs;
 const clock = { nowMs: () => Date.now() - behindMs, monotonicMs: () => performance.now() };
 const snapkeep = await startRuntime({ consulAddress: "", dataFolder, clock });
 
-async function connect(nameAndAddress: string) {
+async function connect(nameAndAddress: string, at: number) {
   const [name = "", httpAddress = ""] = nameAndAddress.split("=");
   const consul = { httpAddress };
-  await seedKeys({ client: consul, count: 1_200 });
-  const { id } = await snapkeep.execute("clusters.create", { name, addresses: [httpAddress] });
+  await seedKeys({ client: consul, count: at === 0 ? 1_210 : 430, prefixes });
+  const { id } = await snapkeep.execute("clusters.create", { name, addresses: [httpAddress] }, platform);
   const { datacenter } = await waitFor(`the datacenter of ${name}`, async () => {
     const { datacenters } = await snapkeep.execute("clusters.datacenters", {});
     return datacenters.find(({ clusterId }) => clusterId === id) ?? null;
@@ -65,6 +69,17 @@ async function take(
   const { id } = await snapkeep.execute("snapshots.take", { ...dc, ...more }, caller);
   const { state, failureText } = await snapkeep.waitForSnapshot(id);
   if (state !== "verified") throw new Error(`A sample snapshot is ${state}: ${failureText}`);
+  return id;
+}
+
+async function revealValue(id: string, atMs: number): Promise<void> {
+  behindMs = Date.now() - atMs;
+  const keyId = Buffer.from("app/config/000005").toString("base64url");
+  await snapkeep.execute(
+    "contents.revealValue",
+    { id, keyId, reason: "INC-214: compare the timeout" },
+    onCall,
+  );
 }
 
 const clusters = await Promise.all(named.map(connect));
@@ -77,12 +92,17 @@ for (let run = Math.floor((Number(days) * dayMs) / everyMs); run >= 0; run--) {
     await take(cluster, atMs + 7 * minuteMs + at * 20_000, scheduler);
   }
   for (const first of clusters.slice(0, 1)) {
-    if (run % 24 === 1)
-      await take(first, atMs + 41.3 * minuteMs, pipeline, { note: `before deploy ${900 - run}` });
+    if (run % 24 === 1) {
+      const id = await take(first, atMs + 41.3 * minuteMs, pipeline, { note: `before deploy ${900 - run}` });
+      await revealValue(id, atMs + 66.8 * minuteMs);
+    }
     if (run % 80 === 3)
-      await take(first, atMs + 83.7 * minuteMs, administrator, { note: "before the upgrade", pin: true });
+      await take(first, atMs + 83.7 * minuteMs, platform, { note: "before the upgrade", pin: true });
   }
 }
 behindMs = 0;
-for (const { dc } of clusters) await snapkeep.execute("schedules.save", { ...dc, cron: "7 */2 * * *" });
+for (const { dc } of clusters) {
+  await snapkeep.execute("schedules.save", { ...dc, cron: "7 */2 * * *" }, platform);
+  await snapkeep.execute("retention.save", { ...dc, last: 200, daily: 30 }, platform);
+}
 await snapkeep.stop();
