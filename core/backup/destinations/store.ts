@@ -23,6 +23,10 @@ export function createCopyStore({ prisma, dialect }: Database) {
     ...createLocationStore({ prisma }),
     ...createWorkStore({ prisma, dialect }),
 
+    /**
+     * If `snapkeep import` adds a snapshot while its copy is being found, the copy has a row already. That row becomes
+     * Snapkeep's own, as if the import had come first.
+     */
     async create(rows: Prisma.CopyCreateManyInput[]): Promise<void> {
       const where = { id: { in: rows.map(({ snapshotId }) => snapshotId) } };
       const came = await prisma.snapshot.findMany({
@@ -30,7 +34,16 @@ export function createCopyStore({ prisma, dialect }: Database) {
         select: { id: true, startedAt: true, seenAt: true },
       });
       const times = new Map(came.map(({ id, ...its }) => [id, its]));
-      await prisma.copy.createMany({ data: rows.map((row) => ({ ...row, ...times.get(row.snapshotId) })) });
+      const foundRows = await prisma.copy.findMany({
+        where: { id: { in: rows.map(({ id }) => id) }, isFound: true },
+        select: { id: true, snapshotId: true },
+      });
+      for (const { id, snapshotId } of foundRows)
+        await prisma.copy.update({ where: { id }, data: { isFound: false, ...times.get(snapshotId) } });
+      const newRows = rows.filter((row) => !foundRows.some(({ id }) => id === row.id));
+      await prisma.copy.createMany({
+        data: newRows.map((row) => ({ ...row, ...times.get(row.snapshotId) })),
+      });
     },
     find: (id: string) => prisma.copy.findUnique({ where: { id } }),
     /** A new text also replaces the destination's own message. */

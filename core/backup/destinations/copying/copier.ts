@@ -58,15 +58,22 @@ export function createCopier(deps: CopierDeps) {
   const now = (): Date => new Date(clock.nowMs());
   const warnOf =
     ({ name }: DestinationRecord) =>
-    (error: unknown): void =>
-      log.warn({ destination: name, reason: fullText(toAppError(error)) }, "destination unavailable");
+    (error: unknown): void => {
+      const failure = toAppError(error);
+      // The text of an internal error only refers to the log.
+      const cause =
+        failure.code === "internal" ? { err: failure.cause ?? error } : { reason: fullText(failure) };
+      log.warn({ destination: name, ...cause }, "destination unavailable");
+    };
   snapshots.setCopyReader(fromCopies);
 
   async function work(destination: DestinationRecord): Promise<void> {
-    await queueCopies(deps, destination);
-    const driver = await drivers.open(destination, stopping.signal).catch(async (error: unknown) => {
-      throw await noteUnreachable(destination, toAppError(error));
-    });
+    // No copy can show a failure at this point, so the destination has to.
+    const driver = await queueCopies(deps, destination)
+      .then(() => drivers.open(destination, stopping.signal))
+      .catch(async (error: unknown) => {
+        throw await noteUnreachable(destination, toAppError(error));
+      });
     try {
       const wasUnreachable = destination.failingSince !== null && !ownership.isRight(destination);
       const canWrite = await isUsable(destination, driver);

@@ -7,6 +7,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { content, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { copyRow } from "../copying/copy-row.ts";
+import { queueCopies } from "../copying/queue-copies.ts";
 import { writeMarker } from "../ownership/marker.ts";
 import { createOwnership } from "../ownership/ownership.ts";
 import { createFoundStore } from "../queries/found-store.ts";
@@ -158,4 +159,22 @@ it.each([false, true])("a copy is checked at once if it is listed as archived: %
   };
   await fixture.list();
   expect((await fixture.copy(copyId)).nextTryAt).toEqual(isArchived ? daysAgo(0) : null);
+});
+
+it("a copy that was found while its snapshot was imported doesn't stop new copies", async () => {
+  const fixture = await openFixture();
+  await fixture.setCopy(copyId, { isFound: true });
+  await fixture.addSnapshots({ newer: {} });
+  const deps = { ...fixture, store: fixture.copies, drivers: { isEncrypted: () => false } };
+  await queueCopies(deps, {
+    ...(await fixture.destination("a")),
+    since: new Date(0),
+    createdAt: new Date(0),
+  });
+  expect(await fixture.copies.find(copyId)).toMatchObject({
+    state: "good",
+    isFound: false,
+    objectName: name,
+  });
+  expect(await fixture.copies.find("a/newer")).toMatchObject({ state: "waiting" });
 });
