@@ -36,14 +36,16 @@ async function importNewer({ older, other, from = "archives", flags = [] }: Stor
   const file = path.join(folder, from, `${id}.snap`);
   writeFileSync(file, writeArchive({ meta: metaOf({ ...server, ID: "server-2" }, server) }));
   const dataFolder = path.dirname(folder);
-  const result = await runInProcess(dataFolder, ["import", file, ...flags], {
-    SNAPKEEP_SECRET: "a key for tests, and for nothing else",
-    SNAPKEEP_ARCHIVES: path.join(folder, "archives"),
-    ...(isOnPostgresql && { SNAPKEEP_DATABASE_URL: databaseUrlOf(dataFolder) }),
-  });
+  const runImport = () =>
+    runInProcess(dataFolder, ["import", file, ...flags], {
+      SNAPKEEP_SECRET: "a key for tests, and for nothing else",
+      SNAPKEEP_ARCHIVES: path.join(folder, "archives"),
+      ...(isOnPostgresql && { SNAPKEEP_DATABASE_URL: databaseUrlOf(dataFolder) }),
+    });
+  const result = await runImport();
   expect(result).toMatchObject({ code: 0 });
   const row = await db.prisma.snapshot.findUniqueOrThrow({ where: { id } });
-  return { ...fixture, row, store: createSnapshotStore(db) };
+  return { ...fixture, row, result, runImport, store: createSnapshotStore(db) };
 }
 
 it.each<[string, Story, string | null, boolean]>([
@@ -80,4 +82,20 @@ it("a returned archive displaces nothing, and is held until it is released", asy
   expect(await holds()).toEqual(["old database"]);
   await oldDatabase.release(db.prisma);
   expect(await holds()).toEqual([]);
+});
+
+it("says if an archive hasn't returned to a datacenter", async () => {
+  const { result } = await importNewer({ older: takenWith({ ID: "server-9" }) });
+  expect(result.errors).toContain("The datacenter of 1 archive is unknown");
+});
+
+it.each([
+  ["skips", "the local archive of a found copy", {}, 2],
+  ["adds", "the file of a found copy that has no local archive", { awayAt: new Date() }, 3],
+  ["adds", "a file that only has the name of a found copy", { archiveSha256: "another" }, 3],
+])("%s %s", async (_, __, change, snapshotCount) => {
+  const { db, runImport } = await importNewer({});
+  await db.prisma.snapshot.update({ where: { id }, data: { foundIn: "a", ...change } });
+  expect(await runImport()).toMatchObject({ code: 0, errors: "" });
+  expect(await db.prisma.snapshot.count()).toBe(snapshotCount);
 });

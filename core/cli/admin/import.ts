@@ -46,14 +46,17 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
   const files = await filesInFolder(options.source);
   const cluster = await clusterOf(local, options.cluster);
   const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
+  let unassignedCount = 0;
   await local.importing(async (store) => {
     for (const folderFile of files) {
       const { file } = folderFile;
       const isInStore = await isSameFolder(path.dirname(file), local.archivesFolder);
       const onBytes = (bytes: number) => io.progress.add(folderFile.name, bytes, folderFile.bytes);
-      const results = importFile(folderFile, (name, content) =>
-        store({ file, name, isInStore, cluster, onBytes }, content),
-      );
+      const results = importFile(folderFile, async (name, content) => {
+        const stored = await store({ file, name, isInStore, cluster, onBytes }, content);
+        if (isInStore && stored.kind === "imported" && !stored.hasCluster) unassignedCount += 1;
+        return stored;
+      });
       for await (const result of results) {
         io.progress.hide();
         counts[result.outcome] += 1;
@@ -70,6 +73,11 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
     await complain(
       io,
       `No cluster named ${visible(cluster.clusterName)}. The snapshots get this name, but no cluster's retention or destinations apply to them.`,
+    );
+  if (unassignedCount > 0 && cluster === null)
+    await complain(
+      io,
+      `The datacenter of ${countOf(unassignedCount, "archive")} is unknown, so no datacenter offers ${unassignedCount === 1 ? "it" : "them"} for a restore. Look for "imported" in the history.`,
     );
   if (counts.bad + counts.unreadable > 0) return exitCodes.found;
   if (counts.imported + counts.known > 0) return exitCodes.fine;

@@ -43,7 +43,12 @@ export type ImportOptions = {
 };
 
 export type Imported =
-  | { readonly kind: "imported"; readonly id: string; readonly how: "left" | "linked" | "copied" }
+  | {
+      readonly kind: "imported";
+      readonly id: string;
+      readonly how: "left" | "linked" | "copied";
+      readonly hasCluster: boolean;
+    }
   | { readonly kind: "known"; readonly id: string }
   | { readonly kind: "bad"; readonly findings: readonly ArchiveFinding[] };
 
@@ -81,6 +86,15 @@ export function createImporter(deps: Deps) {
   const mountCheck = createMountCheck({ ...deps, store, mayBeNew: false });
   const saveEnd = createSaveEnd({ db, audit });
   const findDatacenter = createDatacenterFinder(store, deps.clusters);
+
+  /** A found copy only counts if this very file is its local archive, because another program may delete the copy. */
+  async function findDuplicate({ name, isInStore }: ImportOptions, sha256: string) {
+    const id = isInStore ? idIn(name) : null;
+    const namedRow = id === null ? null : await store.find(id);
+    const isItsArchive =
+      namedRow?.archiveSha256 === sha256 && namedRow.foundIn !== null && !isRemoteOnly(namedRow);
+    return isItsArchive ? namedRow : store.ownBySha256(sha256);
+  }
 
   /** Uses the ID in the file name if it is free. */
   async function chooseId({ name, isInStore }: ImportOptions, sha256: string) {
@@ -126,7 +140,7 @@ export function createImporter(deps: Deps) {
       const { file, onBytes } = options;
       const open = () => createReadStream(file, { highWaterMark: readBytes });
       const sha256 = await digestOf(open());
-      const duplicate = await store.ownBySha256(sha256);
+      const duplicate = await findDuplicate(options, sha256);
       if (duplicate !== null && !isRemoteOnly(duplicate) && (await archives.stat(duplicate.id)) === null)
         throw new AppError({
           code: "conflict",
@@ -171,7 +185,7 @@ export function createImporter(deps: Deps) {
       };
       const auditSubject = { ...subject, target: { id, label: options.name } };
       await saveEnd(outcomes.endAsImported(row, { report, facts, subject: auditSubject }));
-      return { kind: "imported", id, how };
+      return { kind: "imported", id, how, hasCluster: row.clusterId !== null };
     },
 
     /**
