@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Losses } from "#core/inspect/changes/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { labelsAmong } from "#core/kernel/datacenter-label.ts";
-import { noSuch } from "#core/kernel/errors.ts";
+import { noSuch, nullIfExpected } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, everywhere, keyOf } from "#core/kernel/permission.ts";
@@ -12,7 +12,7 @@ import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { reachOf, touches } from "#core/platform/access/contract.ts";
 import type { HealthMonitor } from "#core/platform/clusters/index.ts";
-import { onlyLatest } from "#core/restore/full/choice/index.ts";
+import { onlyLatest, suggestedOf } from "#core/restore/full/choice/index.ts";
 import type { FindToRestore } from "#core/restore/full/index.ts";
 import type { DatacenterRow } from "./contract.ts";
 import { findLastGood, type LastGoodDeps } from "./last-good.ts";
@@ -32,7 +32,7 @@ export type FullSituation = Omit<Situation, "facts"> & {
 export type SituationDeps = LastGoodDeps & {
   snapshots: Pick<
     SnapshotService,
-    "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
+    "get" | "lastAttempts" | "lastGood" | "lastProven" | "lastSuggested" | "lastVerified"
   >;
   outages: Pick<Outages, "check" | "read">;
   health: Pick<HealthMonitor, "datacenters">;
@@ -155,6 +155,16 @@ export function createSituations(deps: SituationDeps) {
     // The counts of a new snapshot can show a wipe before the search does. The verdict must not be green meanwhile.
     if (awaitsSearch && toRestore?.complete && live.check.problem === null)
       situation.live = { ...live, check: { ...live.check, state: "waiting" } };
+    else if (toRestore?.pick === "complete" && (await isUnsearched(suggestedOf(toRestore).id, live))) {
+      const problem = `${toRestore.reason} An archive that was found or imported has more, so compare it with the datacenter.`;
+      situation.live = { ...live, check: { ...live.check, state: "partial", problem } };
+    }
+  }
+
+  /** The search for losses leaves out found copies, so its all-clear says nothing about their records. */
+  async function isUnsearched(id: string, { check, losses }: Situation["live"]): Promise<boolean> {
+    if (check.state !== "checked" || losses.length > 0) return false;
+    return (await deps.snapshots.get(id).catch(nullIfExpected))?.isFoundCopy === true;
   }
 
   return {
