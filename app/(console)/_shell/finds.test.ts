@@ -100,6 +100,8 @@ describe("what people type", () => {
     ["take snapshot", "Take snapshot of dc1…"],
     ["take a snapshot", "Take snapshot of dc1…"],
     ["take sn", "Take snapshot of dc1…"],
+    ["restore staging", "staging"],
+    ["add a user", "Users"],
     ["retention", "Retention"],
     ["dark", "Dark theme"],
     ["dark mode", "Dark theme"],

@@ -21,6 +21,9 @@ const perKind = 4;
 /** "take staging", "take a snapshot of staging", "back up staging" */
 const takeCommand = /^(?:take(?: a)?(?: snapshot)?|snapshot|back ?up)(?: of)?(?: |$)/;
 
+/** "restore staging" and "add a user" lead to the page that has the button. */
+const leadingVerb = /^(?:restore|add|create|new)(?: an?)? /;
+
 /** IDs start with a letter for their type. */
 const byId: readonly (readonly [RegExp, string, (id: string) => string, Permission?])[] = [
   [/^s-[a-z0-9]{12}$/, "snapshot", (id) => `/snapshots/${id}`],
@@ -57,8 +60,9 @@ export function findsOf(
       : [],
   );
   if (ids.length > 0) return ids;
-  const near = nearOf(lower, datacenters);
-  const { likely, others } = namedFinds(lower, may, usernames);
+  const subject = lower.replace(leadingVerb, "");
+  const near = nearOf(subject, datacenters);
+  const { likely, others } = namedFinds(subject, may, usernames);
   const takeTarget =
     "take snapshot".startsWith(lower) || "snapshot".startsWith(lower) ? "" : lower.replace(takeCommand, "");
   const takes = nearOf(takeTarget, datacenters)
@@ -74,7 +78,7 @@ export function findsOf(
       hint: "datacenter",
       href: datacenterHref(one),
     })),
-    ...(near.length > perKind ? [allNear(words, near.length)] : []),
+    ...(near.length > perKind ? [allNear(subject === lower ? words : subject, near.length)] : []),
   ];
   const guesses = [
     ...others.slice(0, perKind),
