@@ -1,4 +1,4 @@
-import { Agent, buildConnector, setGlobalDispatcher } from "undici";
+import { Agent, buildConnector, EnvHttpProxyAgent, setGlobalDispatcher } from "undici";
 import type { Env } from "./env.ts";
 import { otherProxies } from "./proxies.ts";
 import { openTunnel, type Route } from "./proxy-tunnel.ts";
@@ -31,10 +31,26 @@ export function createDispatcher(
  * because the sign-in library calls the global `fetch` and takes no dispatcher.
  */
 export function prepareFetch(env: Env, url: string | undefined): void {
-  if (env.SNAPKEEP_USE_PROXY || (/^https:/i.test(url ?? "") && !usesProxyOfNode()))
-    setGlobalDispatcher(createDispatcher({ proxies: otherProxies(env) }));
+  if (!env.SNAPKEEP_USE_PROXY && !/^https:/i.test(url ?? "")) return;
+  const keepsProxyOfNode = !env.SNAPKEEP_USE_PROXY && usesProxyOfNode();
+  setGlobalDispatcher(
+    keepsProxyOfNode ? createProxyOfNode() : createDispatcher({ proxies: otherProxies(env) }),
+  );
 }
 
-/** Node has then set a dispatcher of its own, which may be the only way out of the network. */
-const usesProxyOfNode = (): boolean =>
-  process.env.NODE_USE_ENV_PROXY === "1" || (process.env.NODE_OPTIONS ?? "").includes("--use-env-proxy");
+/** Node's own proxy setting may be the only way out of the network. Older versions of Node ignore it. */
+function usesProxyOfNode(): boolean {
+  const flag = "--use-env-proxy";
+  const isSupported = process.allowedNodeEnvironmentFlags.has(flag) || process.version.startsWith("v24.");
+  return (
+    isSupported &&
+    (process.env.NODE_USE_ENV_PROXY === "1" ||
+      [process.env.NODE_OPTIONS, ...process.execArgv].join().includes(flag))
+  );
+}
+
+/** The same dispatcher as Node's, but with the host's CAs. */
+function createProxyOfNode(): EnvHttpProxyAgent {
+  const tls = { secureContext: secureContextOf() };
+  return new EnvHttpProxyAgent({ connect: tls, requestTls: tls, proxyTls: tls });
+}
