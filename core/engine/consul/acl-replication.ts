@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { bootstrapHelp } from "./consul-refusals.ts";
+import { unknownAclsHelp } from "./consul-refusals.ts";
 import { consulSays } from "./consul-texts.ts";
 import type { AskAddress } from "./server-status.ts";
 
@@ -29,10 +29,12 @@ export async function explainSecondary(failure: AppError, ask: AskAddress, path:
   const answer = await ask(`${endpoint}?dc=${datacenter}`).catch(nullIfExpected);
   const replication = replicationSchema.safeParse(answer?.json).data;
   const primary = replication === undefined ? null : primaryIn(replication);
-  if (primary === null) return failure;
-  const help = `This secondary datacenter doesn't know the token, and needs no bootstrap. Use a global token from ${primary}, and check the ACL replication.`;
+  const help =
+    primary === null
+      ? "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token."
+      : `This secondary datacenter doesn't know the token, and needs no bootstrap. Use a global token from ${primary}, and check the ACL replication.`;
   return new AppError({
     code: failure.code,
-    userMessage: failure.userMessage.replace(bootstrapHelp, () => help),
+    userMessage: failure.userMessage.replace(unknownAclsHelp, () => help),
   });
 }

@@ -5,8 +5,9 @@ import { withoutForwarding } from "./consul-texts.ts";
 export const tokenHelp =
   'Snapshots and restores require an ACL token with acl = "write" (a management token).';
 
-export const bootstrapHelp =
-  "These servers have no ACL tokens yet, so they may be new and empty. Run consul acl bootstrap, and use that token.";
+/** Consul's words are the same in both cases. `explainSecondary` asks which one it is. */
+export const unknownAclsHelp =
+  "These servers may be new and empty, or a secondary datacenter that needs a global token.";
 
 /** The meaning of one of Consul's own texts, and how to fix it. */
 export type Refusal = { code: ErrorCode; help: string; retryable: boolean };
@@ -63,7 +64,7 @@ const rows: readonly Row[] = [
   {
     pattern: /acl system must be bootstrapped/i,
     code: "consul_denied",
-    help: bootstrapHelp,
+    help: unknownAclsHelp,
   },
   {
     pattern: /acl not found|cannot resolve root acl/i,

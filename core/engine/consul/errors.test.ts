@@ -58,7 +58,13 @@ describe("an error contains Consul's message and a solution", () => {
       false,
       /The token was deleted, has expired or/,
     ],
-    [403, "ACL system must be bootstrapped: ACL not found", "consul_denied", false, /consul acl bootstrap/],
+    [
+      403,
+      "ACL system must be bootstrapped: ACL not found",
+      "consul_denied",
+      false,
+      /found\. These servers may be new .* global token\.$/,
+    ],
     [403, "token has expired: ACL not found", "consul_denied", false, /ACL not found\. Use another token\.$/],
     [
       403,

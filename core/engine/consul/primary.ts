@@ -65,3 +65,9 @@ async function readTargetWithoutAcls(client: ConsulClient, datacenter: string): 
     isOwner: Config.Datacenter === datacenter,
   };
 }
+
+/** Where a user without a token gets one. Only a primary datacenter is ever bootstrapped. */
+export const firstTokenHelp = (primary: Primary | null): string =>
+  primary === null
+    ? "In a new cluster, create the first one with: consul acl bootstrap"
+    : `Use a global token from ${primary.datacenter}.`;

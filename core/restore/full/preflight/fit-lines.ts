@@ -71,7 +71,7 @@ export async function aclLines(
     ...fit.facts,
     hasToken: access.hasToken,
     targetVersion: fit.targetVersion,
-    primary: access.primary?.isReplicating === true ? access.primary : null,
+    primary: access.primary,
   });
   if (!inUse.acl || inUse.mayRestore === false) return lines;
   return [...lines, ...(await authMethodLines(fit))];

@@ -3,6 +3,7 @@ import { tokenRulesGone } from "#core/engine/archive/loadable/index.ts";
 import {
   type ConsulClient,
   consulSays,
+  firstTokenHelp,
   type Primary,
   parseAs,
   readRights,
@@ -68,7 +69,7 @@ type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
   targetVersion: string | null;
   /** Whether the cluster or the user has given a token. Without one, Consul uses its anonymous token. */
   hasToken: boolean;
-  /** The datacenter that replicates tokens to the target. null: none, or replication is currently failing. */
+  /** The datacenter that owns the ACLs of the target, if that is a secondary. */
   primary: Primary | null;
 };
 
@@ -86,7 +87,7 @@ export function tokenLines(token: TokenInUse, survivor: string | null, facts: To
     return [
       block("token", "ACL token required", {
         detail: "ACLs are enabled in the target, but no token is set.",
-        todo: "Set a management token for the cluster, or enter one for this restore. In a new cluster, create the first one with: consul acl bootstrap",
+        todo: `Set a management token for the cluster, or enter one for this restore. ${firstTokenHelp(facts.primary)}`,
       }),
     ];
   if (token.mayRestore === false)
@@ -96,7 +97,10 @@ export function tokenLines(token: TokenInUse, survivor: string | null, facts: To
         todo: "Set a management token for the cluster, or enter one for this restore.",
       }),
     ];
-  return [tokenLine(token, survivor, facts.primary), administratorsLine(facts)];
+  return [
+    tokenLine(token, survivor, facts.primary?.isReplicating ? facts.primary : null),
+    administratorsLine(facts),
+  ];
 }
 
 function tokenLine(
