@@ -1,9 +1,10 @@
 import { open, rm } from "node:fs/promises";
 import { type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
 import { createTransfer, explainSilence, fromFault } from "#core/engine/consul/index.ts";
+import { serversIn } from "#core/kernel/consul-servers.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { isWriteError, unwritableText } from "../new-file.ts";
-import type { RestoreTarget } from "./target.ts";
+import { assertForwarded, type RestoreTarget } from "./target.ts";
 
 /**
  * Requests a snapshot from the leader and writes it into a new file that only this user can read.
@@ -41,6 +42,7 @@ export async function fetchSnapshot(
       },
     );
     if (!report.ok) throw (await transfer.cutByLimit()) ?? toDamageError(report);
+    await assertForwarded({ client, address: answer.address, datacenter }, serversIn(report.meta));
     await handle.sync();
     await handle.close();
     return report;

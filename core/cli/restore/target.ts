@@ -1,6 +1,7 @@
 import {
   type ConsulClient,
   createConsulClient,
+  firstTokenHelp,
   type Primary,
   readAgentSelf,
   readAuthorized,
@@ -9,10 +10,12 @@ import {
   renewedConnectionFromEnv,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
+import type { Servers } from "#core/kernel/consul-servers.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { createRoutingCheck, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { readEnvOf } from "../archive-file.ts";
 import { UsageError } from "../exit.ts";
 
@@ -44,11 +47,18 @@ export type RestoreTarget = {
 export async function openTarget(dcName: string | null, { isRestoring = true } = {}): Promise<RestoreTarget> {
   const { env, client, hasToken } = connect();
   const address = client.addresses[0] ?? "";
-  const agent = await readAgentSelf(client).catch((error) => Promise.reject(explainDenial(error, hasToken)));
+  const agent = await readAgentSelf(client).catch(async (error) =>
+    Promise.reject(await explainDenial(error, client, hasToken)),
+  );
   const datacenter = dcName ?? agent.datacenter;
   const leader = await readLeader(client, datacenter);
   if (leader === null) throw new AppError({ code: "consul_no_leader", userMessage: noLeaderText });
-  if (isRestoring && agent.datacenter === datacenter) await assertMayRestore(client);
+  if (agent.datacenter !== datacenter)
+    await assertForwarded(
+      { client, address, datacenter },
+      await readAnsweringServers({ client, datacenter }),
+    );
+  else if (isRestoring) await assertMayRestore(client);
   const isServer = agent.server && agent.datacenter === datacenter;
   return {
     client,
@@ -71,6 +81,15 @@ export async function openTarget(dcName: string | null, { isRestoring = true } =
 const noLeaderText =
   "No cluster leader. Consul can't restore without one. Start enough of its servers to elect a leader first.";
 
+/** @throws AppError if these servers are those of the agent's own datacenter, and the target is another one. */
+export async function assertForwarded(
+  { client, address, datacenter }: Pick<RestoreTarget, "client" | "address" | "datacenter">,
+  servers: Servers,
+): Promise<void> {
+  const problem = await createRoutingCheck(client, address).problemOf(datacenter, servers);
+  if (problem !== null) throw new AppError({ code: "consul_error", userMessage: problem });
+}
+
 /** Checked in advance, because after the first byte a refusal proves nothing. */
 async function assertMayRestore(client: ConsulClient): Promise<void> {
   const isAllowed = await readAuthorized(client, { resource: "acl", access: "write" }).catch(nullIfExpected);
@@ -79,11 +98,11 @@ async function assertMayRestore(client: ConsulClient): Promise<void> {
 }
 
 /** Adds what the token needs. Consul before 1.12 only says that it denies the request. */
-function explainDenial(error: unknown, hasToken: boolean): unknown {
+async function explainDenial(error: unknown, client: ConsulClient, hasToken: boolean): Promise<unknown> {
   if (!isAppError(error) || error.code !== "consul_denied") return error;
   const help = hasToken
     ? `${tokenHelp} It also needs agent:read.`
-    : "ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. In a new cluster, create the first one with: consul acl bootstrap.";
+    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${sentence(firstTokenHelp(await readPrimary(client, "").catch(nullIfExpected)))}`;
   const userMessage = `${sentence(error.userMessage)} ${help}`;
   return new AppError({ code: error.code, userMessage, cause: error });
 }
