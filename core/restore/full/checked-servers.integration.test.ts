@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
@@ -11,9 +11,9 @@ import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.t
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-// Four writes are checked, then what answers at their address changes, and then they run.
+// The writes are checked, then what answers at their address changes, and then they run.
 
-type Write = "partial restore" | "repair" | "rollback" | "restore";
+type Write = "undo" | "partial restore" | "repair" | "rollback" | "restore";
 const reason = "a test";
 const template = { extraConfig: { node_id: randomUUID() } };
 const running: { stop: () => Promise<unknown> }[] = [];
@@ -24,6 +24,11 @@ let own: ConsulCluster;
 function stopLater<Started extends (typeof running)[number]>(started: Started): Started {
   running.push(started);
   return started;
+}
+
+async function stopAll(): Promise<void> {
+  await snapkeep?.remove();
+  await Promise.all(running.splice(0).map((started) => started.stop()));
 }
 
 async function startOwnedBy(owner: string, options = {}): Promise<ConsulCluster> {
@@ -94,18 +99,28 @@ async function replaceFollower(): Promise<ConsulCluster> {
 const endedPlan = (id: string) =>
   waitFor("the partial restore", async () => {
     const row = await snapkeep.execute("recoveries.get", { id });
-    return row.state === "planning" || row.state === "applying" ? null : row;
+    return ["planning", "applying", "undoing"].includes(row.state) ? null : row;
   });
 
 /** Each write resolves with its state and its text. */
 async function checkWrites(dc: Datacenter): Promise<Record<Write, () => Promise<string>>> {
   await writeKey(own.target(), "app/owner", "snapshot");
+  await writeKey(own.target(), "flags/new", "snapshot");
   const { id: snapshotId } = await snapkeep.take(dc);
   const words = restoreWords(() => snapkeep, snapshotId);
   const textOf = (row: { state: string; outcomeText: string | null }) => `${row.state}: ${row.outcomeText}`;
   await writeKey(own.target(), "app/owner", "safety");
   const { id } = await words.restore(dc);
   await writeKey(own.target(), "app/owner", "live");
+  await writeKey(own.target(), "flags/new", "live");
+  const applied = await snapkeep.execute("recoveries.plan", {
+    snapshotId,
+    ...dc,
+    selections: [{ prefix: "flags/" }],
+  });
+  await endedPlan(applied.id);
+  await snapkeep.execute("recoveries.apply", { id: applied.id, reason });
+  await endedPlan(applied.id);
   const plan = await snapkeep.execute("recoveries.plan", {
     snapshotId,
     ...dc,
@@ -115,6 +130,10 @@ async function checkWrites(dc: Datacenter): Promise<Record<Write, () => Promise<
   // The rollback would outdate a preflight in its own cluster.
   const input = await words.input(await connect("staging-again", proxy.address));
   return {
+    async undo() {
+      await snapkeep.execute("recoveries.undo", { id: applied.id, reason });
+      return textOf(await endedPlan(applied.id));
+    },
     async "partial restore"() {
       await snapkeep.execute("recoveries.apply", { id: plan.id, reason });
       return textOf(await endedPlan(plan.id));
@@ -166,17 +185,15 @@ describe.each([
     answering = consul.target(await consul.leader());
     proxy.retarget(answering.httpAddress);
   });
-  afterAll(async () => {
-    await snapkeep?.remove();
-    await Promise.all(running.splice(0).map((started) => started.stop()));
-  });
+  afterAll(stopAll);
 
   it.each<[Write, string, string]>([
+    ["undo", "undone:", "live"],
     ["partial restore", "applied:", "snapshot"],
     ["repair", "repaired:", "snapshot"],
     ["rollback", "succeeded:", "safety"],
     ["restore", "succeeded:", "snapshot"],
-  ])(`a %s ${isWritten ? "runs" : "is refused"}`, async (write, result, owner) => {
+  ])(`the %s ${isWritten ? "runs" : "is refused"}`, async (write, result, owner) => {
     const requestsBefore = proxy.requests.length;
     expect(await writes[write]()).toContain(
       isWritten ? result : `${otherServersText} If the servers were really replaced`,
@@ -191,4 +208,29 @@ describe.each([
     proxy.retarget((await own.leader()).httpAddress);
     expect(await snapkeep.take(dc)).toMatchObject({ state: "verified" });
   });
+});
+
+it("no record is written if other servers answer after a partial restore has started", async () => {
+  onTestFinished(stopAll);
+  const other = await startOwnedBy("other");
+  [own, snapkeep] = await Promise.all([startOne(), startRuntime({ consulAddress: "" })]);
+  proxy = stopLater(await startFaultProxy({ target: own.target().httpAddress }));
+  const dc = await connect("staging", proxy.address);
+  await callConsul(own.target(), "PUT", "/v1/config", { Kind: "service-defaults", Name: "web" });
+  const { id: snapshotId } = await snapkeep.take(dc);
+  await callConsul(own.target(), "DELETE", "/v1/config/service-defaults/web");
+  const { id } = await snapkeep.execute("recoveries.plan", {
+    snapshotId,
+    ...dc,
+    selections: [{ kind: "config-entry", identity: "service-defaults/web" }],
+  });
+  await endedPlan(id);
+  const run = () => proxy.retarget(other.target().httpAddress);
+  await proxy.use({ kind: "at-response-byte", atByte: 0, run }, { path: "/v1/config/service-defaults/web" });
+  await snapkeep.execute("recoveries.apply", { id, reason });
+  expect(await endedPlan(id)).toMatchObject({
+    state: "failed",
+    outcomeText: expect.stringContaining(otherServersText),
+  });
+  expect(await callConsul(other.target(), "GET", "/v1/config/service-defaults")).toEqual([]);
 });

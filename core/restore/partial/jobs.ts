@@ -146,7 +146,7 @@ export function createPartialRestoreJobs(deps: Deps) {
     const sent = async (): Promise<RunEnd> => {
       // Sent requests aren't aborted, so that their responses arrive.
       const { signal } = new AbortController();
-      const client = await clientForPlan(deps, row, token);
+      const client = await clientForPlan(deps, row, { token, isUndo });
       const reading = await readingFor(row, { client, token, signal, stopping, progress });
       if (!isUndo && facts.created === null) {
         const older = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };

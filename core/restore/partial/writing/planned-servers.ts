@@ -15,7 +15,7 @@ import type { PartialRestoreRecord } from "../store.ts";
 export async function clientForPlan(
   { clusters, health, clock }: { clusters: ClusterService; health: HealthMonitor; clock: Clock },
   row: PartialRestoreRecord,
-  token: string | undefined,
+  { token, isUndo }: { token: string | undefined; isUndo: boolean },
 ): Promise<ConsulClient> {
   const checked = {
     clusterId: row.clusterId ?? "",
@@ -26,7 +26,7 @@ export async function clientForPlan(
   async function assertAddress(address?: string): Promise<void> {
     const answering = await readAnsweringServers({ client, datacenter: row.datacenter, token, address });
     if (await areOtherThanChecked(health, checked, answering))
-      throw new OtherServersError("create a new plan");
+      throw new OtherServersError(isUndo ? "change the values back manually" : "create a new plan");
   }
   // A record is read before it is written, and another cluster's would be skipped as changed.
   await assertAddress();
