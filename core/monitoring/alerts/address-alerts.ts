@@ -5,10 +5,10 @@ import { inEach, link } from "./condition-words.ts";
 import { datacenterOf } from "./datacenter-outcomes.ts";
 
 const asideText = (addresses: string): string =>
-  `Snapkeep has set aside ${addresses}, where other servers answered than at the cluster's other addresses. An address stays unused, also during an outage, until it has the cluster's servers or you save the addresses.`;
+  `Snapkeep has set aside ${addresses}, where other servers answered than at the cluster's other addresses. An address stays unused, also during an outage, until it has the cluster's servers. Check which servers are the right ones, and save the cluster with only their addresses.`;
 
 /** It doesn't name the other datacenter, which the reader's roles may hide. */
-const movedText = (address: string): string =>
+export const movedText = (address: string): string =>
   `All servers at ${address} have changed to those of another connected datacenter. Snapshots and restores now use these servers. Correct the address, or dismiss the alert if this is intended, as after a failover.`;
 
 const wordsOf = (name: string, detail: string): Said => ({

@@ -1,3 +1,4 @@
+export { movedText } from "./address-alerts.ts";
 export type { Aftermath, AlertOffer } from "./condition.ts";
 export { doubtAfterOutage } from "./datacenter-outcomes.ts";
 export { createDeliveries, knownChannelConfig } from "./deliveries.ts";

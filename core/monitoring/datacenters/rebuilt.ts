@@ -66,7 +66,7 @@ export function rebuildOf(all: Situation): Rebuild | null {
 
 function findRebuild(all: Situation): Rebuild | null {
   const { health, alerts, toRestore } = all;
-  if (health.state !== "ok" || toRestore === null) return null;
+  if (health.state !== "ok" || health.movedAddress !== undefined || toRestore === null) return null;
   const { id, takenAt } = suggestedOf(toRestore);
   const snapshot = { snapshotId: id, takenAt };
   if (health.tokenProblem === undefined) {

@@ -5,7 +5,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { ageWords, objectiveWords } from "#core/kernel/time-words.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
-import { doubtAfterOutage, kindOf } from "#core/monitoring/alerts/index.ts";
+import { doubtAfterOutage, kindOf, movedText } from "#core/monitoring/alerts/index.ts";
 import type { FactName } from "#core/monitoring/protection/names.ts";
 import { conditionOf, datacenterHref } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, DatacenterVerdict, VerdictKind } from "./contract.ts";
@@ -224,8 +224,20 @@ function toVerdict(kind: VerdictKind, { headline, ...rest }: RuleResult): Datace
 }
 
 /** Decides the verdict of a datacenter for pages, the API and metrics. */
-export const verdictOf = (all: Situation): DatacenterVerdict =>
-  withOffer(withSnapshotToRestore(byFirstRule(all), all), all);
+export function verdictOf(all: Situation): DatacenterVerdict {
+  const verdict = byFirstRule(all);
+  const { state, movedAddress } = all.health;
+  if (state !== "ok" || movedAddress === undefined)
+    return withOffer(withSnapshotToRestore(verdict, all), all);
+  // Another datacenter's servers lack this one's data, and a suggested restore would overwrite theirs.
+  return toVerdict(verdict.isInTrouble ? verdict.kind : "warning", {
+    tone: "bad",
+    label: kindOf("address").label,
+    headline: say(`An address of ${all.name} leads to other servers`),
+    sentence: movedText(movedAddress),
+    actions: [{ kind: "link", label: "Check address…", href: "/clusters#addresses" }],
+  });
+}
 
 function byFirstRule(all: Situation): DatacenterVerdict {
   // Programs know a rebuilt datacenter by the kind of its symptom, so only the words and the tone change.

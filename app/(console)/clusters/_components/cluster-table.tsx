@@ -88,6 +88,7 @@ function ClusterName({ cluster }: { cluster: ClusterView }) {
     <span className="row">
       <span className="med trunc">{cluster.name}</span>
       {cluster.source === "environment" && <Tag>environment</Tag>}
+      {cluster.asideAddresses !== undefined && <StateText state="failed" word="address set aside" />}
       {typeof cluster.filesProblem === "string" && (
         <span title={cluster.filesProblem}>
           <StateText state="warning" word="renewed file could not be loaded" />
@@ -98,13 +99,14 @@ function ClusterName({ cluster }: { cluster: ClusterView }) {
 }
 
 const datacentersShown = 6;
+const isFine = ({ state, movedAddress }: DatacenterHealth): boolean =>
+  state === "ok" && movedAddress === undefined;
 
 /** Of many datacenters, those in trouble come first, and the overview has the rest. */
 function Datacenters({ health }: { health: readonly DatacenterHealth[] }) {
   if (health.length === 0) return <span className="t3">{unknownText}</span>;
   const more = health.length - datacentersShown;
-  const shown =
-    more > 0 ? [...health].sort((a, b) => Number(a.state === "ok") - Number(b.state === "ok")) : health;
+  const shown = more > 0 ? [...health].sort((a, b) => Number(isFine(a)) - Number(isFine(b))) : health;
   return (
     <span className="row" style={{ gap: "0 12px", flexWrap: "wrap" }}>
       {shown.slice(0, datacentersShown).map((each) => (
@@ -122,7 +124,11 @@ function Datacenters({ health }: { health: readonly DatacenterHealth[] }) {
 function DatacenterState({ health }: { health: DatacenterHealth }) {
   switch (health.state) {
     case "ok":
-      return <StateText state="ok" word={health.datacenter} />;
+      return isFine(health) ? (
+        <StateText state="ok" word={health.datacenter} />
+      ) : (
+        <StateText state="failed" word={health.datacenter} detail="other servers" />
+      );
     case "no_leader":
       return (
         <StateText state="failed" word={health.datacenter} detail={health.problem ?? "No cluster leader"} />
