@@ -55,9 +55,9 @@ export async function readClock(client: ConsulClient): Promise<number | null> {
 }
 
 /** `/v1/catalog/datacenters`, nearest first. */
-export async function readDatacenters(client: ConsulClient, address?: string): Promise<string[]> {
+export async function readDatacenters(client: ConsulClient, options: QueryOptions = {}): Promise<string[]> {
   const path = "/v1/catalog/datacenters";
-  return parseAs(z.array(z.string()), await client.getJson(path, { address }), path);
+  return parseAs(z.array(z.string()), await client.getJson(path, options), path);
 }
 
 const selfSchema = z.object({

@@ -72,7 +72,9 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     const client = await clusters.client(cluster.id);
     let names: string[];
     try {
-      names = await readDatacenters(client);
+      names = await readDatacenters(client, {
+        isPoor: (json) => Array.isArray(json) && known.areForeignNames(cluster.id, json),
+      });
     } catch (error) {
       if (signal.aborted) return;
       const found = failedReading(error);
@@ -81,13 +83,16 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
       return;
     }
     known.noteReached(cluster);
-    const readHealth = ownServers.healthReader(cluster, client, names);
+    const readHealth = ownServers.healthReader(cluster, client, {
+      names,
+      onCompared: () => refreshAfterChange(cluster.id),
+    });
     const waiting = names.values();
     const checkInTurn = async () => {
       for (const name of waiting) {
         const found = await readHealth(name);
         if (signal.aborted) return;
-        known.note(cluster, name, { ...found, isListed: true });
+        if (found !== null) known.note(cluster, name, { ...found, isListed: true });
         noteProgress();
       }
     };
@@ -159,6 +164,12 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
   const warn = (error: unknown): void => log.warn({ err: error }, failure);
   const refreshInBackground = (): void => void refresh().catch(warn);
 
+  /** A changed cluster shows at once. The others aren't asked, because a script can add hundreds in a row. */
+  function refreshAfterChange(clusterId: string): void {
+    changed.add(clusterId);
+    inTurn(checkChanged).catch(warn);
+  }
+
   async function refreshIfDue(): Promise<void> {
     const ageMs = Math.abs(clock.nowMs() - lastRoundMs);
     // Half a step early is on time.
@@ -180,11 +191,7 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     recall,
     refresh,
     refreshInBackground,
-    /** A changed cluster shows at once. The others aren't asked, because a script can add hundreds in a row. */
-    refreshAfterChange(clusterId: string): void {
-      changed.add(clusterId);
-      inTurn(checkChanged).catch(warn);
-    },
+    refreshAfterChange,
     start: rounds.start,
     /** Aborts the running round, which then stores nothing. */
     async stop(): Promise<void> {

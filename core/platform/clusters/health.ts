@@ -74,7 +74,9 @@ export function createHealthMonitor(deps: HealthDeps) {
       await rounds.recall();
       const cluster = await clusters.get(clusterId);
       const client = await clusters.client(clusterId);
-      const found = await rounds.ownServers.healthReader(cluster, client)(datacenter);
+      const found = (await rounds.ownServers.healthReader(cluster, client)(datacenter)) ?? {
+        state: "unknown",
+      };
       const asksAgain = found.tokenProblem !== undefined && token !== undefined;
       known.note(cluster, datacenter, {
         ...(asksAgain && (await readHealth(client, datacenter, token))),

@@ -58,7 +58,7 @@ export function createKnownDatacenters(clock: Clock) {
         ? before?.trail
         : nextTrail(
             before,
-            { servers: found.raftServers, address: answeredBy, clusterUpdatedAt: cluster.updatedAt },
+            { servers: found.raftServers, address: answeredBy, addresses: cluster.addresses },
             all(),
           );
     known.set(key, {
@@ -134,6 +134,12 @@ export function createKnownDatacenters(clock: Clock) {
     noteUnlisted,
     noteFailure,
     noteReached: (cluster: ClusterView): void => void unreached.delete(cluster.id),
+
+    /** Whether the cluster has datacenters, and these names include none of them. */
+    areForeignNames(clusterId: string, names: readonly unknown[]): boolean {
+      const datacenters = inCluster(clusterId);
+      return datacenters.length > 0 && !datacenters.some(({ datacenter }) => names.includes(datacenter));
+    },
 
     /** Forgets the clusters that were removed. */
     keepOnly(clusters: readonly ClusterView[]): void {

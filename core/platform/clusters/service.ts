@@ -15,8 +15,9 @@ import { createEnvironmentCluster } from "./environment-cluster.ts";
 import { createExaminer } from "./examiner.ts";
 import { assertConnectionKept, assertRemovable, assertSecretsStayHome, checkInput } from "./input-checks.ts";
 import { monitoringOf, settingsOf } from "./names.ts";
+import { asideAfterSaving } from "./servers/aside.ts";
 import type { ClusterRow, ClusterStore } from "./store.ts";
-import { toView } from "./view.ts";
+import { parseTexts, toView } from "./view.ts";
 
 type Input = z.output<typeof clusterInput>;
 export type ClusterService = ReturnType<typeof createClusterService>;
@@ -110,7 +111,7 @@ export function createClusterService(deps: {
 
     client: clients.client,
 
-    /** Stops using these addresses, until the next call or until the cluster is saved. */
+    /** Stops using these addresses, until the next call. */
     async setAside(cluster: ClusterView, addresses: readonly string[]): Promise<void> {
       const client = await clients.client(cluster.id);
       if ((await store.setAside(cluster, addresses)).count > 0) client.setAside(addresses);
@@ -188,10 +189,11 @@ const watchedJsonOf = ({ watchedFolders }: Input, before: ClusterRow | null): st
 
 /** The columns without secrets. A setting that the input leaves out keeps its value. */
 function toColumns(input: Input, before: ClusterRow | null) {
+  const aside = asideAfterSaving(parseTexts(before?.asideJson ?? "[]"), input.addresses);
   return {
     name: input.name,
     addressesJson: JSON.stringify(input.addresses),
-    asideJson: null,
+    asideJson: aside.length === 0 ? null : JSON.stringify(aside),
     ...settingsOf(input, before),
     watchedJson: watchedJsonOf(input, before),
   };

@@ -5,7 +5,8 @@ import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { someOf } from "#core/kernel/words.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { failedReading } from "../read-health.ts";
-import { readServersWithLeader } from "../servers/answering.ts";
+import { readAnsweringServers, readServersWithLeader } from "../servers/answering.ts";
+import { createRoutingCheck } from "../servers/misrouting.ts";
 import { pass, warning } from "./check.ts";
 import type { InTime } from "./deadline.ts";
 
@@ -19,7 +20,7 @@ const graceMs = 2_000;
 export const probeAddresses = (client: ConsulClient, inTime: InTime): Probe[] =>
   [...new Set(client.addresses)].map((address) => ({
     address,
-    result: inTime(readDatacenters(client, address)),
+    result: inTime(readDatacenters(client, { address })),
   }));
 
 /**
@@ -78,9 +79,21 @@ export function checkOtherAddresses(
     return areApart(expectedServers, servers)
       ? warning(
           "address",
-          `${address} leads to other servers`,
-          `In ${datacenter}, it has no server in common with ${reachedAddress}. ${advice}`,
+          `${address} leads to other servers than ${reachedAddress}`,
+          `In ${datacenter}, they have no server in common. ${advice}`,
         )
       : pass("address", "Also connected", address);
   });
+}
+
+/** A proxy that drops the query does so for every datacenter, so the nearest other one is enough. */
+export async function checkRouting(
+  client: ConsulClient,
+  { address, datacenters }: Reached,
+): Promise<ConnectionCheck[]> {
+  const [, datacenter] = datacenters;
+  if (datacenter === undefined) return [];
+  const servers = await readAnsweringServers({ client, datacenter, address });
+  const problem = await createRoutingCheck(client, address, datacenters).problemOf(datacenter, servers);
+  return problem === null ? [] : [warning("address", "Requests don't reach the other datacenters", problem)];
 }

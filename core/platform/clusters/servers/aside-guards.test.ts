@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { toServers } from "#testing/data/servers.ts";
-import { chooseAside } from "./aside.ts";
+import { asideAfterSaving, chooseAside } from "./aside.ts";
 
 it.each<[string, first: string, second: string, known: string, before: string[], after: string[]]>([
   ["addresses with a common server agree", "a@1 b@2", "b@2 c@3", "a@1", [], []],
@@ -21,4 +21,13 @@ it.each<[string, first: string, second: string, known: string, before: string[],
     servers: toServers(text),
   }));
   expect(chooseAside(answers, toServers(known), before)).toEqual(after);
+});
+
+it.each<[string, addresses: string[], after: string[]]>([
+  ["the same addresses keeps it aside", ["own", "other"], ["other"]],
+  ["a replaced address keeps it aside", ["other", "new"], ["other"]],
+  ["without it forgets it", ["own"], []],
+  ["only that address brings it back", ["other"], []],
+])("with an address aside, saving %s", (_, addresses, after) => {
+  expect(asideAfterSaving(["other"], addresses)).toEqual(after);
 });

@@ -1,7 +1,10 @@
+import { type ConsulClient, readDatacenters, statusTimeoutMs } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { areApart, type Servers } from "#core/kernel/consul-servers.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
 import { readServersWithLeader } from "./answering.ts";
@@ -22,6 +25,12 @@ export function createAddressComparisons(
   /** The latest regular comparison of each cluster, and the version of the settings that it is for. */
   const latest = new Map<string, { updatedAt: string; startedMs: number; hasEnded: boolean }>();
 
+  /** The comparisons that health rounds have started for unexpected servers, by `keyOf`. */
+  const doubts = new Map<string, { servers: Servers; hasEnded: boolean }>();
+
+  const warn = (cluster: ClusterView, error: unknown): void =>
+    log.warn({ err: error, clusterId: cluster.id }, "addresses could not be compared");
+
   function latestOf({ id, updatedAt }: ClusterView) {
     const comparison = latest.get(id);
     return comparison?.updatedAt === updatedAt ? comparison : undefined;
@@ -35,16 +44,35 @@ export function createAddressComparisons(
     return dc?.servers ?? [];
   }
 
+  const areUnexpected = async (
+    cluster: ClusterView,
+    datacenter: string,
+    servers: Servers,
+  ): Promise<boolean> =>
+    cluster.addresses.length > 1 && areApart(await knownServersOf(cluster, datacenter), servers);
+
+  /** An address that lists none of the cluster's datacenters is compared by the servers of its own. */
+  async function ask(client: ConsulClient, { clusterId, datacenter }: Datacenter, address: string) {
+    const [servers, names] = await Promise.all([
+      readServersWithLeader(client, datacenter, address),
+      readDatacenters(client, { address, timeoutMs: statusTimeoutMs }).catch(nullIfExpected),
+    ]);
+    if (names?.[0] === undefined || !known.areForeignNames(clusterId, names))
+      return { address, servers, isForeign: false };
+    return { address, servers: await readServersWithLeader(client, names[0], address), isForeign: true };
+  }
+
   /** @returns the addresses that are set aside now */
   async function compare(cluster: ClusterView, datacenter: string): Promise<readonly string[]> {
-    const knownServers = await knownServersOf(cluster, datacenter);
+    const dc = { clusterId: cluster.id, datacenter };
+    // Another connected datacenter's servers aren't this one's until a user has accepted them.
+    const trail = known.get(keyOf(dc))?.trail;
+    const knownServers = trail?.movedAddress
+      ? trail.formerServers
+      : await knownServersOf(cluster, datacenter);
     const client = await clusters.client(cluster.id);
-    const answers = await Promise.all(
-      client.addresses.map(async (address) => ({
-        address,
-        servers: await readServersWithLeader(client, datacenter, address),
-      })),
-    );
+    const answers = await Promise.all(client.addresses.map((address) => ask(client, dc, address)));
+    answers.sort((a, b) => Number(a.isForeign) - Number(b.isForeign));
     if (stopping.aborted) return [];
     const { asideAddresses: asideBefore = [] } = await clusters.get(cluster.id);
     const aside = chooseAside(answers, knownServers, asideBefore);
@@ -68,8 +96,7 @@ export function createAddressComparisons(
         () => {
           comparison.hasEnded = true;
         },
-        (error: unknown) =>
-          log.warn({ err: error, clusterId: cluster.id }, "addresses could not be compared"),
+        (error: unknown) => warn(cluster, error),
       );
     },
 
@@ -86,9 +113,37 @@ export function createAddressComparisons(
       datacenter: string,
       servers: Servers,
     ): Promise<readonly string[]> {
-      const isSurprising =
-        cluster.addresses.length > 1 && areApart(await knownServersOf(cluster, datacenter), servers);
-      return isSurprising ? compare(cluster, datacenter) : (cluster.asideAddresses ?? []);
+      return (await areUnexpected(cluster, datacenter, servers))
+        ? compare(cluster, datacenter)
+        : (cluster.asideAddresses ?? []);
+    },
+
+    /** The same without waiting. @returns null during the comparison. Ask again after `onCompared`. */
+    async asideIfCompared(
+      cluster: ClusterView,
+      datacenter: string,
+      servers: Servers,
+      onCompared: () => void,
+    ): Promise<readonly string[] | null> {
+      const key = keyOf({ clusterId: cluster.id, datacenter });
+      const earlier = doubts.get(key);
+      if (earlier?.hasEnded) doubts.delete(key);
+      if (!(await areUnexpected(cluster, datacenter, servers))) return cluster.asideAddresses ?? [];
+      if (earlier !== undefined && !areApart(earlier.servers, servers))
+        return earlier.hasEnded ? ((await clusters.get(cluster.id)).asideAddresses ?? []) : null;
+      const doubt = { servers, hasEnded: false };
+      doubts.set(key, doubt);
+      compare(cluster, datacenter).then(
+        () => {
+          doubt.hasEnded = true;
+          onCompared();
+        },
+        (error: unknown) => {
+          doubts.delete(key);
+          warn(cluster, error);
+        },
+      );
+      return null;
     },
   };
 }

@@ -1,12 +1,16 @@
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { type ConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
+import { fetchArchive } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { endedPreflight } from "#testing/fixtures/restore-fixture.ts";
+import { runHere } from "#testing/fixtures/run-here.ts";
 import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { startGateway } from "#testing/servers/gateway.ts";
+import { otherServersText } from "../names.ts";
 import { misroutedText } from "./misrouting.ts";
 
 let own: Federation;
@@ -16,6 +20,12 @@ let snapkeep: TestRuntime;
 
 const addressOf = (consul: ConsulCluster): string => consul.target().httpAddress;
 const check = async (dc: Datacenter) => (await snapkeep.execute("datacenters.check", dc)).health;
+
+async function afterRound(dc: Datacenter) {
+  await snapkeep.runtime.checkLive();
+  const { datacenters } = await snapkeep.execute("clusters.datacenters", {});
+  return datacenters.find((health) => keyOf(health) === keyOf(dc));
+}
 
 async function openAlerts() {
   const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
@@ -51,17 +61,23 @@ beforeEach(async () => {
   snapkeep = await startRuntime({ consulAddress: "" });
 });
 afterEach(async () => {
+  vi.unstubAllEnvs();
   await snapkeep.remove();
   await proxy.stop();
 });
 
-it("another cluster's address stays aside through an outage and a restart, until the addresses are saved", async () => {
+it("another cluster's address stays aside through an outage, a save and a restart, until it is the only one", async () => {
   const dc = await connect("shop", proxy.address, addressOf(other));
   await expectAlertAbout(addressOf(other));
   expect(await snapkeep.take({ ...dc, mode: "stale", address: addressOf(other) })).toMatchObject({
     state: "failed",
   });
   await proxy.use({ kind: "refuse-connections" });
+  await snapkeep.execute("clusters.update", {
+    id: dc.clusterId,
+    name: "renamed",
+    addresses: [proxy.address, addressOf(other)],
+  });
   await restart();
   expect(await snapkeep.take(dc)).toMatchObject({ state: "failed", failureCode: "consul_unreachable" });
 
@@ -78,6 +94,7 @@ it("another cluster's address stays aside through an outage and a restart, until
 
 it.each([
   ["health check", async (dc: Datacenter) => (await check(dc)).leader],
+  ["health round", async (dc: Datacenter) => (await afterRound(dc))?.leader],
   ["snapshot", async (dc: Datacenter) => (await snapkeep.take(dc)).leader],
 ])("a %s doesn't follow the first address into another cluster", async (_, leaderOf) => {
   // The second address is in another datacenter of the federation.
@@ -113,6 +130,8 @@ it.each([
   expect(lines.filter(({ result }) => result === "block")).toMatchObject([{ name: blocker, detail: cause }]);
   if (blocker === "impact") return;
   await expectAlertAbout(gateway.address);
+  const { checks } = await snapkeep.execute("clusters.test", { name: "shop", addresses: [gateway.address] });
+  expect(checks).toContainEqual(expect.objectContaining({ result: "warning", detail: cause }));
   const { id } = await snapkeep.execute("recoveries.plan", {
     ...dc2,
     snapshotId,
@@ -132,6 +151,8 @@ it("a change to the servers of another connected cluster can be dismissed, and s
   const { id: snapshotId, state } = await snapkeep.take(dc);
   expect(state).toBe("verified");
   await expectAlertAbout(proxy.address);
+  const { verdict } = await snapkeep.execute("datacenters.get", dc);
+  expect(verdict).toMatchObject({ tone: "bad", actions: [{ label: "Check address…" }] });
 
   await snapkeep.execute("clusters.dismissMove", dc);
   await restart();
@@ -139,4 +160,67 @@ it("a change to the servers of another connected cluster can be dismissed, and s
   await expect.poll(openAlerts).toEqual([]);
   const { lines } = await endedPreflight(snapkeep, { ...dc, snapshotId });
   expect(lines.map(({ name }) => name)).toContain("shared_servers");
+});
+
+it("a datacenter returns to its own servers unless that change was dismissed", async () => {
+  const second = await startFaultProxy({ target: addressOf(own.primary) });
+  onTestFinished(second.stop);
+  await connect("standby", addressOf(other));
+  const dc = await connect("shop", proxy.address, second.address);
+  await proxy.use({ kind: "refuse-connections" });
+  second.retarget(addressOf(other));
+  await expect.poll(() => afterRound(dc)).toMatchObject({ movedAddress: second.address });
+  await proxy.clear();
+  await restart();
+  expect(await snapkeep.take(dc)).toMatchObject({
+    state: "verified",
+    leader: own.primary.servers[0]?.serverAddress,
+  });
+});
+
+it("a health round neither waits for a silent address nor accepts unexpected servers before it", async () => {
+  const silent = await startFaultProxy({ target: addressOf(own.primary) });
+  onTestFinished(silent.stop);
+  const dc = await connect("shop", proxy.address, silent.address);
+  await silent.use({ kind: "delay-first-byte", delayMs: 60_000 });
+  proxy.retarget(addressOf(other));
+  expect((await afterRound(dc))?.leader).toBe(own.primary.servers[0]?.serverAddress);
+  await silent.use({ kind: "refuse-connections" });
+  await expect.poll(() => afterRound(dc)).toMatchObject({ leader: other.servers[0]?.serverAddress });
+});
+
+it("an address of a cluster with another datacenter name is set aside, too", async () => {
+  const lab = await startConsulServer({ dev: true, datacenter: "lab" });
+  onTestFinished(() => lab.stop());
+  const dc = await connect("shop", proxy.address, addressOf(own.primary));
+  await afterRound(dc);
+  proxy.retarget(addressOf(lab));
+  await restart();
+  expect(await afterRound({ ...dc, datacenter: "lab" })).toBeUndefined();
+  await expectAlertAbout(proxy.address);
+});
+
+it.each([
+  ["every query", /./, []],
+  ["every query, during a repair", /./, ["--repair-only"]],
+  ["the query of snapshots", /snapshot/, []],
+  ["that query, and there is no safety snapshot", /snapshot/, ["--without-safety", "a test"]],
+])("the restore command sends nothing for dc2 if a proxy drops %s", async (_, dropsQueryOf, flags) => {
+  const gateway = await startGateway({ target: proxy.address, dropsQueryOf });
+  onTestFinished(gateway.stop);
+  vi.stubEnv("CONSUL_HTTP_ADDR", gateway.address);
+  const folder = folderWith({ "a.snap": await fetchArchive(own.secondary.target()) });
+  const result = await runHere(folder, ["restore", "a.snap", "--dc", "dc2", "--confirm", "dc2", ...flags]);
+  expect(result).toMatchObject({ code: 1, errors: expect.stringContaining(misroutedText) });
+  expect(proxy.requests.filter(({ method }) => method === "PUT")).toEqual([]);
+});
+
+it("the restore command sends nothing if other servers answer after its checks", async () => {
+  const run = () => proxy.retarget(addressOf(other));
+  await proxy.use({ kind: "at-response-byte", atByte: 100, run }, { path: "/v1/snapshot" });
+  vi.stubEnv("CONSUL_HTTP_ADDR", proxy.address);
+  const folder = folderWith({ "a.snap": await fetchArchive(own.primary.target()) });
+  const result = await runHere(folder, ["restore", "a.snap", "--confirm", "dc1"]);
+  expect(result).toMatchObject({ code: 1, errors: expect.stringContaining(otherServersText) });
+  expect(proxy.requests.filter(({ method }) => method === "PUT")).toEqual([]);
 });

@@ -18,6 +18,9 @@ export type Answerer = {
   archivedNames?: readonly string[] | undefined;
 };
 
+/** `names`: the datacenters that the client has just listed. */
+type Round = { names: readonly string[]; onCompared: () => void };
+
 const lastAddressOf = (client: ConsulClient): string => client.addressesInOrder()[0] ?? "";
 
 /** Keeps the answers of other servers from counting as a datacenter's health, snapshot or plan. */
@@ -27,10 +30,10 @@ export function createOwnServers(
   comparisons: AddressComparisons,
 ) {
   return {
-    /** For one round of a cluster. @param names the datacenters that the client has just listed */
-    healthReader(cluster: ClusterView, client: ConsulClient, names?: readonly string[]) {
-      const routing = createRoutingCheck(client, lastAddressOf(client), names);
-      return async (datacenter: string): Promise<HealthReading> => {
+    /** A round doesn't wait for the comparison of unexpected servers. Their reading is null until `onCompared`. */
+    healthReader(cluster: ClusterView, client: ConsulClient, round?: Round) {
+      const routing = createRoutingCheck(client, lastAddressOf(client), round?.names);
+      return async (datacenter: string): Promise<HealthReading | null> => {
         const reading = await readHealth(client, datacenter);
         if (!reading.leader) return reading;
         const servers = reading.raftServers ?? [{ id: "", address: reading.leader }];
@@ -40,7 +43,10 @@ export function createOwnServers(
         // Servers that the token can't list never become the known ones, and must not cause a comparison in every round.
         const leaderBefore = known.get(keyOf({ clusterId: cluster.id, datacenter }))?.leader;
         if (reading.raftServers === undefined && reading.leader === leaderBefore) return reading;
-        const aside = await comparisons.asideAfterSeeing(cluster, datacenter, servers);
+        const aside = await (round === undefined
+          ? comparisons.asideAfterSeeing(cluster, datacenter, servers)
+          : comparisons.asideIfCompared(cluster, datacenter, servers, round.onCompared));
+        if (aside === null) return null;
         const isOutdated = aside.some((address) => !cluster.asideAddresses?.includes(address));
         return {
           ...(isOutdated ? await readHealth(client, datacenter) : reading),

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { areApart, haveSameServer, type Servers, serverList } from "#core/kernel/consul-servers.ts";
+import { areApart, idsOf, type Servers, serverList, shareServer } from "#core/kernel/consul-servers.ts";
 
 /** How a datacenter came to its known servers. */
 export const serverTrail = z.object({
-  /** The version of the cluster's settings with which they were last read. */
-  clusterUpdatedAt: z.string(),
+  /** The cluster's addresses when they were last read. */
+  addresses: z.array(z.string()),
   /** The servers before all of them changed at once. */
   formerServers: serverList,
   /** The address at which they changed to those of another connected datacenter, until a user dismisses that. */
@@ -14,23 +14,26 @@ export type ServerTrail = z.infer<typeof serverTrail>;
 
 type Tracked = { raftServers: Servers; trail?: ServerTrail | undefined };
 
+/** Up to 1.4, only the IDs were stored, so an unknown raft address counts as the same one. */
+const overlap = (first: Servers, second: Servers): boolean =>
+  shareServer(idsOf(first), idsOf(second)) && !areApart(first, second);
+
 /** A datacenter's trail after a health check has read its servers. @param connected can include `before` */
 export function nextTrail(
   before: Tracked | undefined,
-  { servers, address, clusterUpdatedAt }: { servers: Servers; address: string; clusterUpdatedAt: string },
+  { servers, address, addresses }: { servers: Servers; address: string; addresses: string[] },
   connected: readonly Tracked[],
 ): ServerTrail {
-  if (before?.trail === undefined) return { clusterUpdatedAt, formerServers: [], movedAddress: null };
-  const { trail, raftServers: formerServers } = before;
-  const hasTheseServers = (dc: Tracked): boolean => dc !== before && haveSameServer(dc.raftServers, servers);
+  const trail = before?.trail ?? { addresses, formerServers: [], movedAddress: null };
+  const formerServers = before?.raftServers ?? [];
+  const hasTheseServers = (dc: Tracked): boolean => dc !== before && overlap(dc.raftServers, servers);
+  const areJustSaved = trail.addresses.join() !== addresses.join();
   if (!areApart(formerServers, servers)) {
     const isStillMoved = trail.movedAddress !== null && connected.some(hasTheseServers);
-    return { ...trail, clusterUpdatedAt, movedAddress: isStillMoved ? trail.movedAddress : null };
+    return { ...trail, addresses, movedAddress: isStillMoved ? trail.movedAddress : null };
   }
   // If a cluster is connected twice, one of the two sees a rebuild first.
-  const hadOtherServers = (dc: Tracked): boolean =>
-    !haveSameServer(dc.trail?.formerServers ?? [], formerServers);
-  const hasMoved =
-    trail.clusterUpdatedAt === clusterUpdatedAt && connected.filter(hasTheseServers).some(hadOtherServers);
-  return { clusterUpdatedAt, formerServers, movedAddress: hasMoved ? address : null };
+  const hadOtherServers = (dc: Tracked): boolean => !overlap(dc.trail?.formerServers ?? [], formerServers);
+  const hasMoved = !areJustSaved && connected.filter(hasTheseServers).some(hadOtherServers);
+  return { addresses, formerServers, movedAddress: hasMoved ? address : null };
 }
