@@ -25,8 +25,12 @@ const columns: readonly Column<Row>[] = [
   {
     head: "Datacenters",
     phone: "line",
-    cell: ({ health, isLoading }) =>
-      isLoading ? <span className="t3">Loading…</span> : <Datacenters health={health} />,
+    cell: ({ health, isLoading, asideAddresses }) =>
+      isLoading ? (
+        <span className="t3">Loading…</span>
+      ) : (
+        <Datacenters health={health} isInDoubt={asideAddresses !== undefined} />
+      ),
   },
   {
     head: "Addresses",
@@ -103,14 +107,14 @@ const isFine = ({ state, movedAddress }: DatacenterHealth): boolean =>
   state === "ok" && movedAddress === undefined;
 
 /** Of many datacenters, those in trouble come first, and the overview has the rest. */
-function Datacenters({ health }: { health: readonly DatacenterHealth[] }) {
+function Datacenters({ health, isInDoubt }: { health: readonly DatacenterHealth[]; isInDoubt: boolean }) {
   if (health.length === 0) return <span className="t3">{unknownText}</span>;
   const more = health.length - datacentersShown;
   const shown = more > 0 ? [...health].sort((a, b) => Number(isFine(a)) - Number(isFine(b))) : health;
   return (
     <span className="row" style={{ gap: "0 12px", flexWrap: "wrap" }}>
       {shown.slice(0, datacentersShown).map((each) => (
-        <DatacenterState key={each.datacenter} health={each} />
+        <DatacenterState key={each.datacenter} health={each} isInDoubt={isInDoubt} />
       ))}
       {more > 0 && (
         <Link className="link" href={withQuery("/", { cluster: health[0]?.clusterId })}>
@@ -121,11 +125,12 @@ function Datacenters({ health }: { health: readonly DatacenterHealth[] }) {
   );
 }
 
-function DatacenterState({ health }: { health: DatacenterHealth }) {
+/** @param isInDoubt the cluster's addresses disagree, and Snapkeep may have chosen the wrong one */
+function DatacenterState({ health, isInDoubt }: { health: DatacenterHealth; isInDoubt: boolean }) {
   switch (health.state) {
     case "ok":
       return isFine(health) ? (
-        <StateText state="ok" word={health.datacenter} />
+        <StateText state={isInDoubt ? "warning" : "ok"} word={health.datacenter} />
       ) : (
         <StateText state="failed" word={health.datacenter} detail="other servers" />
       );
