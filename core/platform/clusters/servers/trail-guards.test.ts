@@ -24,9 +24,14 @@ it.each<[string, Partial<typeof move>, boolean]>([
   ["nothing changes after a move", { before: "x@9", wasMoved: true }, true],
   ["the other cluster is removed after a move", { before: "x@9", other: "", wasMoved: true }, false],
   ["its own servers are back", { before: "x@9", now: "a@1", wasMoved: true }, false],
+  ["they are back, and connected twice", { before: "x@9", now: "a@1", other: "a@1", wasMoved: true }, false],
 ])("if %s", (_, change, isMoved) => {
   const row = { ...move, ...change };
-  const trail = { addresses: ["lb"], formerServers: [], movedAddress: row.wasMoved ? "lb" : null };
+  const trail = {
+    addresses: ["lb"],
+    formerServers: toServers(row.wasMoved ? "a@1" : ""),
+    movedAddress: row.wasMoved ? "lb" : null,
+  };
   const before = { raftServers: toServers(row.before), trail: row.isUpgraded ? undefined : trail };
   const other = {
     raftServers: toServers(row.other),

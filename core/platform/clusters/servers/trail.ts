@@ -34,6 +34,7 @@ export function nextTrail(
   }
   // If a cluster is connected twice, one of the two sees a rebuild first.
   const hadOtherServers = (dc: Tracked): boolean => !overlap(dc.trail?.formerServers ?? [], formerServers);
-  const hasMoved = !areJustSaved && connected.filter(hasTheseServers).some(hadOtherServers);
+  const areBack = trail.movedAddress !== null && overlap(trail.formerServers, servers);
+  const hasMoved = !areJustSaved && !areBack && connected.filter(hasTheseServers).some(hadOtherServers);
   return { addresses, formerServers, movedAddress: hasMoved ? address : null };
 }
