@@ -9,7 +9,4 @@ export { pageKeyBytesFull } from "./limits.ts";
 export { type ContentsIndex, openContentsIndex } from "./open.ts";
 export { hasCutValue, isCutInIndex, isCutValue } from "./record-json.ts";
 export { isLongKey, longKeyStart, shortKey } from "./short-key.ts";
-export {
-  type ContentsIndexWriter,
-  createContentsIndexWriter,
-} from "./writer.ts";
+export { createContentsIndexWriter } from "./writer.ts";
