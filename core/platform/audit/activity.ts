@@ -1,3 +1,4 @@
+import { keyOf } from "#core/kernel/permission.ts";
 import type { ActivityEvent, AuditEntry } from "./contract.ts";
 import { activityMax } from "./reads.ts";
 import type { AuditService } from "./service.ts";
@@ -28,7 +29,7 @@ export async function activityOf(
   const filedElsewhere = (await audit.correlated(missing)).filter(
     ({ action, outcome }) => action === "restore.run" && outcome !== "intent",
   );
-  const all = [...events, ...filedElsewhere].map((event) => ({
+  const all = [...events.filter(isFirstFiling), ...filedElsewhere].map((event) => ({
     ...event,
     reallyOf: otherThan(id, restoredBy, event),
   }));
@@ -40,6 +41,17 @@ export async function activityOf(
 export async function restoredInstead(rollbacks: Rollbacks, entry: AuditEntry): Promise<string | null> {
   return otherThan(entry.snapshotId, await rollbacks.restoredByRollbacks(restoresOf([entry])), entry);
 }
+
+/** An access to the secrets of two datacenters has an entry for each. */
+const isFirstFiling = (event: AuditEntry, _: number, events: readonly AuditEntry[]): boolean =>
+  !events.some(
+    (other) =>
+      other.entry < event.entry &&
+      other.correlationId === event.correlationId &&
+      other.action === event.action &&
+      other.at === event.at &&
+      keyOf(other) !== keyOf(event),
+  );
 
 const restoresOf = (entries: readonly AuditEntry[]): string[] =>
   entries.filter(({ action }) => action === "restore.run").map(({ correlationId }) => correlationId);

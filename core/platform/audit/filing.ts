@@ -1,6 +1,7 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ActSubject } from "#core/kernel/operation.ts";
 import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import { type AuditOutcome, secretActions } from "./names.ts";
 import type { AuditStore } from "./store.ts";
 
 type Target = ActSubject["target"];
@@ -30,6 +31,13 @@ export function createFiling(store: Pick<AuditStore, "filesAmong">) {
       return filedTargets.get(target) ?? target;
     },
   };
+}
+
+/** An entry has one datacenter, but a comparison can show the secrets of two. The second gets an entry of its own. */
+export function secondScopeOf({ action, target }: ActSubject, outcome: AuditOutcome): Scope | null {
+  if (outcome !== "ok" || !secretActions.split(",").includes(action)) return null;
+  const [first, second] = target.scopes?.filter(({ clusterId }) => clusterId !== null) ?? [];
+  return first && second && keyOf(first) !== keyOf(second) ? second : null;
 }
 
 function moved(target: Target, file: Scope & { id: string }, writer: Scope): Target {

@@ -17,7 +17,7 @@ import type {
 } from "./contract.ts";
 import { exportRows } from "./export.ts";
 import { createFeeds, type Receiver } from "./feeds.ts";
-import { createFiling } from "./filing.ts";
+import { createFiling, secondScopeOf } from "./filing.ts";
 import { createFolderFiles } from "./folder-files.ts";
 import { openIntentsSql } from "./lookups-sql.ts";
 import { readMentions } from "./mentions.ts";
@@ -106,7 +106,11 @@ export function createAuditService(deps: AuditDeps) {
       outcome,
       detail: shortened(detail),
     };
-    return store.append({ at, ...row }, tx);
+    const entry = await store.append({ at, ...row }, tx);
+    const second = secondScopeOf({ ...subject, target }, outcome);
+    if (second !== null)
+      await store.append({ at, ...row, clusterId: second.clusterId, datacenter: second.datacenter }, tx);
+    return entry;
   }
 
   /** Archiving and checking wait for each other, because the check needs all rows. */

@@ -30,7 +30,7 @@ function datacenterText(stored: string, { cluster, labelOf }: Shown): string {
 /** `dc1, s-7f3k`, an ID, or the two sides of a comparison. */
 function readSnapshot(label: string, entry: Shown): Parts {
   const [, datacenter = "archive", id] = /^(?:(.*), )?(s-\S+)$/s.exec(label) ?? [];
-  if (id === undefined) return [name(label)];
+  if (id === undefined || datacenter.includes(" and ")) return readComparison(label, entry);
   const of = datacenter === "archive" ? [] : [words(" of "), name(datacenterText(datacenter, entry))];
   return [words("snapshot "), code(id), ...of];
 }
