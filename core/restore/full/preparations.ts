@@ -18,7 +18,6 @@ type Deps = Pick<RunDeps, "store" | "snapshots" | "clusters" | "clock" | "watchM
   jobs: RestoreJobs;
   newRows: ReturnType<typeof createNewRows>;
   row: (id: string) => Promise<RestoreRecord>;
-  hasLaterRestore: (restore: RestoreRecord, tx: Tx) => Promise<boolean>;
   safetyOf: (restore: RestoreRecord) => Promise<SnapshotDetail | null>;
 };
 
@@ -26,7 +25,7 @@ type Requester = StartedBy & { subject?: AuditSubject };
 
 /** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */
 export function createPreparations(deps: Deps) {
-  const { store, clusters, clock, jobs, newRows, row, hasLaterRestore, safetyOf } = deps;
+  const { store, clusters, clock, jobs, newRows, row, safetyOf } = deps;
 
   const needsApproval = async (clusterId: string) =>
     (await clusters.get(clusterId)).restoreApproval === "second-person";
@@ -98,7 +97,7 @@ export function createPreparations(deps: Deps) {
       const { safetySnapshotId, clusterId, datacenter } = restore;
       await assertConfirmed(input.confirmDatacenter, restore);
       const parts = {
-        hasLaterRestore: await hasLaterRestore(restore, tx),
+        sentLater: await store.sentLater(restore, tx),
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       };
@@ -147,7 +146,7 @@ export function createPreparations(deps: Deps) {
       jobs.assertNotStopping();
       const restore = await row(id);
       const whyNot = whyNoComparison(restore, {
-        hasLaterRestore: await hasLaterRestore(restore, tx),
+        sentLater: await store.sentLater(restore, tx),
         isOtherConsul: await isOtherConsul(clusters, restore),
         nowMs: clock.nowMs(),
       });

@@ -118,8 +118,14 @@ describe("a rollback without approval", () => {
       null,
     ],
     [
-      "is refused after an attempt with an unknown outcome",
+      "starts again after an attempt with an unknown outcome",
       () => addRestore({ sendNumber: 2, returnOf: "r-1", state: "unknown" }, "r-2"),
+      {},
+      null,
+    ],
+    [
+      "is refused after it has succeeded",
+      () => addRestore({ sendNumber: 2, returnOf: "r-1" }, "r-2"),
       {},
       "has run since",
     ],
@@ -155,6 +161,15 @@ describe("a rollback without approval", () => {
     await meanwhile();
     await expectRollback(refused, input);
   });
+});
+
+it("a restore isn't compared after a rollback with an unknown outcome", async () => {
+  await addRestore(unknown(0));
+  await addRestore({ sendNumber: 2, returnOf: "r-1", state: "unknown" }, "r-2");
+  const check = fixture.act(user("ada"), ({ tx }) =>
+    fixture.services.restores.prepareCheck("r-1", undefined, tx),
+  );
+  expect(await refusal(check)).toContain("has run since");
 });
 
 it("a restore isn't compared with another Consul that the cluster points to now", async () => {

@@ -29,7 +29,7 @@ import { lateImpactOf } from "./run/late-impact.ts";
 import { acceptedOf, mayServersDiffer } from "./run/outcome-words.ts";
 import { removedOf } from "./run/removed.ts";
 import { toStep } from "./step-titles.ts";
-import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
+import type { EventRecord, RestoreRecord, SampleRecord, SentLater } from "./store.ts";
 import { originOfRestore } from "./stored-origin.ts";
 
 const storedFindings = storedJson(
@@ -63,8 +63,7 @@ export type DetailParts = RowParts & {
   samples: readonly SampleRecord[];
   safety: SnapshotDetail | null;
   returns: readonly { id: string }[];
-  /** Another restore has sent data to the datacenter since, so its current data isn't from this one. */
-  hasLaterRestore: boolean;
+  sentLater: SentLater;
   /** The cluster no longer has the addresses of this restore. */
   isOtherConsul: boolean;
   withoutSafety: WithoutSafety;
@@ -172,7 +171,7 @@ function toSafety(safety: SnapshotDetail | null): RestoreDetail["safetySnapshot"
   return { id, takenAt, archiveBytes, raftIndex, pinned, state };
 }
 
-type SinceThen = Pick<DetailParts, "hasLaterRestore" | "isOtherConsul" | "nowMs">;
+type SinceThen = Pick<DetailParts, "sentLater" | "isOtherConsul" | "nowMs">;
 
 /** After this time, later changes hide the effects of a restore. */
 const checkForMs = 7 * 24 * 3_600_000;
@@ -180,11 +179,11 @@ const checkForMs = 7 * 24 * 3_600_000;
 /** Why it can't be compared again, or null. A failed restore that had sent data can still have been applied later. */
 export function whyNoComparison(
   row: RestoreRecord,
-  { hasLaterRestore, isOtherConsul, nowMs }: SinceThen,
+  { sentLater, isOtherConsul, nowMs }: SinceThen,
 ): string | null {
   const isOpen = row.state === "unknown" || (row.state === "failed" && row.firstByteSentAt !== null);
   if (!isOpen || row.clusterId === null) return "There is nothing to compare.";
-  if (hasLaterRestore)
+  if (sentLater !== null)
     return "Another restore has run since then, so the current data doesn't show the result of this one.";
   if (isOtherConsul)
     return `${otherConsulText}, so the current data doesn't show the result of this restore.`;
@@ -205,7 +204,7 @@ const returnForMs = 24 * 3_600_000;
 export function whyNoRollback(
   row: RestoreRecord,
   safety: SnapshotDetail | null,
-  { hasLaterRestore, isOtherConsul, nowMs }: SinceThen,
+  { sentLater, isOtherConsul, nowMs }: SinceThen,
 ): string | null {
   if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so there is nothing to roll back.";
   if (row.state === "running" || row.state === "interrupted" || row.state === "waiting")
@@ -215,7 +214,7 @@ export function whyNoRollback(
   if (safety.state !== "verified") return `The safety snapshot is ${safety.state}.`;
   if (safety.loadProblem?.isCertain) return `Can't roll back: ${safety.loadProblem.title}.`;
   if (row.clusterId === null) return "The cluster was removed from Snapkeep.";
-  if (hasLaterRestore)
+  if (sentLater === "restore")
     return "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.";
   if (isOtherConsul)
     return `${otherConsulText}. Start a new restore of the safety snapshot to review the impact first.`;

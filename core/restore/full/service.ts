@@ -67,7 +67,9 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     return restore;
   }
 
-  const hasLaterRestore = store.isSuperseded;
+  /** The restore that a chain of rollbacks began with. Only that has a preflight. */
+  const firstOf = async (restore: RestoreRecord): Promise<RestoreRecord> =>
+    restore.returnOf === null ? restore : firstOf(await row(restore.returnOf));
   const safetyOf = async ({ safetySnapshotId }: RestoreRecord) =>
     safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(nullIfExpected);
 
@@ -100,12 +102,12 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         samples: await store.samples(id),
         safety: await safetyOf(restore),
         returns: await store.returnsOf(id),
-        hasLaterRestore: await hasLaterRestore(restore),
+        sentLater: await store.sentLater(restore),
         isOtherConsul: await isOtherConsul(clusters, restore),
         withoutSafety: await maySkipSafety(deps, restore, []),
         authMethods: await authMethods.of(restore),
         lines: await store.linesToShow(restore),
-        undoneLines: restore.returnOf === null ? null : await store.linesToShow(await row(restore.returnOf)),
+        undoneLines: restore.returnOf === null ? null : await store.linesToShow(await firstOf(restore)),
         copyRole: await copyRoleOf(store, restore),
         openRepairs: await repairs.openOf(restore),
         nowMs: clock.nowMs(),
@@ -115,7 +117,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Takes too long for a transaction. @throws AppError `invalid_input`. */
     assertTokenAfter: newRows.assertTokenAfter,
-    ...createPreparations({ ...deps, jobs, newRows, row, hasLaterRestore, safetyOf }),
+    ...createPreparations({ ...deps, jobs, newRows, row, safetyOf }),
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<Prepared> {
       jobs.assertNotStopping();

@@ -5,6 +5,7 @@ import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -12,6 +13,7 @@ import { formatSentence } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { allOf, countOf } from "#core/kernel/words.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { newRestoreHref } from "#core/restore/full/names.ts";
 import { type ActDraft, emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
 import { hasTokenBlocker, isStanding } from "../_lib/preflight-words.ts";
 import { returnToSafety } from "../actions.ts";
@@ -101,6 +103,11 @@ export function ReturnDialog({ row, snapshotId, takenAt, reason = "", ...common 
         </p>
       )}
       {blockers.length === 0 && <Impact {...check} name={name} />}
+      {act.isError && check.preflight?.target.needsApproval && (
+        <Link className="link" href={newRestoreHref({ ...row, snapshotId })}>
+          Request a restore of the safety snapshot…
+        </Link>
+      )}
     </ActionDialog>
   );
 }

@@ -33,7 +33,7 @@ export function Rollback({ row }: { row: RestoreDetail }) {
         leftSection={<IconArrowBackUp aria-hidden />}
         onClick={() => dialog.open(row.id)}
       >
-        Roll back…
+        {row.returnOf === null ? "Roll back…" : "Reverse this rollback…"}
       </GuardedButton>
       <span className="fs12 t3">{row.whyNoReturn ?? "Rollback is available for 24 hours."}</span>
       {rollbackId !== undefined && (

@@ -279,8 +279,9 @@ function failedMeaning(row: VerdictFacts): string {
 function unknownWords(row: VerdictFacts, times: Times): Sentences {
   const dc = datacenterLabel(row);
   const point = pointInTime(row.snapshotTakenAt, times);
-  const back =
+  const afterRestore =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
+  const back = row.returnOf === null ? afterRestore : "roll back again";
   const unknownTitle = `It is unknown whether ${dc} was ${wordsOf(row).done}`;
   if (row.hasMetOtherServers)
     return {
