@@ -1,6 +1,7 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
 import { withLabel } from "#core/kernel/datacenter-label.ts";
+import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
@@ -36,6 +37,12 @@ function titleOf(one: SnapshotEntry): string {
   return one.mode === "file" ? "Uploaded snapshot" : "Snapshot";
 }
 
+/** A restore has a row of its own, with its time and link. */
+function noteWords(note: string): string {
+  const restore = parseRestoreNote(note);
+  return restore === null ? `“${note}”` : `${restore.when} the restore`;
+}
+
 export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: boolean): TimelineRow {
   const { id, state, mode, leader, knownLeader, maxStaleMs, source } = one;
   const common = { id, at: one.takenAt, href: `/snapshots/${id}` };
@@ -55,7 +62,7 @@ export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: b
       state === "taking" && "in progress",
       isFoundCopy(one) && "may be stale",
       by,
-      one.note !== "" && `“${one.note}”`,
+      one.note !== "" && noteWords(one.note),
       one.pinned && "pinned",
     ),
     snapshot: { state, mode, leader, knownLeader, lastContactMs, maxStaleMs, behindIndex, keys, isLatest },

@@ -1,6 +1,7 @@
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
 import { conflict, nullIfNotFound } from "#core/kernel/errors.ts";
+import { utcDayKey, utcTime } from "#core/kernel/time-words.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -138,7 +139,7 @@ export function createPartialRestoreOperations(deps: {
       reason: (input) => input.reason,
       run: async (context, input) => {
         const plan = await partialRestores.get(input.id);
-        const { clusterId, datacenter, counts, snapshotId } = plan;
+        const { clusterId, datacenter, counts, snapshotId, snapshotTakenAt: takenAt } = plan;
         if (clusterId === null || !plan.canApply)
           throw conflict("This plan can no longer be applied. Create a new one.");
         checkAccepted(plan.warnings, input);
@@ -148,7 +149,9 @@ export function createPartialRestoreOperations(deps: {
         const acls = selectsAcls(plan.selections) ? ", including ACL records" : "";
         const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
         const titles = plan.warnings.map(({ title }) => `"${title}"`).join(" and ");
-        const text = `restore ${changes} from ${snapshotId}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
+        const snapshot =
+          takenAt === null ? snapshotId : `the snapshot of ${utcDayKey(takenAt)} ${utcTime(takenAt)} UTC`;
+        const text = `restore ${changes} from ${snapshot}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
         const waiting = await approvals.hold(context, {
           operation: "recoveries.apply",
           input,

@@ -95,8 +95,8 @@ const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] =>
 /** Who, what and why wrap. Only the evidence is cut off. */
 function What({ row }: { row: AuditRow }) {
   const { edits, detail, reason } = row;
-  // The detail of a pin only repeats its edit.
-  const news = edits.some(({ label }) => label === detail) ? null : detail;
+  // The detail of a pin only repeats its edit, and that of sent data only adds IDs.
+  const news = row.action === "restore.send" || edits.some(({ label }) => label === detail) ? null : detail;
   const evidence = [edits.length === 0 ? "" : `(${edits.map(editText).join(" · ")})`, news ?? ""]
     .filter((text) => text !== "")
     .map(shortDetail)
