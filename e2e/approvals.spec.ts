@@ -27,6 +27,9 @@ test("a restore that needs an approval waits for another user, and both see its 
   await page.goto(`/restores/new?snapshot=${id}&preflight=${preflightId}`);
   await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await expect(page.getByText(/Someone else must approve/).first()).toBeVisible();
+  // The same servers under another name go back in time.
+  await expect(page.getByRole("main")).toContainText("has a server with the same ID and address");
+  await expect(page.getByRole("main")).not.toContainText("live hosts");
   const boxes = page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox");
   // The sessions in the snapshot cause at least one.
   await expect(boxes).not.toHaveCount(0);
@@ -98,8 +101,9 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
   await page.getByLabel("Reason").fill("CHG-4822");
   await page.getByRole("checkbox", { name: /^I want to copy data from \S+\/dc1/ }).click();
   await page.getByRole("button", { name: "Request approval" }).click();
-  const note = `ops-primary wants to restore 1 key or record from ${snapshotId}, including ACL records, despite`;
-  await expect(page.getByText(note, { exact: false })).toBeVisible();
+  const note =
+    /ops-primary wants to restore 1 key or record from the snapshot of [\d :-]+ UTC, including ACL records, despite/;
+  await expect(page.getByText(note)).toBeVisible();
   await expect(page.getByRole("button", { name: "Approve" })).toHaveAttribute("aria-disabled", "true");
 
   const storageState = await signInAs(world.snapkeep, "ops-policy", ["--role", "restorer"]);

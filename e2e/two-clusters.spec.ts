@@ -1,6 +1,7 @@
 import type { Page } from "@playwright/test";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { desktop, expectGoodLooks } from "./support/accessible.ts";
 import { ended, send } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
@@ -9,6 +10,7 @@ import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 let snapkeep: Awaited<ReturnType<typeof startSnapkeep>>;
 let production: SingleServer;
 let staging: SingleServer;
+let stagingProxy: FaultProxy;
 let page: Page;
 
 const startServer = () => startConsulServer({ acl: { management: "bootstrapped" } });
@@ -16,7 +18,8 @@ const headline = () => page.getByRole("region", { name: "Result" }).getByRole("h
 const rowWith = (text: string) => page.getByRole("row").filter({ hasText: text });
 
 const hostsIn = (consul: SingleServer) => callConsul(consul.target(), "GET", "/v1/catalog/service/orders-db");
-const timeTravel = /dead addresses|after the snapshot|stopped service|revoked|orders-db/;
+const timeTravel =
+  /dead addresses|after the snapshot|stopped service|revoked on purpose|valid again|orders-db/;
 let formUrl: string;
 
 /** Fills in the open form, and waits until staging has the data of production. */
@@ -35,31 +38,37 @@ async function copyProduction(reason: string, { savesToken }: { savesToken: bool
   await expect(headline()).toHaveText(/^staging\/dc1 was replaced with production\/dc1 as of /);
 }
 
-async function connect(name: string, consul: SingleServer): Promise<string> {
+async function connect(
+  name: string,
+  consul: SingleServer,
+  address = consul.server.httpAddress,
+): Promise<string> {
   await writeKey(consul.target(), "owner", name);
+  await writeKey(consul.target(), "vault/core/keyring", name);
   await callConsul(consul.target(), "PUT", "/v1/catalog/register", {
     Node: `${name}-db`,
     Address: "127.0.0.1",
     Service: { Service: "orders-db", Port: 5432 },
   });
-  const connection = { name, addresses: [consul.server.httpAddress], token: consul.managementToken };
+  const connection = { name, addresses: [address], token: consul.managementToken };
   return (await send<{ id: string }>(page, "post", "/clusters", connection)).id;
 }
 
 test.describe.configure({ mode: "serial" });
 test.beforeAll(async ({ browser }) => {
   [production, staging, snapkeep] = await Promise.all([startServer(), startServer(), startSnapkeep()]);
+  stagingProxy = await startFaultProxy({ target: staging.server.httpAddress });
   page = await browser.newPage({ baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) });
 });
 test.afterAll(async () => {
   await page?.close();
-  await Promise.all([snapkeep?.stop(), production?.stop(), staging?.stop()]);
+  await Promise.all([snapkeep?.stop(), stagingProxy?.stop(), production?.stop(), staging?.stop()]);
 });
 
 test("a download of production is restored into staging and rolled back, and production stays as it was", async () => {
   test.slow();
   const clusterId = await connect("production", production);
-  const stagingId = await connect("staging", staging);
+  const stagingId = await connect("staging", staging, stagingProxy.address);
   const { id } = await send<{ id: string }>(page, "post", "/snapshots", { clusterId, datacenter: "dc1" });
   await ended(page, `/snapshots/${id}`);
   await page.goto(`/snapshots/${id}`);
@@ -89,13 +98,17 @@ test("a download of production is restored into staging and rolled back, and pro
   await expect(page.getByRole("list", { name: "Preflight checks" }).getByRole("listitem")).toHaveText([
     /live hosts.*loses its data, and gets all secrets and tokens of production/,
     /token stops working/,
-    /same name but a new ID/,
+    /source's Vault.*If a Vault stores its data in staging/,
+    /same name but a new ID.*Both datacenters/,
   ]);
+  await expect(page.getByRole("main")).not.toContainText(/reverted|rebuilding/i);
   await expectGoodLooks(page, "the form for another cluster");
   formUrl = page.url().replace(/&?preflight=[^&]+/, "");
   await copyProduction("fill staging", { savesToken: true });
   await expect(headline()).not.toContainText("but");
   await expect(page.getByText("Reason: fill staging")).toBeVisible();
+  await expect(page.getByRole("main")).toContainText(/create a new token for it.*Start Vault here only if/);
+  await expect(page.getByRole("main")).not.toContainText(/Start Vault again|reverted/);
   const restoreUrl = page.url();
 
   await page.getByRole("button", { name: "Roll back…" }).click();
@@ -103,6 +116,11 @@ test("a download of production is restored into staging and rolled back, and pro
   await dialog.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
   await dialog.getByRole("button", { name: /^Roll back staging\/dc1 to / }).click();
   await expect(headline()).toHaveText(/^staging\/dc1 was rolled back to [^,]+$/);
+  await page.getByRole("button", { name: "Reverse this rollback…" }).click();
+  await expect(dialog).toContainText("another datacenter's live hosts");
+  await expect(dialog).toContainText("The rollback removes");
+  await page.goto(`/datacenters/${stagingId}/dc1`);
+  await expect(page.getByText("before the restore, pinned").first()).toBeVisible();
   await page.goto(restoreUrl);
   await expect(headline()).toHaveText("This restore of staging/dc1 was rolled back");
   await expect(page.getByText("Next steps")).toBeHidden();
@@ -120,7 +138,7 @@ test("a download of production is restored into staging and rolled back, and pro
     "rolled back staging/dc1",
   ])
     await expect(rowWith(deed).first()).toBeVisible();
-  await expect(rowWith("ran the preflight")).toHaveCount(2);
+  await expect(rowWith("ran the preflight")).toHaveCount(3);
   await expect(
     rowWith("restored staging/dc1").getByRole("link", { name: /^snapshot .*\d:\d\d/ }),
   ).toBeVisible();
@@ -149,8 +167,19 @@ test("the rollback of a copy waits for a token that works, and leaves the servic
   ).toBeVisible();
   await expect(page.getByRole("main")).not.toContainText(timeTravel);
 
+  const restorePath = new URL(page.url()).pathname;
+
+  // The ordinary form has the same blocker, and opens the same field.
+  await page.goto(formUrl);
+  const typedName = page.getByLabel("Type staging/dc1 to confirm");
+  await expect(page.getByText("Blockers can't be overridden.")).toBeVisible();
+  await expect(typedName).toBeDisabled();
+  await page.getByLabel("Token for this restore", { exact: true }).fill(` ${production.managementToken} `);
+  await expect(page.getByText(/no blockers/).first()).toBeVisible();
+  await expect(typedName).toBeEnabled();
+
   // A script has no dialog that stops it.
-  const failed = await send<{ id: string }>(page, "post", `${new URL(page.url()).pathname}/return`, {
+  const failed = await send<{ id: string }>(page, "post", `${restorePath}/return`, {
     confirmDatacenter: "dc1",
     reason: "test is over",
   });
@@ -175,4 +204,25 @@ test("the rollback of a copy waits for a token that works, and leaves the servic
   await expect(page.getByRole("main")).not.toContainText(timeTravel);
   expect(await hostsIn(staging)).toMatchObject([{ Node: "staging-db" }]);
   expect(await hostsIn(production)).toMatchObject([{ Node: "production-db" }]);
+});
+
+test("a preflight that hangs doesn't block a rollback, and reversing a rollback is a copy", async () => {
+  await page.clock.install();
+  await page.reload();
+  const held = await stagingProxy.hold("answer", { path: "/v1/snapshot", times: 1 });
+  await page.getByRole("button", { name: "Reverse this rollback…" }).click();
+  const dialog = page.getByRole("dialog");
+  const rollBack = dialog.getByRole("button", { name: /^Roll back staging/ });
+  await dialog.getByLabel("Reason").fill("one more test");
+  await dialog.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
+  await held.reached;
+  await expect(rollBack).toBeDisabled();
+  await page.clock.fastForward(30_000);
+  await expect(dialog).toContainText("Checking the impact…");
+  await rollBack.click();
+
+  await expect(page.getByRole("main")).toContainText(/Keep applications away.*Start Vault here only if/);
+  expect(await readKey({ ...production.target(), httpAddress: staging.server.httpAddress }, "owner")).toBe(
+    "production",
+  );
 });

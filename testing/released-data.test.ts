@@ -129,7 +129,7 @@ it.each<[string, (text: string) => unknown]>([
 
 it("the restores of 1.2.0 keep the numbers of removed and reverted records", () => {
   const removed = released("Restore.verdictJson").map((verdictJson) =>
-    removedOf({ verdictJson, returnOf: null }),
+    removedOf({ verdictJson, returnOf: null, originJson: null }),
   );
   expect(unreadable.splice(0)).toEqual([]);
   expect(removed).toContainEqual(expect.objectContaining({ count: 5, reverted: 1, wasEmpty: false }));

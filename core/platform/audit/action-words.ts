@@ -151,7 +151,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "restore.plan_node_repair": "list the nodes to repair after the restore of {restore}",
   "restore.preflight": "run the preflight for a restore of {restore}",
   "restore.dismiss_repairs": "decline the open repairs after the restore of {restore}",
-  "restore.previous_token": "set the previous ACL token after the restore of {restore}",
+  "restore.previous_token": "set the snapshot's ACL token after the restore of {restore}",
   "restore.repair_nodes": "repair the nodes after the restore of {restore}",
   "restore.request": (entry) =>
     isExpiry(entry)

@@ -1,7 +1,7 @@
 import { joinSteps, toNextSteps } from "#core/restore/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
-import { copyRollbackStep, copyStep } from "./copy/steps.ts";
+import { copiedTokensStep, copiedVaultStep, copyRollbackStep, copyStep } from "./copy/steps.ts";
 import { deletedTokenSteps } from "./preflight/deleted-tokens-line.ts";
 import { type CheckResult, isWithoutAcls } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/origin-line.ts";
@@ -32,7 +32,7 @@ export function nextStepsOf(
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
   const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");
   const replacing = toNextSteps({ snapkeepToken: isTokenGone && !has("primary") });
-  const steps = toNextSteps({
+  const needed = {
     ...outsideSteps(warnings),
     // The rollback has removed the copied peerings.
     ...(copyRole === "rollback" && { copiedPeering: false }),
@@ -44,8 +44,16 @@ export function nextStepsOf(
     mesh: warnings.some(({ reason }) => reason === otherTrustDomain),
     sessions: has("sessions"),
     cachedIntentions: workloads?.hasIntentionsBack === true,
-  });
-  if (copyRole === "copy") return [copyStep(origin), ...replacing, ...steps];
+  };
+  if (copyRole === "copy")
+    return [
+      copyStep(origin),
+      ...replacing,
+      ...(needed.agentTokens ? [copiedTokensStep] : []),
+      ...(needed.vault ? [copiedVaultStep] : []),
+      ...toNextSteps({ ...needed, agentTokens: false, vault: false }),
+    ];
+  const steps = toNextSteps(needed);
   if (copyRole === "rollback") return [...replacing, ...steps, copyRollbackStep];
   const joining = returnOf === null ? joinSteps(lines, { isOriginUnknown: origin?.kind === "unknown" }) : [];
   // Tokens follow the leader's restart, with which a secondary datacenter replicates their deletion again. Workloads come

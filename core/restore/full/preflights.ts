@@ -92,7 +92,7 @@ export function createPreflights(deps: PreflightsDeps) {
   ): Promise<void> {
     const { snapshotId, clusterId, datacenter } = row;
     const fold = (lines: readonly CheckResult[]) =>
-      foldForCopy(lines, isCopy(originIn(lines)) ? "copy" : copyRole);
+      foldForCopy(lines, isCopy(originIn(lines)) ? "copy" : copyRole, storedLabelOf(row));
     const context = {
       token,
       signal,
@@ -184,7 +184,7 @@ export function createPreflights(deps: PreflightsDeps) {
         preflightLine.array().parse(results),
         origin,
         reach,
-        isCopy(origin) ? copyWords("another datacenter", storedLabelOf(preflight)) : undefined,
+        isCopy(origin) ? copyWords("another datacenter", storedLabelOf(preflight), origin) : undefined,
       );
       return {
         id,

@@ -200,7 +200,7 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
       { ...userWith("administrator"), userId: "u-approver" },
     );
     const row = await words.ended(id);
-    expect(repairsOf(row)).toEqual(["Previous ACL token not saved", "Nodes repaired"]);
+    expect(repairsOf(row)).toEqual(["Snapshot's ACL token not saved", "Nodes repaired"]);
     expect(row.openRepairs).toMatchObject({ staleNodes: 0, isTokenRejected: true });
     const entry = (await snapkeep.auditRows()).findLast(({ action }) => action === "restore.previous_token");
     expect(entry?.outcome).toBe("denied");

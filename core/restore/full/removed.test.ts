@@ -6,7 +6,7 @@ it.each([
   ["rollback", "r-1"],
 ])("says that the %s removed the records", (action, returnOf) => {
   const verdictJson = JSON.stringify({ replaced: [{ kind: "kv", removed: 1, changed: 0 }] });
-  expect(removedOf({ verdictJson, returnOf })?.text).toBe(`The ${action} removed 1 key.`);
+  expect(removedOf({ originJson: null, verdictJson, returnOf })?.text).toBe(`The ${action} removed 1 key.`);
 });
 
 it.each([
@@ -19,5 +19,5 @@ it.each([
   [2, 0, "The rollback removed 2 keys, and added 1 key."],
 ])("counts the added records beside %i removed and %i reverted ones", (removed, changed, text) => {
   const verdictJson = JSON.stringify({ replaced: [{ kind: "kv", removed, changed, added: 1 }] });
-  expect(removedOf({ verdictJson, returnOf: "r-1" })?.text).toBe(text);
+  expect(removedOf({ originJson: null, verdictJson, returnOf: "r-1" })?.text).toBe(text);
 });

@@ -60,10 +60,10 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
     skipped: "New ACL token not saved",
   },
   previous_token: {
-    running: "Saving the previous ACL token",
-    done: "Previous ACL token saved",
-    failed: "Previous ACL token not saved",
-    skipped: "Previous ACL token not saved",
+    running: "Saving the snapshot's ACL token",
+    done: "Snapshot's ACL token saved",
+    failed: "Snapshot's ACL token not saved",
+    skipped: "Snapshot's ACL token not saved",
   },
   nodes: {
     running: "Repairing nodes",

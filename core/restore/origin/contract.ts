@@ -13,5 +13,10 @@ export const origin = z.object({
   kind: z.enum(["same", "other", "unknown"]),
   /** The other datacenter. Also null if the caller's roles don't cover it. */
   source: source.nullable(),
+  /**
+   * What the preflight of a full restore saw of the source's servers. `shared`: they are the target's, which is connected
+   * twice. `unavailable`: Snapkeep knew of no leader there.
+   */
+  sourceServers: z.enum(["shared", "unavailable"]).optional(),
 });
 export type Origin = z.infer<typeof origin>;

@@ -14,4 +14,4 @@ export function sourceName({ kind, source }: Origin, labelOf: LabelOf): string {
 
 /** Whether a restore with this origin copies another connected datacenter. Ask before the source is hidden from a user. */
 export const isCopy = (origin: Origin | null): boolean =>
-  origin?.source?.clusterId != null && origin.source.datacenter !== null;
+  origin?.source?.clusterId != null && origin.source.datacenter !== null && origin.sourceServers !== "shared";

@@ -199,6 +199,30 @@ describe("into another cluster", { tags: ["linux"] }, () => {
     },
   );
 
+  it("a value that is read in a comparison counts once for each datacenter", async () => {
+    await writeKey(servers.staging.target(), "app/owner", "staging");
+    const own = await snapkeep.take(staging);
+    const { id } = await snapkeep.execute("comparisons.start", {
+      a: { snapshotId: own.id },
+      b: { snapshotId: snapshots.unlabelled },
+    });
+    await expect.poll(async () => (await snapkeep.execute("comparisons.get", { id })).phase).toBe("done");
+    const keyId = Buffer.from("app/owner").toString("base64url");
+    await snapkeep.execute("comparisons.value", { id, keyId });
+    await snapkeep.execute("comparisons.reveal", { id, keyId, reason: "a test of the log" });
+    for (const { clusterId } of [production, staging]) {
+      const { rows } = await snapkeep.execute("audit.list", {
+        clusterId,
+        targetId: own.id,
+        action: secretActions,
+        outcome: "ok",
+      });
+      expect(rows.map(({ action }) => action)).toEqual(["secret.reveal", "snapshot.values"]);
+    }
+    const { events } = await snapkeep.execute("audit.custody", { id: own.id });
+    expect(events.filter(({ action }) => action === "secret.reveal")).toHaveLength(1);
+  });
+
   it("a user whose role only covers the target never sees the source's name", async () => {
     const id = snapshots["wrongly labelled"];
     const user = userWith("restorer", staging);
@@ -241,4 +265,17 @@ describe("onto new servers", { tags: ["linux"] }, () => {
     ["wrongly labelled", "staging", "same_cluster", null],
     ["unlabelled", "unknown", "origin", "list"],
   ])("the %s snapshot has the origin %s", (...row) => expectOrigin(production, servers.rebuilt, row));
+});
+
+it("a copy of a source that is down has advice for a disaster recovery, too", {
+  tags: ["linux"],
+}, async () => {
+  await servers.rebuilt.stop();
+  await snapkeep.execute("datacenters.check", production);
+  const { preflight, restore } = words(snapshots.taken);
+  const { id, lines } = await preflight(staging);
+  expect(lines[0]).toMatchObject({ name: "same_cluster", todo: expect.stringContaining("takes its place") });
+  const { nextSteps } = await restore({ ...staging, preflightId: id, accepted: [...alwaysRequired] });
+  expect(nextSteps[0]?.title).toContain("Unless this datacenter takes the place of production/dc1");
+  expect(JSON.stringify([lines, nextSteps])).not.toContain("live hosts");
 });

@@ -5,7 +5,7 @@ const isHidden = (origin: Origin | null, reach: Reach): boolean =>
   origin?.source?.clusterId != null && !touches(reach, origin.source);
 
 export const originWithin = <Known extends Origin | null>(origin: Known, reach: Reach): Known | Origin =>
-  isHidden(origin, reach) ? { kind: "other", source: null } : origin;
+  isHidden(origin, reach) ? { ...origin, kind: "other", source: null } : origin;
 
 const hiddenWords = {
   detail: "Your roles don't cover the datacenter that the snapshot is from.",

@@ -26,6 +26,12 @@ export function originWarning({ origin, label, target, labelOf }: Route): Origin
       title: "The snapshot's origin is unknown",
       detail: `Snapkeep can't tell whether this file is from ${labelOf(target)} or from another cluster.`,
     };
+  if (origin.sourceServers === "shared")
+    return {
+      ...common,
+      title: "The snapshot is listed under another datacenter or cluster",
+      detail: `It is listed under ${from}, but has a server with the same ID and address as ${labelOf(target)}.`,
+    };
   return {
     ...common,
     title: "The snapshot is from another datacenter or cluster",

@@ -65,11 +65,11 @@ export function ImpactPanel({ preflight, name }: Props) {
         density="compact"
         narrow
         empty={null}
-        columns={columns}
+        columns={columnsOf(preflight)}
         rows={rowsOf(impact, byType)}
         rowKey={({ key }) => key}
       />
-      <Keys impact={impact} />
+      <Keys impact={impact} isCopy={preflight.isCopy} />
     </Panel>
   );
 }
@@ -106,14 +106,14 @@ const count = (head: string, of: "comesBack" | "reverts" | "disappears", tone: s
   cell: (row) => <span className={row[of] === 0 ? "t3" : tone}>{formatNumber(row[of])}</span>,
 });
 
-const columns: readonly Column<Row>[] = [
+const columnsOf = ({ isCopy }: Preflight): Column<Row>[] => [
   { head: "Records", cell: ({ label }) => label },
-  count("Restored", "comesBack", "c-good"),
-  count("Reverted", "reverts", "c-warn"),
+  count(isCopy ? "Added" : "Restored", "comesBack", "c-good"),
+  count(isCopy ? "Replaced" : "Reverted", "reverts", "c-warn"),
   count("Removed", "disappears", "c-bad"),
 ];
 
-function Keys({ impact }: { impact: Impact }) {
+function Keys({ impact, isCopy }: { impact: Impact; isCopy: boolean }) {
   const more = impact.keysTotal - impact.keys.length;
   return (
     <LongList className={classes.keys} label="Keys that change">
@@ -127,7 +127,7 @@ function Keys({ impact }: { impact: Impact }) {
               redacted
             </Tag>
           )}
-          <span className="t3 fs12 nowrap">{keyChangeWords(key)}</span>
+          <span className="t3 fs12 nowrap">{keyChangeWords(key, isCopy)}</span>
         </li>
       ))}
       <li className="t3 fs12">

@@ -85,12 +85,16 @@ export const keyChanges = {
   disappears: { sign: "−", word: "removed", tone: "bad" },
 } as const satisfies Record<ImpactKey["change"], { sign: string; word: string; tone: string }>;
 
+const copiedWords = { comes_back: "added", reverts: "replaced", disappears: "removed" };
+
 /** `reverted, 72 B to 64 B`: the live size, then the size after the restore. */
-export function keyChangeWords({ change, liveBytes, snapshotBytes }: ImpactKey): string {
+export function keyChangeWords({ change, liveBytes, snapshotBytes }: ImpactKey, isCopy = false): string {
   const sizes = [liveBytes, snapshotBytes]
     .filter((bytes) => bytes !== null)
     .map((bytes) => formatBytes(bytes));
-  return [keyChanges[change].word, sizes.join(" to ")].filter((part) => part !== "").join(", ");
+  return [isCopy ? copiedWords[change] : keyChanges[change].word, sizes.join(" to ")]
+    .filter((part) => part !== "")
+    .join(", ");
 }
 
 /** Summarizes the impact in one line. */

@@ -1,37 +1,82 @@
 import { countOf } from "#core/kernel/words.ts";
+import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopy } from "#core/restore/origin/names.ts";
 import type { PreflightLine } from "../contract.ts";
 import { type CheckResult, inOrder } from "../preflight/line.ts";
 import type { CopyRole } from "./role.ts";
+import { copiedVaultText } from "./steps.ts";
 
 type Words = Pick<PreflightLine, "title" | "detail" | "todo" | "accept">;
 
 /** The one warning of a copy. Its title names no source, because users who can't see the source also read it in errors. */
-export const copyWords = (source: string, target: string): Words => ({
-  title: `Lookups in ${target} will return another datacenter's live hosts`,
-  detail: `${target} loses its data, and gets all secrets and tokens of ${source}. Applications that use ${target} can then connect to the services of ${source}.`,
-  todo: "Stop the applications that must not reach those services, or block their access first.",
-  accept: `I want to replace ${target} with data from ${source}`,
-});
-
-/**
- * Folds the warnings that only say that two datacenters differ, and takes the trip back in time out of their words. They
- * stay warnings, because scripts accept them by name.
- */
-export function foldForCopy(lines: readonly CheckResult[], role: CopyRole): CheckResult[] {
-  const folded = lines.map((line) => {
-    const words = role !== null && line.result === "warning" ? foldedWords(line) : null;
-    // Without the warning of a copy, only these two say that data is lost, and which nodes are reaped.
-    const isNeeded = (line.name === "age" || line.name === "nodes") && !lines.some(isCopyWarning);
-    return words === null || isNeeded ? line : { ...line, ...words, isFolded: true };
-  });
-  const copyWarning = folded.find(isCopyWarning);
-  return copyWarning === undefined
-    ? folded
-    : inOrder([copyWarning, ...folded.filter((line) => line !== copyWarning)]);
+export function copyWords(source: string, target: string, origin: Origin | null): Words {
+  const replaced = `${target} loses its data, and gets all secrets and tokens of ${source}.`;
+  const accept = `I want to replace ${target} with data from ${source}`;
+  if (origin?.sourceServers === "unavailable")
+    return {
+      title: "The snapshot is from another datacenter, where Snapkeep sees no leader",
+      detail: `${replaced} Its lookups then return that datacenter's hosts, which may still be running.`,
+      todo: `That is expected if ${target} takes its place. Otherwise, first stop the applications that must not reach those hosts.`,
+      accept,
+    };
+  return {
+    title: `Lookups in ${target} will return another datacenter's live hosts`,
+    detail: `${replaced} Applications that use ${target} can then connect to the services of ${source}.`,
+    todo: "Stop the applications that must not reach those services, or block their access first.",
+    accept,
+  };
 }
 
-const isCopyWarning = ({ origin }: CheckResult): boolean => isCopy(origin ?? null);
+/**
+ * Folds the warnings that only say that two datacenters differ, and takes the trip back in time out of all words. They
+ * stay warnings, because scripts accept them by name.
+ */
+export function foldForCopy(lines: readonly CheckResult[], role: CopyRole, target: string): CheckResult[] {
+  if (role === null) return [...lines];
+  const originLine = role === "copy" ? lines.find(({ origin }) => origin !== undefined) : undefined;
+  const others = lines
+    .filter((line) => line !== originLine)
+    .map((line) => {
+      if (line.result !== "warning") return line;
+      const words = foldedWords(line);
+      // Without the warning of a copy, only these two say that data is lost, and which nodes are reaped.
+      const isNeeded = (line.name === "age" || line.name === "nodes") && originLine === undefined;
+      return words === null || isNeeded
+        ? { ...line, ...standingWords(line, role, target) }
+        : { ...line, ...words, isFolded: true };
+    });
+  return originLine === undefined ? others : inOrder([toCopyWarning(originLine, target), ...others]);
+}
+
+/** Reversing a rollback copies again, although its snapshot is the target's own. */
+function toCopyWarning(line: CheckResult, target: string): CheckResult {
+  if (isCopy(line.origin ?? null)) return line;
+  // Scripts have to accept `same_cluster`, so a check that had passed takes the other name.
+  const name = line.result === "pass" ? "origin" : line.name;
+  return {
+    ...line,
+    name,
+    result: "warning",
+    isExpected: false,
+    ...copyWords("another datacenter", target, null),
+  };
+}
+
+function standingWords({ name, reason }: CheckResult, role: CopyRole, target: string): Partial<Words> {
+  if (name === "node_ids")
+    return {
+      todo: "Both datacenters use these node names. A restore that you start in the console repairs the target's nodes. That needs a token from the snapshot with node:write.",
+    };
+  if (name !== "vault" || role !== "copy") return {};
+  return {
+    ...(reason === "found" && {
+      title: "The snapshot contains the storage of the source's Vault",
+      detail: copiedVaultText,
+    }),
+    todo: `If a Vault stores its data in ${target}, stop that Vault before the restore.`,
+    accept: `No running Vault stores its data in ${target}`,
+  };
+}
 
 function foldedWords({ name, reason, extent }: CheckResult): Partial<Words> | null {
   const common = {
@@ -47,7 +92,7 @@ function foldedWords({ name, reason, extent }: CheckResult): Partial<Words> | nu
       return reason === "gone"
         ? {
             title: "The snapshot has nodes that aren't members of the target",
-            todo: "Don't join them to the target, because that merges the two clusters.",
+            todo: "Unless their servers are gone for good, don't join them to the target: that merges the two clusters.",
           }
         : {};
     case "workloads":

@@ -53,7 +53,7 @@ function foreignLine(route: Route, hasOtherCa: boolean): CheckResult | null {
         todo: route.origin.kind === "unknown" ? "Check that you have chosen the right file." : todo,
         accept: `I want to replace ${targetName} with data from ${words.sourceName}`,
       }),
-      ...(isCopy(route.origin) && copyWords(words.sourceName, targetName)),
+      ...(isCopy(route.origin) && copyWords(words.sourceName, targetName, route.origin)),
     };
   if (!hasOtherCa) return null;
   return warning("same_cluster", "The snapshot has another cluster ID than the target", {

@@ -23,7 +23,7 @@ const listed = (clauses: readonly string[]): string =>
 /** The text has no names, so notification channels can get it. */
 export function describeReplaced(
   replaced: readonly Replaced[],
-  action: "restore" | "rollback" = "restore",
+  action: "restore" | "rollback" | "copy" = "restore",
 ): RemovedCounts {
   const total = (how: "removed" | "changed" | "added") => ({
     count: replaced.reduce((sum, counts) => sum + (counts[how] ?? 0), 0),
@@ -31,7 +31,7 @@ export function describeReplaced(
   });
   const [removed, changed, added] = [total("removed"), total("changed"), total("added")];
   const others = [
-    ...(changed.count === 0 ? [] : [`reverted ${changed.words}`]),
+    ...(changed.count === 0 ? [] : [`${action === "copy" ? "replaced" : "reverted"} ${changed.words}`]),
     ...(added.count === 0 ? [] : [`added ${added.words}`]),
   ];
   const nothing = "no keys, ACL records or config entries";

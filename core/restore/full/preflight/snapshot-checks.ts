@@ -1,8 +1,9 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { Servers } from "#core/kernel/consul-servers.ts";
+import { type Servers, serversIn } from "#core/kernel/consul-servers.ts";
 import { labelsAmongClusters } from "#core/kernel/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { areOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
+import { withSourceServers } from "../copy/source-servers.ts";
 import { addressLines, sharedServersLine } from "./address-lines.ts";
 import { drillLines } from "./archive-lines.ts";
 import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
@@ -35,7 +36,11 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const labelOf = labelsAmongClusters(await clusters.list());
     const { name: clusterName, addresses } = await clusters.get(clusterId);
     const route = {
-      origin: await findOrigin(deps, snapshot, target),
+      origin: withSourceServers(await findOrigin(deps, snapshot, target), {
+        inSnapshot: serversIn(snapshot.meta),
+        inTarget: servers,
+        datacenters: deps.health.lastKnown(),
+      }),
       label: {
         ...snapshot,
         datacenter: snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null,

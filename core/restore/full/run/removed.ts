@@ -6,10 +6,12 @@ import { lossKinds } from "#core/inspect/changes/names.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { storedJson } from "#core/kernel/stored-json.ts";
+import { isCopy } from "#core/restore/origin/names.ts";
 import type { RemovedRecords } from "../contract.ts";
 import { isEmpty } from "../preflight/empty-target.ts";
 import { countedKinds, describeReplaced, replacedIn } from "../preflight/replaced-counts.ts";
 import type { RestoreRecord } from "../store.ts";
+import { originOfRestore } from "../stored-origin.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
 
 type Deps = Pick<RunDeps, "snapshots" | "contents">;
@@ -86,8 +88,10 @@ async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
 }
 
 /** null: they weren't counted. */
-export function removedOf(row: Pick<RestoreRecord, "verdictJson" | "returnOf">): RemovedRecords | null {
+export function removedOf(
+  row: Pick<RestoreRecord, "verdictJson" | "returnOf" | "originJson">,
+): RemovedRecords | null {
   const { replaced, wasEmpty = false } = stored.readOr(row.verdictJson, {});
-  const action = row.returnOf === null ? "restore" : "rollback";
+  const action = isCopy(originOfRestore(row)) ? "copy" : row.returnOf === null ? "restore" : "rollback";
   return replaced === undefined ? null : { ...describeReplaced(replaced, action), wasEmpty };
 }

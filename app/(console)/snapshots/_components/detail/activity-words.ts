@@ -152,8 +152,8 @@ const kinds: Readonly<Record<string, Kind>> = {
   "restore.dismiss_repairs": { icon: IconRestore, done: "Repairs dismissed", act: "Dismissing repairs" },
   "restore.previous_token": {
     icon: IconRestore,
-    done: "Previous ACL token set",
-    act: "Setting the previous ACL token",
+    done: "Snapshot's ACL token set",
+    act: "Setting the snapshot's ACL token",
   },
   "restore.save_token": { icon: IconRestore, done: "New ACL token set", act: "Setting a new ACL token" },
   "restore.finish_watch": { icon: IconRestore, done: "Monitoring ended", act: "Ending monitoring" },

@@ -1,0 +1,26 @@
+import { haveSameServer, type Servers } from "#core/kernel/consul-servers.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import type { Origin } from "#core/restore/origin/contract.ts";
+import { isCopy } from "#core/restore/origin/names.ts";
+
+export type SeenServers = {
+  inSnapshot: Servers;
+  inTarget: Servers;
+  datacenters: readonly Pick<DatacenterHealth, "clusterId" | "datacenter" | "state">[];
+};
+
+/**
+ * Servers that get their own snapshot go back in time, under whichever name they are connected. An unavailable source
+ * may be gone, or only out of Snapkeep's reach, so its restore stays a copy, with advice for both cases.
+ */
+export function withSourceServers(
+  origin: Origin,
+  { inSnapshot, inTarget, datacenters }: SeenServers,
+): Origin {
+  const { source } = origin;
+  if (source === null || !isCopy(origin)) return origin;
+  if (haveSameServer(inSnapshot, inTarget)) return { ...origin, sourceServers: "shared" };
+  const hasLeader = datacenters.some((dc) => keyOf(dc) === keyOf(source) && dc.state === "ok");
+  return hasLeader ? origin : { ...origin, sourceServers: "unavailable" };
+}
