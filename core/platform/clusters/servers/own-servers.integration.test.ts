@@ -92,19 +92,26 @@ it("another cluster's address stays aside through an outage, a save and a restar
     .not.toContain("address");
 });
 
-it.each([
-  ["health check", async (dc: Datacenter) => (await check(dc)).leader],
+it.each<[string, (dc: Datacenter, snapshotId: string) => Promise<unknown>]>([
+  [
+    "preflight",
+    async (dc: Datacenter, snapshotId: string) => {
+      await endedPreflight(snapkeep, { ...dc, snapshotId });
+      return (await check(dc)).leader;
+    },
+  ],
   ["health round", async (dc: Datacenter) => (await afterRound(dc))?.leader],
   ["snapshot", async (dc: Datacenter) => (await snapkeep.take(dc)).leader],
 ])("a %s doesn't follow the first address into another cluster", async (_, leaderOf) => {
   // The second address is in another datacenter of the federation.
   const dc = await connect("shop", proxy.address, addressOf(own.secondary));
-  expect(await snapkeep.take({ ...dc, datacenter: "dc2" })).toMatchObject({ state: "verified" });
+  const { id, state } = await snapkeep.take({ ...dc, datacenter: "dc2" });
+  expect(state).toBe("verified");
   expect(await openAlerts()).toEqual([]);
   proxy.retarget(addressOf(other));
-  expect(await leaderOf(dc)).not.toBe(other.servers[0]?.serverAddress);
+  expect(await leaderOf(dc, id)).not.toBe(other.servers[0]?.serverAddress);
   await expectAlertAbout(proxy.address);
-  expect(await leaderOf(dc)).toBe(own.primary.servers[0]?.serverAddress);
+  expect(await leaderOf(dc, id)).toBe(own.primary.servers[0]?.serverAddress);
   expect((await check(dc)).newServersSince).toBeUndefined();
 });
 
