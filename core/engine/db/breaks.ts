@@ -1,3 +1,5 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+
 const workMs = 10;
 
 /**
@@ -7,16 +9,24 @@ const workMs = 10;
  */
 export function createBreaks(): () => Promise<void> | undefined {
   let turn: { beganMs: number; end: Promise<void> } | null = null;
-  return () => {
+
+  function currentTurn() {
     turn ??= {
       beganMs: performance.now(),
-      end: new Promise((resolve) => {
-        setImmediate(() => {
-          turn = null;
-          resolve();
-        });
+      end: nextTurn().then(() => {
+        turn = null;
       }),
     };
-    return performance.now() - turn.beganMs < workMs ? undefined : turn.end;
-  };
+    return turn;
+  }
+
+  async function takeBreak(): Promise<void> {
+    await currentTurn().end;
+    // After a request's callback, the first immediate runs before any timer or other request.
+    await nextTurn();
+    // The statement that has waited counts towards the new turn.
+    currentTurn();
+  }
+
+  return () => (performance.now() - currentTurn().beganMs < workMs ? undefined : takeBreak());
 }
