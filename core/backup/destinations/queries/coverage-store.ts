@@ -43,16 +43,24 @@ export const badCopiesSql = ({ indexedBy }: SqlDialect, waiting: string): string
 /** Counts archives and copies per datacenter. */
 export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
   return {
-    /** Good snapshots by datacenter. @param offHostIds the destinations that outlive this host. */
+    /**
+     * Good snapshots by datacenter. They are counted in an index, and only the latest is read, for its cluster's name.
+     * @param offHostIds the destinations that outlive this host.
+     */
     datacenters: (offHostIds: readonly string[], now: Date) =>
       prisma
         .$queryRawUnsafe<DatacenterRow[]>(
-          `SELECT "clusterId", "datacenter", MAX("clusterName") AS "clusterName", COUNT(*) AS "snapshots",
+          `WITH "dc" AS (SELECT "clusterId", "datacenter", MAX("takenAt") AS "namedAt", COUNT(*) AS "snapshots",
           MAX(CASE WHEN "state" = 'verified' AND "takenAt" <= ? THEN "takenAt" END) AS "latestAt",
           COUNT(*) FILTER (WHERE NOT EXISTS (SELECT 1 FROM "Copy" AS "c" WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good'
             AND "c"."destinationId" IN (${dialect.texts("?")}))) AS "onlyHere"
-        FROM "Snapshot" AS "s" WHERE "state" IN ('verified', 'stale')
-        GROUP BY "clusterId", "datacenter"`,
+        FROM "Snapshot" AS "s" WHERE ${dialect.unindexed('"state"')} IN ('verified', 'stale')
+        GROUP BY "clusterId", "datacenter")
+        SELECT "clusterId", "datacenter", "snapshots", "latestAt", "onlyHere",
+          (SELECT MAX("clusterName") FROM "Snapshot" AS "s" WHERE "s"."takenAt" = "dc"."namedAt"
+            AND ${dialect.sameName('"s"."clusterId"', '"dc"."clusterId"')}
+            AND ${dialect.sameName('"s"."datacenter"', '"dc"."datacenter"')}) AS "clusterName"
+        FROM "dc"`,
           now,
           JSON.stringify(offHostIds),
         )
@@ -99,10 +107,12 @@ export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma"
         WHERE "position" = 1 ORDER BY "state", "takenAt" DESC`),
     /** Matching good snapshots from before the destination was added, without a copy there. */
     async older({ id, clusterId, datacenter, since, createdAt }: Destination): Promise<number> {
+      // Usually few snapshots are that old, so this starts from their index.
       const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
-        SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s"
-        WHERE "state" IN ('verified', 'stale') AND "archiveSha256" IS NOT NULL AND "foundIn" IS NULL
-          AND NOT (COALESCE("seenAt" >= ${since}, FALSE) OR "startedAt" >= ${createdAt})
+        SELECT COUNT(*) AS "count"
+        FROM (SELECT "id" FROM "Snapshot" WHERE "seenAt" < ${since} OR "seenAt" IS NULL) AS "early" CROSS JOIN "Snapshot" AS "s"
+        WHERE "s"."id" = "early"."id" AND "startedAt" < ${createdAt}
+          AND "state" IN ('verified', 'stale') AND "archiveSha256" IS NOT NULL AND "foundIn" IS NULL
           AND (CAST(${clusterId} AS TEXT) IS NULL OR "clusterId" = ${clusterId}) AND (CAST(${datacenter} AS TEXT) IS NULL OR "datacenter" = ${datacenter})
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ${id} AND "snapshotId" = "s"."id" AND NOT "isFound")`;
       return Number(found?.count ?? 0n);
