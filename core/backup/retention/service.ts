@@ -14,7 +14,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { holdsFor } from "#core/platform/clusters/names.ts";
@@ -66,8 +66,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
   /** Leaves out snapshots of removed clusters, which have no rules. */
   async function datacenters(): Promise<Held[]> {
-    const [all, known, seen] = await Promise.all([store.list(), clusters.list(), snapshots.datacenters()]);
-    const names = new Map(known.map(({ id, name }) => [id, name]));
+    const [all, names, seen] = await Promise.all([store.list(), clusters.names(), snapshots.datacenters()]);
     return seen.flatMap(({ clusterId, datacenter }) => {
       const clusterName = names.get(clusterId);
       if (clusterName === undefined) return [];
@@ -130,7 +129,8 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
     async list(reach: Reach): Promise<RetentionList> {
       const seen = (await datacenters()).filter((dc) => touches(reach, dc));
-      const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
+      const names = await clusters.names();
+      const lastRuns = await store.lastRuns(seen);
       const used = new Set(seen.map(({ retention }) => retention?.id));
       return {
         retentions: (await store.list()).flatMap((record) => {
@@ -146,13 +146,11 @@ export function createRetentionService(deps: RetentionServiceDeps) {
                 },
               ];
         }),
-        places: await Promise.all(
-          seen.map(async ({ retention, ...dc }) => ({
-            ...dc,
-            retentionId: retention?.enabled ? retention.id : null,
-            lastRun: toRun(await store.lastRun(dc)),
-          })),
-        ),
+        places: seen.map(({ retention, ...dc }) => ({
+          ...dc,
+          retentionId: retention?.enabled ? retention.id : null,
+          lastRun: toRun(lastRuns.get(keyOf(dc)) ?? null),
+        })),
       };
     },
 

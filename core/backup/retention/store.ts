@@ -1,6 +1,6 @@
 import type { Prisma, Retention, RetentionRun } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 
 export type RetentionRecord = Retention;
 export type RunRecord = RetentionRun;
@@ -20,7 +20,7 @@ type KeptRow = {
 
 const oldDatabaseKey = "database.old";
 
-export function createRetentionStore({ prisma }: Database) {
+export function createRetentionStore({ prisma, dialect }: Database) {
   return {
     list: (tx: Tx = prisma) =>
       tx.retention.findMany({
@@ -69,8 +69,17 @@ export function createRetentionStore({ prisma }: Database) {
       ) AS "kept" GROUP BY "id" ORDER BY MAX("takenAt") DESC LIMIT ${limit}`,
 
     createRun: (row: Prisma.RetentionRunUncheckedCreateInput) => prisma.retentionRun.create({ data: row }),
-    lastRun: ({ clusterId, datacenter }: Datacenter) =>
-      prisma.retentionRun.findFirst({ where: { clusterId, datacenter }, orderBy: { at: "desc" } }),
+    /** The latest run of each datacenter, by `keyOf`. */
+    async lastRuns(datacenters: readonly Datacenter[]): Promise<Map<string, RunRecord>> {
+      const idRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "run"."id" FROM ${dialect.elements("?", "dc")} JOIN "RetentionRun" AS "run" ON "run"."id" = (
+          SELECT "id" FROM "RetentionRun" WHERE "clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1
+          ORDER BY "at" DESC LIMIT 1)`,
+        JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter])),
+      );
+      const runs = await prisma.retentionRun.findMany({ where: { id: { in: idRows.map(({ id }) => id) } } });
+      return new Map(runs.map((run) => [keyOf(run), run]));
+    },
     removeRunsBefore: (at: Date) => prisma.retentionRun.deleteMany({ where: { at: { lt: at } } }),
   };
 }

@@ -163,7 +163,7 @@ export function createSweep(deps: SweepDeps) {
 
   /** Doesn't record runs without a change. */
   async function note({ clusterId, clusterName, datacenter }: Held, swept: Swept, at: Date): Promise<void> {
-    const before = await store.lastRun({ clusterId, datacenter });
+    const before = (await store.lastRuns([{ clusterId, datacenter }])).get(keyOf({ clusterId, datacenter }));
     if (swept.deleted === 0 && swept.text === (before?.text ?? null)) return;
     const { deleted, freedBytes, kept, text } = swept;
     const run = { id: newRetentionRunId(), clusterId, clusterName, datacenter, at };

@@ -14,6 +14,7 @@ import {
 import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newScheduleId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
+import { oncePerKey } from "#core/kernel/once-per-key.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
@@ -60,14 +61,22 @@ const recentMs = 30 * 24 * 3_600_000;
 /** For a schedule that always fails, the latest runs are enough. */
 const badMost = 1_000;
 
+/** Datacenters with the same timing have the same runs, which are slow to calculate. */
+const timingOf = (schedule: ScheduleRecord, datacenter: string): string =>
+  `${schedule.cron} ${schedule.timeZone} ${spreadMs(schedule, datacenter)}`;
+
 /** Manages schedules. `clock.ts` runs them. */
 export function createScheduleService({ store, clusters, health, managed, clock }: ScheduleServiceDeps) {
   const now = (): Date => new Date(clock.nowMs());
 
   /** Every known or scheduled datacenter, with its effective schedule. */
-  async function datacenters(): Promise<Planned[]> {
-    const [schedules, all] = await Promise.all([store.list(), clusters.list()]);
-    return all.flatMap(({ id: clusterId, name: clusterName }) => {
+  const datacenters = async (): Promise<Planned[]> => plannedOf(await store.list(), await clusters.names());
+
+  function plannedOf(
+    schedules: readonly ScheduleRecord[],
+    clusterNames: ReadonlyMap<string, string>,
+  ): Planned[] {
+    return [...clusterNames].flatMap(([clusterId, clusterName]) => {
       const named = schedules.flatMap((one) =>
         one.clusterId === clusterId && one.datacenter !== null ? [one.datacenter] : [],
       );
@@ -78,14 +87,20 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     });
   }
 
-  function toDatacenter({ schedule, ...dc }: Planned, last: RunRecord | null): ScheduledDatacenter {
-    if (schedule === null) return { ...dc, scheduleId: null, nextAt: null, lastRun: null };
-    return {
-      ...dc,
-      scheduleId: schedule.id,
-      nextAt: schedule.enabled ? (nextStart(schedule, dc.datacenter, now())?.toISOString() ?? null) : null,
-      lastRun: last === null ? null : toRun(last),
-    };
+  async function withRuns(planned: readonly Planned[]): Promise<ScheduledDatacenter[]> {
+    const from = now();
+    const lastRuns = await store.lastRuns(planned, from);
+    const nextStartOf = oncePerKey(timingOf, (schedule, datacenter) => nextStart(schedule, datacenter, from));
+    return planned.map(({ schedule, ...dc }) => {
+      const lastRun = lastRuns.get(keyOf(dc));
+      const nextAt = schedule?.enabled ? nextStartOf(schedule, dc.datacenter) : null;
+      return {
+        ...dc,
+        scheduleId: schedule?.id ?? null,
+        nextAt: nextAt?.toISOString() ?? null,
+        lastRun: lastRun === undefined ? null : toRun(lastRun),
+      };
+    });
   }
 
   async function marksOf(planned: readonly Planned[]): Promise<RecentRuns["places"]> {
@@ -106,21 +121,17 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   return {
     datacenters,
 
-    /** When the snapshots of each datacenter will begin, up to a time. Most of them share their times. */
+    /** When the snapshots of each datacenter will begin, up to a time. */
     async runsUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
       const [all, from] = [await store.list(), now()];
-      const known = new Map<string, number[]>();
+      const runsOf = oncePerKey(timingOf, (schedule, datacenter) => {
+        const spread = spreadMs(schedule, datacenter);
+        const unshifted = (time: Date): Date => new Date(time.getTime() - spread);
+        return timesUntil(schedule, unshifted(from), unshifted(until)).map((time) => time.getTime() + spread);
+      });
       return (dc) => {
         const schedule = holdsFor(all, dc);
-        if (!schedule?.enabled) return [];
-        const spread = spreadMs(schedule, dc.datacenter);
-        const unshifted = (time: Date): Date => new Date(time.getTime() - spread);
-        const key = `${schedule.cron} ${schedule.timeZone} ${spread}`;
-        const runs =
-          known.get(key) ??
-          timesUntil(schedule, unshifted(from), unshifted(until)).map((time) => time.getTime() + spread);
-        known.set(key, runs);
-        return runs;
+        return schedule?.enabled ? runsOf(schedule, dc.datacenter) : [];
       };
     },
 
@@ -137,19 +148,25 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     },
 
     async list(reach: Reach): Promise<ScheduleList> {
-      const seen = (await datacenters()).filter((dc) => touches(reach, dc));
-      const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
+      const [records, names] = [await store.list(), await clusters.names()];
+      const seen = plannedOf(records, names).filter((dc) => touches(reach, dc));
+      const wordsOf = oncePerKey((cron: string) => cron, cronWords);
       const used = new Set(seen.map(({ schedule }) => schedule?.id));
-      const schedules = (await store.list()).flatMap((record) => {
+      const schedules = records.flatMap((record) => {
         const clusterName = names.get(record.clusterId);
         // A cluster's schedule is visible to all users with access to one of its datacenters.
         const isShown = used.has(record.id) || touches(reach, record);
         return clusterName === undefined || !isShown
           ? []
-          : [{ ...toSchedule(record, clusterName), fixed: managed.why(record.id) }];
+          : [
+              {
+                ...toSchedule(record, clusterName),
+                words: wordsOf(record.cron),
+                fixed: managed.why(record.id),
+              },
+            ];
       });
-      const lastRuns = await store.lastRuns(seen, now());
-      return { schedules, places: seen.map((dc) => toDatacenter(dc, lastRuns.get(keyOf(dc)) ?? null)) };
+      return { schedules, places: await withRuns(seen) };
     },
 
     async find(id: string): Promise<ScheduleRecord> {
@@ -214,11 +231,10 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 function toSchedule(
   { createdAt: _, ...record }: ScheduleRecord,
   clusterName: string,
-): Omit<Schedule, "fixed"> {
+): Omit<Schedule, "fixed" | "words"> {
   return {
     ...record,
     clusterName,
-    words: cronWords(record.cron),
     updatedAt: record.updatedAt.toISOString(),
   };
 }

@@ -48,7 +48,7 @@ export type ApprovalService = ReturnType<typeof createApprovalService>;
 /** Holds changes until another user approves them. */
 export function createApprovalService(deps: {
   store: ApprovalStore;
-  clusters: Pick<ClusterService, "list" | "get">;
+  clusters: Pick<ClusterService, "names" | "get">;
   box: SecretBox;
   clock: Clock;
   users: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
@@ -133,7 +133,7 @@ export function createApprovalService(deps: {
 
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
       const waiting = (await store.list(oldestValid())).filter((one) => touches(reach, one));
-      const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
+      const names = await clusters.names();
       const labelOf = labelsAmong([...names.keys()].map((clusterId) => ({ clusterId })));
       const shown = (text: string, clusterId: string, datacenter: string | null): string => {
         if (datacenter === null) return text;

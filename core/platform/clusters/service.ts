@@ -99,6 +99,8 @@ export function createClusterService(deps: {
       return view(await row(id));
     },
 
+    names: store.names,
+
     formerNames: store.formerNames,
 
     exists: async (id: string): Promise<boolean> => (await store.find(id)) !== null,

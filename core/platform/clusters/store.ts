@@ -14,6 +14,14 @@ export function createClusterStore(db: Database) {
 
   return {
     list: () => db.prisma.cluster.findMany({ orderBy: { name: "asc" } }).then(sortedByName),
+    /** The name of each cluster by its ID, in the order of `list`. */
+    async names(): Promise<Map<string, string>> {
+      const rows = await db.prisma.cluster.findMany({
+        orderBy: { name: "asc" },
+        select: { id: true, name: true },
+      });
+      return new Map(sortedByName(rows).map(({ id, name }) => [id, name]));
+    },
     find: (id: string) => db.prisma.cluster.findUnique({ where: { id } }),
     findByName: (name: string) => db.prisma.cluster.findUnique({ where: { name } }),
     async create(row: ClusterRow, tx: Tx): Promise<void> {

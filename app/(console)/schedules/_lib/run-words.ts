@@ -34,16 +34,13 @@ const cellsMost = 30;
 
 /** Draws one cell for each scheduled run. */
 export function runCells(runs: readonly RunMark[]): StripCell[] {
-  const cells = runs.flatMap(({ dueAt, state, times }) => {
+  const cells: StripCell[] = [];
+  for (const { dueAt, state, times } of runs) {
     const word = runState(state).word.toLowerCase();
     const text = times === 1 ? word : `${word}, ${times} runs in a row`;
-    return Array.from({ length: Math.min(times, cellsMost) }, (_, index) => ({
-      outcome: outcomes[state],
-      at: dueAt,
-      key: `${dueAt} ${index}`,
-      text,
-    }));
-  });
+    for (let index = 0; index < Math.min(times, cellsMost); index += 1)
+      cells.push({ outcome: outcomes[state], at: dueAt, key: `${dueAt} ${index}`, text });
+  }
   return cells.slice(-cellsMost);
 }
 
