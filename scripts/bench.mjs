@@ -1,5 +1,5 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
-// --only a,b         of usual, tenfold, gigabyte, crowd, memory, keys, search, audit, take-over, losses, live, fleet (all)
+// --only a,b         of usual, tenfold, gigabyte, crowd, memory, keys, search, audit, take-over, losses, live, pages, fleet (all)
 // --runs N           rounds per figure (5, but 1 for tenfold and gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
@@ -17,6 +17,7 @@ import { measureChanges } from "./bench/change-figures.mjs";
 import { isThere } from "./bench/commands.mjs";
 import { measureCrowd } from "./bench/crowd-figures.mjs";
 import { measureFleet } from "./bench/fleet/figures.mjs";
+import { measurePages } from "./bench/fleet/page-figures.mjs";
 import { measureLive } from "./bench/live-figures.mjs";
 import { measureLosses } from "./bench/loss-figures.mjs";
 import { measureManyKeys, measureMemory, toMemoryFigures } from "./bench/memory.mjs";
@@ -47,6 +48,7 @@ const names = [
   "take-over",
   "losses",
   "live",
+  "pages",
   "fleet",
 ];
 
@@ -142,6 +144,7 @@ async function onStage(sandbox, options, step, work) {
 function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
   const { folder } = sandbox;
   const environment = environmentOf(sandbox);
+  const fleetEnvironment = { ...environment, CONSUL_BIN: consulBinary, NODE_ENV: undefined };
   const runs = chosenRuns ?? 5;
   const onNoise = (name, keys, step, work) => onStage(sandbox, { name, kind: "noise", keys }, step, work);
   const timedParts = timedStates.map(({ name, kind, rounds }) => {
@@ -178,9 +181,9 @@ function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
     "take-over": async () => measureTakeOver({ runs, folder, environment, programs: await findPostgresql() }),
     losses: measureLosses,
     live: () => measureLive({ runs, sizes: size.liveKeys, environment }),
+    pages: (step) => measurePages({ folder, environment: fleetEnvironment }, step),
     async fleet(step) {
       const programs = fleet.databases.includes("postgresql") ? await findPostgresql() : null;
-      const fleetEnvironment = { ...environment, CONSUL_BIN: consulBinary, NODE_ENV: undefined };
       return measureFleet({ ...fleet, programs, folder, environment: fleetEnvironment }, step);
     },
   };

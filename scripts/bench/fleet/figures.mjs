@@ -1,5 +1,4 @@
 import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { startPostgresqlServer } from "../../../testing/postgresql-server.mjs";
@@ -10,18 +9,11 @@ import { Trouble } from "../../lib/trouble.mjs";
 import { startConsul } from "../stage.mjs";
 import { createInstallation } from "./installation.mjs";
 import { createMemoryLimit } from "./memory-limit.mjs";
+import { startReceiver } from "./receiver.mjs";
 import { runRound } from "./round.mjs";
 import { toRows } from "./rows.mjs";
 
 const limitBytes = 512e6;
-
-/** Accepts the messages of the fleet's notification channel. */
-async function startReceiver() {
-  const server = createServer((request, response) => request.resume().on("end", () => response.end("ok")));
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", () => resolve(null)));
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
-  return { url: `http://127.0.0.1:${port}/`, stop: () => server.close().closeAllConnections() };
-}
 
 /** It doesn't wait for the disk, so that the history is added quickly. */
 async function startPostgresql(programs, sandbox) {

@@ -8,12 +8,12 @@ import { Trouble } from "../../lib/trouble.mjs";
 import { Stage, signIn } from "../stage.mjs";
 
 const host = "127.0.0.1";
-const datacenters = 50;
+export const fleetSize = 50;
 const destinations = ["first", "second"];
 const usualRules = { last: 24, hourly: 96, daily: 30, weekly: 12, monthly: 12, leastDays: 1 };
 
 /** A Snapkeep in `folder` with a fleet of clusters, which all have the address of one Consul server. */
-export async function createInstallation({ folder, consul, receiver, environment }) {
+export async function createInstallation({ folder, consul, receiver, environment, datacenters = fleetSize }) {
   const data = path.join(folder, "data");
   mkdirSync(data, { recursive: true });
   const env = {
@@ -54,12 +54,12 @@ export async function createInstallation({ folder, consul, receiver, environment
   }
 
   const stage = await start();
-  const made = await setUp(stage, { folder, consul, receiver }).finally(() => stage.close());
+  const made = await setUp(stage, { folder, consul, receiver, datacenters }).finally(() => stage.close());
   return { ...made, folder, consul, receiver, start, seed };
 }
 
 /** Creates the settings through Snapkeep's operations, and the real rows of which the history is made. */
-async function setUp(stage, { folder, consul, receiver }) {
+async function setUp(stage, { folder, consul, receiver, datacenters }) {
   await stage.findCluster();
   const clusterIds = [(await stage.execute("clusters.list", {})).clusters[0].id];
   const destinationIds = [];

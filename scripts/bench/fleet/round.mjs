@@ -3,11 +3,21 @@ import { Trouble } from "../../lib/trouble.mjs";
 import { peakBytes } from "../memory.mjs";
 import { callEveryOperation } from "./operations.mjs";
 
-const pages = ["/", "/snapshots", "/restores", "/schedules", "/destinations", "/alerts", "/audit"];
+export const pages = [
+  "/",
+  "/snapshots",
+  "/restores",
+  "/schedules",
+  "/destinations",
+  "/drills",
+  "/alerts",
+  "/clusters",
+  "/audit",
+];
 const jobs = ["sweep", "summarize", "watch", "checkRemovals", "checkLive", "metrics"];
 
 /** Snapkeep starts the backups of SQLite within 15 seconds, one destination after the other. */
-async function untilBackedUp(stage, since) {
+export async function untilBackedUp(stage, since) {
   for (;;) {
     const { destinations } = await stage.execute("copies.destinations", {});
     const backups = destinations.flatMap(({ backup }) => backup ?? []);
@@ -15,6 +25,13 @@ async function untilBackedUp(stage, since) {
     if (backups.every(({ lastAt }) => Date.parse(lastAt) > since)) return;
     await sleep(5_000);
   }
+}
+
+/** A datacenter in trouble needs other queries, so its figures couldn't be compared. */
+export async function assertHealthy(stage) {
+  const { datacenters } = await stage.execute("datacenters.list", {});
+  for (const { verdict } of datacenters)
+    if (verdict.isInTrouble) throw new Trouble(`The fleet isn't healthy: ${verdict.headline}`);
 }
 
 /** Starts Snapkeep, and runs every background job and every operation. @returns their times, and the peak of memory. */
@@ -51,6 +68,7 @@ export async function runRound({ installation, through, clusterId, inputsFor, da
     });
     await measure("backUp", "job", () => untilBackedUp(stage, startedAt));
     for (const job of jobs) await measure(job, "job", () => stage.ask("job", { job }));
+    await assertHealthy(stage);
     await measure("30 calls of retention.outlook", "crowd", () =>
       Promise.allSettled(Array.from({ length: 30 }, () => stage.execute("retention.outlook", {}))),
     );

@@ -152,6 +152,17 @@ export async function createRows({ prisma, dialect }: Database) {
         detail: "'Consul responded with 500: No cluster leader.'",
       });
     },
+    /** Snapkeep has searched a real history for losses while it grew. */
+    async markSearched(searchedAt: Date): Promise<void> {
+      for (const { clusterId } of datacenters) {
+        const dc = { clusterId, datacenter: "dc1" };
+        await prisma.lossReport.upsert({
+          where: { clusterId_datacenter: dc },
+          create: { ...dc, checkJson: "null", foundJson: "null", searchedAt },
+          update: { searchedAt },
+        });
+      }
+    },
     async addSnapshots(slots: readonly Slot[]): Promise<void> {
       const times = { takenAt: at, startedAt: at, seenAt: at, verifiedAt: at };
       const ids = { id, requestId: idWith("req"), correlationId: idWith("x") };

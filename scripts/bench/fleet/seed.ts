@@ -69,6 +69,7 @@ async function addHistory(): Promise<void> {
   await rows.addDeletions(deleted);
   await rows.addDrillsAndAlerts(slots.filter((_, hour) => hour % 168 === 0));
   await rows.addSnapshots(kept);
+  await rows.markSearched(new Date(latestMs - hourMs));
   await rows.addCopies(outliving, { haveLeft: true });
   await addFiles(rows, dataFolder, { stored: kept, copied: [...kept, ...outliving] });
   const { chainKey } = chainKeysOf(await keyOfCommand({ env, dataFolder, db }));
