@@ -1,4 +1,4 @@
-import { outlineOf } from "#core/engine/archive/changes/index.ts";
+import { agentNodesOf } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { recordName } from "#core/engine/archive/index.ts";
 import { type Inventory, snapshotInventory, type TurnoverKind, turnoverKinds } from "../losses/inventory.ts";
@@ -28,7 +28,7 @@ export async function findShortfalls(
 /** Instances are only known by the name of their service. If no name is gone, all of them say who registers them. */
 async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inventory: Inventory) {
   const present = await inventory.names(kind);
-  const { agentNodes } = await outlineOf(index);
+  const agentNodes = new Set((await agentNodesOf(index)).map((node) => node.toLowerCase()));
   const names = new Set<string>();
   const gone = { agents: 0, others: 0 };
   const left = { agents: 0, others: 0 };
