@@ -27,7 +27,7 @@ export function chooseAside(
 }
 
 /**
- * What stays aside when a cluster is saved. Every form and the settings file send the addresses along, so saving alone
+ * What stays aside when a cluster is saved. Every form and the settings file send the addresses along, so a save
  * says nothing about them. Removing all the others does.
  */
 export function asideAfterSaving(asideBefore: readonly string[], addresses: readonly string[]): string[] {
