@@ -14,7 +14,6 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlan } from "../_lib/use-plan.ts";
-import css from "./verdict.module.css";
 
 const IntendedDialog = lazy(() =>
   import("./intended-dialog.tsx").then((module) => ({ default: module.IntendedDialog })),
@@ -27,7 +26,7 @@ export const looks = {
   primary: { variant: "primary" },
   default: { variant: "default" },
   small: { variant: "default", size: "xs" },
-  link: { variant: "ghost", size: "xs", className: css.asLink ?? "" },
+  link: { variant: "link", size: "xs" },
 } as const;
 
 type Props<Kind = DatacenterAction["kind"]> = {
