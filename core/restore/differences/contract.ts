@@ -25,6 +25,8 @@ const differenceGroup = z.object({
   added: z.number(),
   /** The first keys or records. */
   items: z.array(z.object({ id: z.number(), label: z.string() })),
+  /** Only for keys with a `fate`: the first five, those with another value before the others. */
+  firstKeys: z.array(z.string()).optional(),
 });
 export type DifferenceGroup = z.infer<typeof differenceGroup>;
 

@@ -14,6 +14,7 @@ export type SortedDifference = LeftOutDifference | { id: number; line: Differenc
 const labelCharsMax = 200;
 const itemsPerGroupMax = 100;
 const itemsMax = 3_000;
+const firstKeysMax = 5;
 
 /** Gives each difference its group. The list and the plan both use it, so a plan has exactly what the list has shown. */
 export async function* sortDifferences(
@@ -65,6 +66,17 @@ function pairedWith(identityNow: string, line: DifferenceLine, { added }: Differ
   return { ...line, change: "changed", after };
 }
 
+/** One old password matters more than the hundred missing keys that sort before it. `group` has counted the line. */
+function addFirstKey(
+  group: DifferenceGroup,
+  line: DifferenceLine,
+  labelOf: (line: DifferenceLine) => string,
+): void {
+  const { firstKeys = [] } = group;
+  const at = line.change === "removed" || line.change === "added" ? firstKeys.length : group.changed - 1;
+  if (at < firstKeysMax) group.firstKeys = firstKeys.toSpliced(at, 0, labelOf(line)).slice(0, firstKeysMax);
+}
+
 export async function toDifferenceList(
   sorted: AsyncIterable<SortedDifference>,
   { records }: DifferenceSurvey,
@@ -94,6 +106,7 @@ export async function toDifferenceList(
     groups[group.id] = group;
     group[line.change === "touched" ? "changed" : line.change] += 1;
     if (group.items.length < itemsPerGroupMax) group.items.push({ id, label: labelOf(line) });
+    if (group.kind === "kv" && group.fate !== undefined) addFirstKey(group, line, labelOf);
   }
   const share = Math.ceil(itemsMax / groups.length);
   return {

@@ -1,7 +1,7 @@
 "use client";
 
 import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
-import { type ReactNode, useState } from "react";
+import { Fragment, type ReactNode, useState } from "react";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
@@ -49,6 +49,24 @@ function GroupsCheckbox({ groups, choice, onChange, children }: GroupsProps & { 
   );
 }
 
+function FirstKeys({ group }: { group: DifferenceGroup }) {
+  const { title, firstKeys } = group;
+  if (firstKeys === undefined) return null;
+  const others = sizeOf([group]) - firstKeys.length;
+  return (
+    <p className={css.firstKeys}>
+      {firstKeys.map((key, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: long names are cut, and can then be equal
+        <Fragment key={at}>
+          {at > 0 && ", "}
+          <KeyName text={(key.startsWith(title) && key.slice(title.length)) || key} className="" />
+        </Fragment>
+      ))}
+      {others > 0 && ` and ${formatNumber(others)} more`}
+    </p>
+  );
+}
+
 function Group({ group, choice, onChange }: ChoiceProps & { group: DifferenceGroup }) {
   const [isOpen, setOpen] = useState(false);
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;
@@ -62,6 +80,7 @@ function Group({ group, choice, onChange }: ChoiceProps & { group: DifferenceGro
       <button type="button" className={css.count} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {changeWords(group)} <Chevron size={12} aria-hidden />
       </button>
+      {!isOpen && <FirstKeys group={group} />}
       {isOpen && (
         <ul className={css.items}>
           {group.items.map(({ id, label }) => (

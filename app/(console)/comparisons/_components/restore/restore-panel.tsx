@@ -14,7 +14,7 @@ type Props = { comparison: Comparison; view: "lost" | null; onClose: () => void 
 /** The list on the page of a comparison, where the user also chooses the target. */
 export function RestorePanel({ comparison, view, onClose }: Props) {
   const [target, setTarget] = useState(restoreTargetOf(comparison));
-  const title = view === null ? "Restore differences" : "Restore lost writes";
+  const title = view === null ? "Restore differences" : "Lost writes";
   return (
     <Panel aria-label={title}>
       <PanelHeader
