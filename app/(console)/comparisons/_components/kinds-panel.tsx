@@ -8,7 +8,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { kindTitle } from "#core/engine/archive/names.ts";
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { byConsulWords, differing, hiddenChurn } from "../_lib/kinds.ts";
+import { byConsulWords, churnText, differing, hiddenChurn } from "../_lib/kinds.ts";
 import type { ChangeParams, CompareParams } from "../_lib/params.ts";
 import classes from "./kinds-panel.module.css";
 
@@ -177,7 +177,7 @@ function Churn({ kinds, params, onChange }: ChurnProps) {
         Hide churn
       </label>
       <p>
-        Sessions and coordinates change constantly.{" "}
+        {churnText}{" "}
         {count > 0 &&
           `${formatNumber(count)} such ${count === 1 ? "change is" : "changes are"} ${params.churn ? "shown" : "hidden"}.`}
       </p>

@@ -8,7 +8,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { hiddenChurn } from "../_lib/kinds.ts";
+import { churnText, hiddenChurn } from "../_lib/kinds.ts";
 import { earlierQueries } from "../_lib/listed.ts";
 import type { ChangeParams } from "../_lib/params.ts";
 
@@ -37,7 +37,7 @@ export function NothingDiffers({ comparison, onChange }: { comparison: Compariso
         )}
         {formatNumber(same)} {same === 1 ? "record is" : "records are"} identical in A and B.{" "}
         {hidden > 0 &&
-          `${countOf(hidden, "change")} to sessions, coordinates and indexes ${hidden === 1 ? "is" : "are"} hidden as churn.`}
+          `${countOf(hidden, "change")} ${hidden === 1 ? "is" : "are"} hidden as churn. ${churnText}`}
       </Empty>
     </Panel>
   );

@@ -28,6 +28,9 @@ export function isListed(kind: KindDifference, churn: boolean): boolean {
   return churn ? differing(kind) + kind.churn > 0 : differing(kind) > 0 && !isOftenChurn(kind.kind);
 }
 
+export const churnText =
+  "Churn is Consul's bookkeeping, such as indexes, tombstones and sessions, and writes that change no value.";
+
 /** The number of differences that are counted but not listed without churn. */
 export function hiddenChurn(kinds: readonly KindDifference[]): number {
   return kinds.reduce((sum, kind) => sum + kind.churn + (isOftenChurn(kind.kind) ? differing(kind) : 0), 0);
