@@ -45,9 +45,10 @@ test("a restore from the command line is noticed, and its lost writes come back 
     await expect(headline).toContainText("dc1 may be missing writes");
     await expectGoodLooks(page, "the offer");
     await page.getByRole("link", { name: "Review lost writes…" }).click();
-    const list = page.getByLabel("Restore lost writes");
+    const list = page.getByRole("region", { name: "Lost writes", exact: true });
     await expect(list).toContainText("Nothing is preselected");
     await expect(list.getByRole("list", { name: /^Written again/ })).toContainText("web/");
+    await expect(list.getByRole("list", { name: /^May have been changed/ })).toContainText("password");
     await expect(list).toContainText(`consul acl token delete -id ${AccessorID}`);
     await expect(list).toContainText("1 Vault key: vault/logical/shop");
     await expect(list).not.toContainText("orders/");
@@ -65,6 +66,11 @@ test("a restore from the command line is noticed, and its lost writes come back 
     await page.getByRole("dialog").getByRole("button", { name: "Dismiss", exact: true }).click();
     await expect(headline).toContainText("dc1 is backed up");
     await expect(timeline).toContainText("The datacenter went back in time");
+    await page.goto("/audit");
+    for (const words of ["dismissed the offer", "went back in time"])
+      await expect(page.getByRole("row").filter({ hasText: words })).toContainText(
+        /Snapshot .*\d\d:\d\d:\d\d/,
+      );
     expect(errors).toEqual([]);
   } finally {
     await context.close();

@@ -196,7 +196,7 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "snapshot.check": "verify {snapshot} again",
   "snapshot.compare": "compare {comparison}",
   "snapshot.delete": "delete {snapshot}",
-  "snapshot.dismiss": "decline the snapshot that was offered for {datacenter}",
+  "snapshot.dismiss": "dismiss the offer of a snapshot for {datacenter}",
   "snapshot.download": "download {snapshot}",
   "snapshot.drill": "run a restore drill on {snapshot}",
   "snapshot.exportDifferences": "export the differences between {comparison}",

@@ -2,17 +2,26 @@ import { parseRestoreNote } from "#core/kernel/restore-note.ts";
 import type { AuditEntry, Mentions } from "./contract.ts";
 import type { AuditStore } from "./store.ts";
 
+/** The target of these is a datacenter, so only the detail names the offered snapshot. */
+const offerActions = ["datacenter.went_back", "snapshot.dismiss"];
+
+const namedIds = ({ action, targetId, snapshotId, detail }: AuditEntry) => [
+  targetId,
+  snapshotId,
+  offerActions.includes(action) ? /\bs-\w+/.exec(detail ?? "")?.[0] : null,
+];
+
 /** Looks up what the IDs in these entries stand for. @returns a function that gives the answer for one entry. */
 export async function readMentions(
   store: Pick<AuditStore, "mentioned">,
   entries: readonly AuditEntry[],
 ): Promise<(entry: AuditEntry) => Mentions> {
   const notedId = ({ reason }: AuditEntry) => parseRestoreNote(reason ?? "")?.id;
-  const ids = new Set(entries.flatMap((entry) => [entry.targetId, entry.snapshotId, notedId(entry)]));
+  const ids = new Set(entries.flatMap((entry) => [...namedIds(entry), notedId(entry)]));
   const { snapshots, restores, partialRestores } = await store.mentioned([...ids].filter((id) => id != null));
   return (entry) => ({
     snapshots: snapshots
-      .filter(({ id }) => id === entry.targetId || id === entry.snapshotId)
+      .filter(({ id }) => namedIds(entry).includes(id))
       .map(({ id, takenAt }) => ({ id, takenAt: takenAt.toISOString() })),
     restoredTo: restores.find(({ id }) => id === notedId(entry))?.snapshotTakenAt?.toISOString() ?? null,
     sentToClusterId:

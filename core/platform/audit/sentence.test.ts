@@ -72,6 +72,7 @@ it.each<[string, string, Partial<Shown>, string]>([
   ["snapshot.take", "dc1, s-1", system("restart"), "Snapkeep (after a restart) took a snapshot of dc1"],
   ["snapshot.take", "dc1 in prod from s-1", {}, "ada took a safety snapshot of dc1 in prod"],
   ["snapshot.take", "dc1 in prod from s-2 (rollback of r-1)", {}, "ada took a safety snapshot of dc1 in prod"],
+  ["snapshot.dismiss", "dc1 in prod", alone, "ada dismissed the offer of a snapshot for dc1"],
   ["snapshot.pin", "archive, s-1", { detail: "unpinned" }, "ada unpinned snapshot s-1"],
   ["snapshot.download", "a link", { outcome: "denied" }, "ada was not allowed to download a snapshot"],
   ["destination.set", "{user}", { changes: added }, "ada added the destination {user} (/mnt/backup)"],

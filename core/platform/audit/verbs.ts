@@ -19,6 +19,7 @@ export const pastTenses = {
   decline: "declined",
   delete: "deleted",
   disable: "disabled",
+  dismiss: "dismissed",
   download: "downloaded",
   enable: "enabled",
   end: "ended",

@@ -94,13 +94,19 @@ const columnsOf = (onOpen: Props["onOpen"], times: Times): Column<AuditRow>[] =>
 
 /** Who, what and why wrap. Only the evidence is cut off. */
 function What({ row }: { row: AuditRow }) {
-  const { edits, detail, reason } = row;
+  const { edits, detail, reason, mentions } = row;
+  const times = useTimes();
+  const timeOrId = (id: string): string => {
+    const snapshot = mentions.snapshots.find((mentioned) => mentioned.id === id);
+    return snapshot === undefined ? id : times.exact(snapshot.takenAt);
+  };
   // The detail of a pin only repeats its edit, and that of sent data only adds IDs.
   const news = row.action === "restore.send" || edits.some(({ label }) => label === detail) ? null : detail;
   const evidence = [edits.length === 0 ? "" : `(${edits.map(editText).join(" · ")})`, news ?? ""]
     .filter((text) => text !== "")
     .map(shortDetail)
-    .join(" · ");
+    .join(" · ")
+    .replace(/(?<=[Ss]napshot )s-\w+/g, timeOrId);
   return (
     <span className={css.parts}>
       <span>
