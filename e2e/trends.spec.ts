@@ -48,7 +48,9 @@ test("the chart shows the trend of imported files, and sorting finds the largest
 
     await page.goto("/snapshots");
     const chart = page.getByRole("region", { name: "Trends" });
-    const lane = chart.getByRole("slider", { name: /^Archive size of dc1, from 9\.\d KB to 78\.\d KB$/ });
+    const lane = chart.getByRole("slider", {
+      name: /^Archive size of dc1, latest 78\.\d KB, highest 1[12]\d\.\d KB$/,
+    });
     await expect(lane).toHaveAttribute("aria-valuemax", "44");
     await expectGoodLooks(page, "the compact chart", [desktop]);
 

@@ -3,7 +3,6 @@
 import { useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
 import { extent, linearScale, timeTicks } from "#app/_ui/text/chart-math.ts";
-import { formatBytesChange } from "#app/_ui/text/format.ts";
 import { useTimes } from "#app/_ui/text/time.tsx";
 import { isDayStart } from "#app/_ui/text/time-range.ts";
 import type { Measure } from "#core/backup/snapshots/names.ts";
@@ -12,7 +11,7 @@ import { utcMinute } from "#core/kernel/time-words.ts";
 import classes from "./charts.module.css";
 import { LanePlot } from "./lane-plot.tsx";
 import { type Lane, measures } from "./lanes.ts";
-import { domainOf, valueTicks } from "./value-axis.ts";
+import { compactScale, valueTicks } from "./value-axis.ts";
 
 /** `untilMs` is the end of the filter's period, or now. The axis runs on to it, so that a lack of snapshots shows. */
 type Props = { lanes: readonly Lane[]; measure: Measure; untilMs: number; isExpanded: boolean };
@@ -23,13 +22,14 @@ const usualWidth = 800;
 const tickWidth = 100;
 /** The least height of something to click, by WCAG. */
 const targetHeight = 24;
+const compactHeight = 72;
 
 /** One lane for each datacenter, with its own scale, above a shared time axis. */
 export function Chart({ lanes, measure, untilMs, isExpanded }: Props) {
   const times = useTimes();
   const axis = useRef<HTMLDivElement>(null);
   const width = useWidth(axis) || usualWidth;
-  const height = isExpanded ? 48 + 132 / lanes.length : Math.max(targetHeight, 48 / lanes.length);
+  const height = isExpanded ? 48 + 132 / lanes.length : Math.max(targetHeight, compactHeight / lanes.length);
   const span = extent([
     untilMs - 2 * minuteMs,
     untilMs,
@@ -44,23 +44,24 @@ export function Chart({ lanes, measure, untilMs, isExpanded }: Props) {
         const ticks = isExpanded ? valueTicks(lane.points, measure) : [];
         const y = isExpanded
           ? linearScale(extent(ticks.map(({ value }) => value)), [height - 6, 16])
-          : linearScale(domainOf(lane.points, measure), [height - 4, 5]);
+          : compactScale(lane.points, [height - 4, 5]);
         const grid = [
           ...moments.map((atMs) => `M${x(atMs).toFixed(1)} 0V${height}`),
           ...ticks.map(({ value }) => `M0 ${y(value).toFixed(1)}H${width}`),
         ];
-        const [first, last] = [lane.points[0], lane.points.at(-1)];
-        const course = first && last ? `from ${format(first.value)} to ${format(last.value)}` : "no values";
+        const last = lane.points.at(-1);
+        const highest = format(extent(lane.points.map(({ value }) => value))[1]);
+        const course = last ? `latest ${format(last.value)}, highest ${highest}` : "no values";
         return (
           <div key={lane.key} className={classes.lane}>
             <span className={`trunc-start ${classes.name}`} title={lane.name}>
               <bdi>{lane.name}</bdi>
             </span>
             <span className={classes.course}>
-              {!isExpanded && first && last ? (
+              {!isExpanded && last ? (
                 <>
                   <b>{format(last.value)}</b>
-                  {first !== last && formatBytesChange(last.value - first.value, { of: last.value })}
+                  max {highest}
                 </>
               ) : (
                 course

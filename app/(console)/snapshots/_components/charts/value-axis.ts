@@ -1,4 +1,11 @@
-import { extent, type Point, roundStep, tickSteps } from "#app/_ui/text/chart-math.ts";
+import {
+  extent,
+  linearScale,
+  type Point,
+  roundStep,
+  type Scale,
+  tickSteps,
+} from "#app/_ui/text/chart-math.ts";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { Measure } from "#core/backup/snapshots/names.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
@@ -8,11 +15,18 @@ export type Tick = { value: number; label: string };
 const stepsMax = 3;
 
 /** Times start at 0. Sizes cover at least 1 %, so that a change of a few bytes doesn't look steep. */
-export function domainOf(points: readonly Point[], measure: Measure): [number, number] {
+function domainOf(points: readonly Point[], measure: Measure): [number, number] {
   const [low, high] = extent(points.map(({ value }) => value));
   if (measure !== "size") return [0, Math.max(1, high)];
   const margin = Math.max(0, high * 0.01 - (high - low)) / 2;
   return [low - margin, high + margin];
+}
+
+/** For sizes in a low lane. It is logarithmic, so that one peak doesn't flatten the growth around it. */
+export function compactScale(points: readonly Point[], range: readonly [number, number]): Scale {
+  const [low, high] = domainOf(points, "size");
+  const scale = linearScale([Math.log1p(low), Math.log1p(high)], range);
+  return (value) => scale(Math.log1p(value));
 }
 
 /** Round values that enclose the points, with their units. */
