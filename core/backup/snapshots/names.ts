@@ -38,6 +38,11 @@ export const asLocal = { awayAt: null };
 export const snapshotSources = ["manual", "upload", "api", "schedule", "safety"] as const;
 export type SnapshotSource = (typeof snapshotSources)[number];
 
+/** The caller of the snapshots that loss detection takes. Their rows and audit entries store it, so it never changes. */
+export const lossCheckName = "removal check";
+export const isTakenForLoss = ({ source, byName }: { source: string; byName: string }): boolean =>
+  source === "schedule" && byName === lossCheckName;
+
 export const snapshotModes = ["consistent", "stale", "file"] as const;
 export type SnapshotMode = (typeof snapshotModes)[number];
 

@@ -34,7 +34,7 @@ export {
   isLargeFall,
   withoutExplained,
 } from "./rule/counts.ts";
-export { createSecondLooks, isTakenForLoss, lossCheckName } from "./search/second-look.ts";
+export { createSecondLooks } from "./search/second-look.ts";
 export { type ChangeService, createChangeService, sinceOf, singleDatacenterOf } from "./service.ts";
 export { type ChangeStore, createChangeStore } from "./store.ts";
 export { createSummaries } from "./summaries.ts";

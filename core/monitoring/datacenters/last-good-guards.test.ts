@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { lossCheckName } from "#core/inspect/changes/index.ts";
+import { lossCheckName } from "#core/backup/snapshots/names.ts";
 import { chooseLastGood } from "./last-good.ts";
 
 const origins = {

@@ -1,5 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { isTakenForLoss, type Losses, type StoredLoss } from "#core/inspect/changes/index.ts";
+import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
+import type { Losses, StoredLoss } from "#core/inspect/changes/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 
 export type LastGoodDeps = {

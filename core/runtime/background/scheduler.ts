@@ -1,7 +1,8 @@
 import { createCopier } from "#core/backup/destinations/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleClock } from "#core/backup/schedules/index.ts";
-import { createSecondLooks, lossCheckName } from "#core/inspect/changes/index.ts";
+import { lossCheckName } from "#core/backup/snapshots/names.ts";
+import { createSecondLooks } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { createWatch } from "#core/monitoring/alerts/index.ts";

@@ -10,11 +10,6 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { isLarge, keptMs, type StoredLoss, secondLookMs } from "../losses/loss.ts";
 import type { LossStore } from "../losses/store.ts";
 
-/** The caller of these snapshots. Their rows and audit entries store it, so it never changes. */
-export const lossCheckName = "removal check";
-export const isTakenForLoss = ({ source, byName }: { source: string; byName: string }): boolean =>
-  source === "schedule" && byName === lossCheckName;
-
 const checkEveryMs = 15_000;
 /** If the snapshot hasn't confirmed a loss in this time, it is sent anyway. */
 const patienceMs = 10 * minuteMs;

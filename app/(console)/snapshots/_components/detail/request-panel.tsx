@@ -7,6 +7,7 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { sourceOf } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
 import { originalFileName } from "../../_lib/original-file-name.ts";
 import classes from "./detail.module.css";
 
@@ -48,7 +49,10 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
   ].filter((fact) => fact !== false);
   return (
     <Panel>
-      <PanelHeader title={row.mode === "file" ? sourceOf(row) : "Request"} sub={`by ${row.byName}`} />
+      <PanelHeader
+        title={row.mode === "file" ? sourceOf(row) : "Request"}
+        sub={`by ${isTakenForLoss(row) ? "loss detection" : row.byName}`}
+      />
       <Facts className={classes.facts} facts={facts} />
     </Panel>
   );
