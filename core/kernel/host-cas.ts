@@ -1,3 +1,4 @@
+import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import tls from "node:tls";
@@ -15,12 +16,24 @@ const certificatePattern = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE
 export const systemCaFile = (): string | undefined =>
   process.env.SSL_CERT_FILE || systemFiles.find((file) => existsSync(file));
 
-/** Node's CAs, and those of the host's store, where Go finds them for the `consul` command. Each appears once. */
+/**
+ * Node's CAs, and those of the host's store, where Go finds them for the `consul` command. Each appears once. Expired
+ * ones are left out: OpenSSL would prefer one to the renewed certificate that a server sends, while Go tries both.
+ */
 export function readHostCas(): string[] {
   const folders = process.env.SSL_CERT_DIR ? process.env.SSL_CERT_DIR.split(":") : systemFolders;
   const files = [process.env.NODE_EXTRA_CA_CERTS, systemCaFile(), ...folders.flatMap(filesIn)];
   const certificates = [...casOfNode(), ...files.flatMap((file) => (file ? certificatesIn(file) : []))];
-  return [...new Map(certificates.map((pem) => [pem.replace(/\s/g, ""), pem])).values()];
+  return [...new Map(certificates.map((pem) => [pem.replace(/\s/g, ""), pem])).values()].filter(isUnexpired);
+}
+
+function isUnexpired(pem: string): boolean {
+  try {
+    return Date.parse(new X509Certificate(pem).validTo) > Date.now();
+  } catch {
+    // OpenSSL can't use a damaged certificate either.
+    return false;
+  }
 }
 
 /** Since 22.15, Node can list what its flags have added, and the keychain of macOS. */

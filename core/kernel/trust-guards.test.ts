@@ -1,3 +1,4 @@
+import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import type { AddressInfo } from "node:net";
@@ -15,6 +16,7 @@ const sibling = await createAuthority(root);
 const inFile = await createAuthority();
 const inFolder = await createAuthority(root);
 const extra = await createAuthority();
+const renewed = await createAuthority(inFile);
 
 const folder = makeTempFolder("snapkeep-trust-");
 const at = (name: string): string => path.join(folder, name);
@@ -22,6 +24,7 @@ const damaged = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----";
 mkdirSync(at("certs/java"), { recursive: true });
 symlinkSync(at("removed.pem"), at("certs/dead.0"));
 writeFileSync(at("certs/company.pem"), inFolder.certPem);
+writeFileSync(at("certs/old.pem"), await renewed.expiredPem());
 writeFileSync(at("bundle.crt"), `# Société\n${damaged}\n${inFile.certPem}`);
 writeFileSync(at("extra.pem"), `\uFEFF${extra.certPem.replaceAll("\n", "\r\n")}`);
 vi.stubEnv("SSL_CERT_FILE", at("bundle.crt"));
@@ -47,6 +50,7 @@ it.each<[string, Row, string]>([
   ["the host doesn't know its CA", {}, "unknown_ca"],
   ["its CA is in the host's file", { signer: inFile }, "trusted"],
   ["its issuing CA is in the host's folder", { signer: inFolder }, "trusted"],
+  ["the host has its root, and its issuing CA from before a renewal", { signer: renewed }, "trusted"],
   ["its CA is in NODE_EXTRA_CA_CERTS", { signer: extra }, "trusted"],
   ["the host has its CA, and the client a certificate", { signer: inFile, hasClientCert: true }, "trusted"],
   ["the host has its CA, but another one is set", { signer: inFile, ca: issuing }, "other_ca"],
@@ -76,6 +80,8 @@ it.each<[string, Row, string]>([
 });
 
 it("keeps Node's own CAs, and loads the host's only once", () => {
-  expect(readHostCas().length).toBeGreaterThan(rootCertificates.length);
+  const withoutSpaces = (pem: string) => pem.replace(/\s/g, "");
+  const valid = rootCertificates.filter((pem) => new Date(new X509Certificate(pem).validTo) > new Date());
+  expect(readHostCas().map(withoutSpaces)).toEqual(expect.arrayContaining(valid.map(withoutSpaces)));
   expect(secureContextOf({ ca: "" })).toBe(secureContextOf());
 });

@@ -10,6 +10,8 @@ export interface Issued {
 export interface IssuedBy extends Issued {
   name: string;
   signingKey: webcrypto.CryptoKey;
+  /** Its certificate from before a renewal, with the same name and key. */
+  expiredPem(): Promise<string>;
   /** Issues a server certificate for these names and dates. */
   issue(options: { names: x509.JsonGeneralNames; notBefore?: Date; notAfter?: Date }): Promise<Issued>;
 }
@@ -20,18 +22,21 @@ const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
 export async function createAuthority(parent?: IssuedBy): Promise<IssuedBy> {
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const name = `CN=Test Authority ${webcrypto.randomUUID()}`;
-  const ca = await x509.X509CertificateGenerator.create({
-    subject: name,
-    issuer: parent?.name ?? name,
-    publicKey: keys.publicKey,
-    signingKey: parent?.signingKey ?? keys.privateKey,
-    signingAlgorithm: algorithm,
-    notBefore: new Date(Date.now() - 30 * dayMs),
-    notAfter: new Date(Date.now() + 30 * dayMs),
-    extensions: [new x509.BasicConstraintsExtension(true, 1, true)],
-  });
+  const certify = (notAfter: Date) =>
+    x509.X509CertificateGenerator.create({
+      subject: name,
+      issuer: parent?.name ?? name,
+      publicKey: keys.publicKey,
+      signingKey: parent?.signingKey ?? keys.privateKey,
+      signingAlgorithm: algorithm,
+      notBefore: new Date(Date.now() - 30 * dayMs),
+      notAfter,
+      extensions: [new x509.BasicConstraintsExtension(true, 1, true)],
+    });
+  const ca = await certify(new Date(Date.now() + 30 * dayMs));
   return {
     name,
+    expiredPem: async () => (await certify(new Date(Date.now() - dayMs))).toString("pem"),
     signingKey: keys.privateKey,
     certPem: ca.toString("pem"),
     keyPem: await toPem(keys.privateKey),
