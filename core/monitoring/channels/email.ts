@@ -1,15 +1,19 @@
+import type { Socket } from "node:net";
+import os from "node:os";
+import { domainToASCII } from "node:url";
 import { createTransport } from "nodemailer";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { type AppError, conflict, isAppError } from "#core/kernel/errors.ts";
 import { foreignFailure, withoutSecrets } from "#core/kernel/foreign-text.ts";
-import { connectionFault, faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
+import { connectionFault } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { noteOtherCa, secureContextOf } from "#core/kernel/trust.ts";
 import { mailboxesIn } from "./mailboxes.ts";
 import { headline, lines, linkLines, type Message, type Try } from "./message.ts";
+import { openSmtpSocket } from "./smtp-socket.ts";
 
 /**
  * RFC 5321, 4.5.3.2: five minutes for the greeting, ten for the response to a message. With shorter timeouts, Snapkeep
@@ -20,6 +24,11 @@ const patience = {
   connectionTimeout: 7 * minuteMs,
   socketTimeout: 10 * minuteMs,
 };
+/**
+ * On port 465, a server usually waits for TLS, while a client without it waits for the greeting. A few servers do greet
+ * there, so Snapkeep tries, but briefly enough for a test of the channel to name the cause.
+ */
+const tlsPort = { port: 465, greetingTimeout: 15_000 };
 /**
  * Enough for about a hundred alerts. Further alerts are only counted, so that no server rejects the mail for its size.
  */
@@ -50,24 +59,31 @@ export async function email(
 ): Promise<string | null> {
   const { host, port, encryption, username, password, from, to } = config;
   const ca = readCaFile(config.caFile);
+  const domain = domainOf(from);
+  const mayAwaitTls = port === tlsPort.port && encryption !== "tls";
+  let socket: Socket | undefined;
   const transport = createTransport({
-    host: await addressOf(host, targets),
+    host: literalAddress(host) ?? host,
     port,
+    getSocket: (_, done) =>
+      void openSmtpSocket(config, targets, signal).then((connection) => {
+        socket = connection;
+        done(null, { connection });
+      }, done),
+    ...(!isFullName(os.hostname()) && isFullName(domain) && { name: domain }),
     secure: encryption === "tls",
     requireTLS: encryption === "starttls",
     ignoreTLS: encryption === "none",
-    tls: {
-      ...(literalAddress(host) === null ? { servername: host } : {}),
-      ...(encryption === "none" ? {} : { secureContext: secureContextOf({ ca }) }),
-    },
+    tls: encryption === "none" ? {} : { secureContext: secureContextOf({ ca }) },
     ...(username ? { auth: { user: username, pass: password ?? "" } } : {}),
     ...patience,
+    ...(mayAwaitTls && { greetingTimeout: tlsPort.greetingTimeout }),
     disableFileAccess: true,
     disableUrlAccess: true,
   });
   try {
     const text = [headline(message), ...lines(message, textBytesMax), "", ...linkLines(message)].join("\n");
-    const messageId = `<${message.id}@${domainOf(from)}>`;
+    const messageId = `<${message.id}@${domain || "snapkeep.invalid"}>`;
     const sent = await transport.sendMail({
       from: mailboxesIn(from)[0] ?? from,
       to: mailboxesIn(to),
@@ -78,13 +94,27 @@ export async function email(
     });
     return refusedIn(sent, config);
   } catch (cause) {
-    throw failed(config, cause, ca);
+    if (isAppError(cause)) throw cause;
+    throw mayAwaitTls && socket?.bytesRead === 0 ? noGreeting(config) : failed(config, cause, ca);
   } finally {
     transport.close();
   }
 }
 
-const domainOf = (address: string): string => /@([\w.-]+)[^@]*$/.exec(address)?.[1] ?? "snapkeep.invalid";
+/** @returns "" if the sender has none. */
+function domainOf(from: string): string {
+  const [mailbox = ""] = mailboxesIn(from);
+  const address = typeof mailbox === "string" ? mailbox : mailbox.address;
+  return domainToASCII(/@([^@]+)$/.exec(address)?.[1] ?? "");
+}
+
+/** A container's hostname isn't one. Nodemailer then greets as `[127.0.0.1]`, which Google's relay reportedly refuses. */
+const isFullName = (name: string): boolean => name.includes(".") && !/^localhost\./i.test(name);
+
+const noGreeting = ({ host, port }: EmailConfig): AppError =>
+  conflict(
+    `${host} sent no greeting. Port ${port} usually expects TLS from the start. Set the encryption to TLS, or use port 587 with STARTTLS.`,
+  );
 
 type SmtpFault = Error & { code?: string; originalCode?: string; responseCode?: number };
 
@@ -105,7 +135,7 @@ function failed({ host, password }: EmailConfig, cause: unknown, ca: string | un
   const fault = { ...(cause as SmtpFault), message, code: originalCode ?? code };
   noteOtherCa(fault, ca);
   const why = responseCode === undefined ? connectionFault(fault) : null;
-  const isOver = responseCode !== undefined || isNeverConnected(fault) || settled.has(code ?? "");
+  const isOver = responseCode !== undefined || settled.has(code ?? "");
   const userMessage = `${host} did not accept the email${why === null ? "" : `: ${why}`}.`;
   return foreignFailure(
     { code: isOver ? "conflict" : "outcome_unknown", userMessage },
@@ -113,29 +143,5 @@ function failed({ host, password }: EmailConfig, cause: unknown, ca: string | un
   );
 }
 
-/** Errors before the mail itself is sent: names, TLS, sign-in, recipients. */
-const settled: ReadonlySet<string> = new Set(["EDNS", "ETLS", "EAUTH", "EENVELOPE"]);
-
-/** Returns the checked address, so that the connection can't go to another one. */
-async function addressOf(host: string, targets: TargetPolicy): Promise<string> {
-  const literal = literalAddress(host);
-  const refusal = literal === null ? null : targets.refusal(literal);
-  if (refusal !== null)
-    throw new AppError({
-      code: "conflict",
-      userMessage: `Connections to ${host} are not allowed: ${refusal}.`,
-    });
-  if (literal !== null) return literal;
-  return new Promise((resolve, reject) => {
-    targets.lookup(host, { all: false }, (error, address) => {
-      if (error === null && typeof address === "string") return resolve(address);
-      const isRefused = error?.code === "ETARGETREFUSED";
-      const why = isRefused
-        ? error.message
-        : error === null
-          ? "the hostname has no IP address"
-          : faultWords(error);
-      reject(new AppError({ code: "conflict", userMessage: `Can't connect to ${host}: ${sentence(why)}` }));
-    });
-  });
-}
+/** Errors before the mail itself is sent: TLS, sign-in, recipients. */
+const settled: ReadonlySet<string> = new Set(["ETLS", "EAUTH", "EENVELOPE"]);

@@ -1,15 +1,16 @@
 import { writeFileSync } from "node:fs";
 import { createServer, type RequestListener, type Server } from "node:http";
 import { createServer as createTlsServer } from "node:https";
-import {
+import net, {
   type AddressInfo,
   createServer as createTcpServer,
   type LookupFunction,
   type Server as TcpServer,
 } from "node:net";
+import os from "node:os";
 import path from "node:path";
 import { SMTPServer, type SMTPServerOptions } from "smtp-server";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import { type AppError, fullText } from "#core/kernel/errors.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { reservePorts } from "#testing/free-ports.ts";
@@ -174,6 +175,55 @@ describe("email", () => {
     );
     const nobody = send(to(port, { to: "gone@example.com" }), message, open);
     await expect(nobody).rejects.toThrow(/did not accept the email: .*550 No such user/);
+  });
+
+  it.each([
+    ["3f2a9c1be7d4", "Snapkeep <snapkeep@example.com>", "example.com"],
+    ["localhost.localdomain", "snapkeep@Bücher.example", "xn--bcher-kva.example"],
+    ["backup.example.org", "snapkeep@example.com", "backup.example.org"],
+    ["3f2a9c1be7d4", "snapkeep@localhost", "[127.0.0.1]"],
+  ])("from the host %s and the sender %s greets as %s", async (hostname, from, greeting) => {
+    const named = vi.spyOn(os, "hostname").mockReturnValue(hostname);
+    ends.push(() => named.mockRestore());
+    const greetings: string[] = [];
+    const port = await mailServer({
+      onMailFrom(_address, { hostNameAppearsAs }, done) {
+        greetings.push(hostNameAppearsAs);
+        done();
+      },
+    });
+    await send(to(port, { from }), message, open);
+    expect(greetings).toEqual([greeting]);
+  });
+
+  it("tries the next address of a name", async () => {
+    const port = await mailServer({});
+    // The server only listens on the second one.
+    const addresses = [
+      { address: "::1", family: 6 },
+      { address: "127.0.0.1", family: 4 },
+    ];
+    const lookup: LookupFunction = (_host, _options, done) => void setImmediate(done, null, addresses);
+    expect(await said(to(port, { host: "relay.test" }), { ...open, lookup })).toBe("sent");
+  });
+
+  it("doesn't go to an IP address that the policy refuses", async () => {
+    expect(await said(to(await mailServer({})), createTargetPolicy(false))).toMatch(
+      /not allowed: .*loopback/,
+    );
+  });
+
+  it("names the cause if port 465 sends no greeting", async () => {
+    const port = await portOf(createTcpServer((socket) => socket.end()));
+    // Only root can listen on that port.
+    const connect = net.connect;
+    const moved = vi.spyOn(net, "connect").mockImplementation(() => connect(port, "127.0.0.1"));
+    ends.push(() => moved.mockRestore());
+    expect(await said(to(465, { encryption: "starttls" }))).toMatch(
+      /no greeting\. Port 465 usually expects TLS/,
+    );
+    expect(await said(to(465, { encryption: "tls" }))).not.toContain("greeting");
+    expect(await said(to(587, { encryption: "starttls" }))).not.toContain("greeting");
   });
 
   it("has the same Message-ID at each try", async () => {

@@ -1,0 +1,41 @@
+import { once } from "node:events";
+import net, { type Socket } from "node:net";
+import { conflict } from "#core/kernel/errors.ts";
+import { faultWords, innermostFault } from "#core/kernel/network-faults.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
+
+/** For each address of a name but the last. Node's quarter of a second would give up on a distant server. */
+const attemptMs = 3_000;
+
+/**
+ * Connects to the first address of a mail server that accepts. Nodemailer would resolve the name itself, without the
+ * rules for addresses.
+ * @throws AppError `conflict`
+ */
+export async function openSmtpSocket(
+  { host, port }: { host: string; port: number },
+  targets: TargetPolicy,
+  signal: AbortSignal | undefined,
+): Promise<Socket> {
+  // Node doesn't look up an IP address.
+  const literal = literalAddress(host);
+  const refusal = literal === null ? null : targets.refusal(literal);
+  if (refusal !== null) throw conflict(`Connections to ${host} are not allowed: ${refusal}.`);
+  const socket = net.connect({
+    host: literal ?? host,
+    port,
+    lookup: targets.lookup,
+    autoSelectFamily: true,
+    autoSelectFamilyAttemptTimeout: attemptMs,
+  });
+  try {
+    await once(socket, "connect", { signal });
+    return socket;
+  } catch (error) {
+    socket.destroy();
+    const { code, message } = innermostFault(error);
+    const why = code === "ETARGETREFUSED" ? String(message) : faultWords(error);
+    throw conflict(`Can't connect to ${host}: ${sentence(why)}`);
+  }
+}
