@@ -1,8 +1,6 @@
 import { isIP } from "node:net";
-import { unescape as decoded } from "node:querystring";
 import { domainToASCII } from "node:url";
 import ipaddr from "ipaddr.js";
-import { basicAuth } from "./basic-auth.ts";
 import type { Env } from "./env.ts";
 import { AppError } from "./errors.ts";
 import { mayBeFirewall } from "./network-faults.ts";
@@ -48,10 +46,6 @@ export function proxyHelp(proxies: Proxies, url: string, error: unknown): string
   const isOff = (isTls ? proxies.https : proxies.http) === null;
   if (!isOff || !mayBeFirewall(error) || createExemptions(proxies.noProxy)(target)) return "";
   return ` If this host needs a proxy, set ${isTls ? "HTTPS_PROXY" : "HTTP_PROXY"} and SNAPKEEP_USE_PROXY=true.`;
-}
-
-export function proxyAuthorization({ username, password }: URL): string | null {
-  return username === "" && password === "" ? null : basicAuth(`${decoded(username)}:${decoded(password)}`);
 }
 
 function toProxyUrl(variable: string, text: string): URL {

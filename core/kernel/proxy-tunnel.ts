@@ -1,9 +1,10 @@
 import http from "node:http";
 import https from "node:https";
 import type { Socket } from "node:net";
+import { basicAuthOf } from "./basic-auth.ts";
 import { isAppError } from "./errors.ts";
 import { faultWords, proxyFault } from "./network-faults.ts";
-import { createProxyChoice, type Proxies, proxyAuthorization } from "./proxies.ts";
+import { createProxyChoice, type Proxies } from "./proxies.ts";
 import { literalAddress, refusalOfHost, type TargetPolicy } from "./target-policy.ts";
 import { secureContextOf } from "./trust.ts";
 
@@ -34,7 +35,7 @@ async function assertAllowed(urls: readonly URL[], route: Route): Promise<void> 
 
 function askForTunnel(proxy: URL, target: URL, { lookup }: Route): Promise<Socket> {
   const host = `${target.hostname}:${target.port || (target.protocol === "https:" ? 443 : 80)}`;
-  const authorization = proxyAuthorization(proxy);
+  const authorization = basicAuthOf(proxy);
   const request = (proxy.protocol === "https:" ? https : http).request(proxy.origin, {
     method: "CONNECT",
     path: host,

@@ -1,8 +1,9 @@
 import { isIP, type LookupFunction } from "node:net";
 import type { SecureContext } from "node:tls";
 import { Agent, type Dispatcher, ProxyAgent } from "undici";
+import { basicAuthOf } from "#core/kernel/basic-auth.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { createProxyChoice, noProxies, proxyAuthorization } from "#core/kernel/proxies.ts";
+import { createProxyChoice, noProxies } from "#core/kernel/proxies.ts";
 import { literalAddress, refusalOfHost, type TargetPolicy } from "#core/kernel/target-policy.ts";
 import { secureContextOf } from "#core/kernel/trust.ts";
 import type { ConsulAddress } from "./address.ts";
@@ -147,6 +148,6 @@ function createConnectOptions(connection: ConsulConnection, targets: TargetPolic
 }
 
 function proxyCredentials(proxy: URL): { token?: string } {
-  const token = proxyAuthorization(proxy);
+  const token = basicAuthOf(proxy);
   return token === null ? {} : { token };
 }

@@ -228,11 +228,17 @@ it("a channel shows its settings again, but for its secrets", async () => {
     enabled: false,
     config: { kind: "email", password: "S3CRET-password", ...mail, ...users } as never,
   });
+  for (const [name, address] of Object.entries({ open: url, proxied: url.replace("//", "//ops:S3CRET@") })) {
+    const config = { kind: "pagerduty", url: address, routingKey: "S3CRET-key" } as const;
+    await snapkeep.execute("alerts.saveChannel", { name: `pager, ${name}`, enabled: false, config });
+  }
   await addHook();
   const { channels } = await snapkeep.execute("alerts.channels", {});
   expect(channels).toMatchObject([
     { settings: { ...mail, ...users }, secrets: ["password"] },
     { settings: {}, secrets: ["url", "secret"] },
+    { settings: { url }, secrets: ["routingKey"] },
+    { settings: {}, secrets: ["url", "routingKey"] },
   ]);
   expect(JSON.stringify(channels)).not.toMatch(/S3CRET|whsec_/);
 });

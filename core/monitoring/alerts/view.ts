@@ -1,4 +1,5 @@
 import { toJson } from "#core/engine/db/index.ts";
+import { basicAuthOf } from "#core/kernel/basic-auth.ts";
 import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
 import { titleOf } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
@@ -46,7 +47,8 @@ export function channelHost(config: ChannelConfig): string {
 function settingsOf(config: ChannelConfig | null): Pick<ChannelView, "secrets" | "settings"> {
   if (config === null) return { settings: {}, secrets: [] };
   const { kind, ...fields } = config;
-  const hidden: readonly string[] = secretFields[kind];
+  const hasLoginInUrl = "url" in config && basicAuthOf(new URL(config.url)) !== null;
+  const hidden: readonly string[] = [...secretFields[kind], ...(hasLoginInUrl ? ["url"] : [])];
   const given = Object.entries(fields).filter(([, value]) => value !== undefined && value !== "");
   return {
     settings: Object.fromEntries(

@@ -24,13 +24,14 @@ let server: Server;
 let origin: string;
 let got: Got[];
 let status = 200;
+let refusal: string;
 
 beforeAll(async () => {
   server = createServer(async (req, res) => {
     let text = "";
     for await (const piece of req) text += String(piece);
     got.push({ path: req.url ?? "", headers: req.headers, text });
-    res.writeHead(status).end(status === 200 ? "ok" : "invalid key\n");
+    res.writeHead(status).end(status === 200 ? "ok" : refusal);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -38,6 +39,7 @@ beforeAll(async () => {
 beforeEach(() => {
   got = [];
   status = 200;
+  refusal = "invalid key\n";
 });
 afterAll(() => void server?.close());
 
@@ -59,7 +61,27 @@ const bodyOf = async (kind: ChannelConfig["kind"], change: Partial<Message> = {}
   return got.map(({ text }) => JSON.parse(text));
 };
 
+const withLogin = (kind: ChannelConfig["kind"], login: string, change: object = {}) => {
+  const url = `${origin.replace("//", `//${login}@`)}/backups`;
+  return channelConfig.parse({ ...configOf(kind), url, token: undefined, ...change });
+};
+
 describe("every channel", () => {
+  it.each(["slack", "teams", "pagerduty", "ntfy", "webhook", "heartbeat"] as const)(
+    "%s sends the user and password of its URL, and doesn't repeat them in an error",
+    async (kind) => {
+      const config = withLogin(kind, "ops%40acme:p%2Fä@ss:100%");
+      const pair = "ops@acme:p/ä@ss:100%";
+      const encoded = Buffer.from(pair).toString("base64");
+      await send(config, message, open);
+      expect(got).toMatchObject([{ headers: { authorization: `Basic ${encoded}` } }]);
+      [status, refusal] = [401, `no ${pair} in ${encoded}`];
+      await expect(send(config, message, open)).rejects.toThrow(
+        "401: no [redacted]:[redacted] in [redacted].",
+      );
+    },
+  );
+
   it.each(["slack", "teams", "pagerduty", "ntfy", "webhook", "heartbeat"] as const)(
     "%s counts as delivered only if the server confirms it, and shows the server's message",
     async (kind) => {
@@ -126,6 +148,24 @@ it("ntfy gets the topic in its JSON, and the token", async () => {
     click: message.link,
   });
   expect(got[0]).toMatchObject({ path: "/", headers: { authorization: "Bearer tk_1" } });
+});
+
+it.each([
+  ["/backups/", "/"],
+  ["/backups?auth=QmFzaWM", "/?auth=QmFzaWM"],
+  ["/ntfy/backups//?auth=a/b#top", "/ntfy/?auth=a/b"],
+])("ntfy sends a message for %s to %s", async (topicPath, path) => {
+  await send({ kind: "ntfy", url: `${origin}${topicPath}` }, message, open);
+  expect(got).toMatchObject([{ path, text: expect.stringContaining('"topic":"backups"') }]);
+});
+
+it("ntfy's token replaces the password of its URL", async () => {
+  await send(withLogin("ntfy", "ops:secret", { token: "tk_1" }), message, open);
+  expect(got).toMatchObject([{ headers: { authorization: "Bearer tk_1" } }]);
+});
+
+it("a password that breaks its URL is refused with the cause", () => {
+  expect(() => withLogin("slack", "ops:se#cret")).toThrow("# as %23");
 });
 
 it.each(["slack", "teams", "ntfy", "pagerduty", "webhook"] as const)(

@@ -9,6 +9,10 @@ const url = z
   .trim()
   .max(2_000)
   .refine(
+    (text) => URL.canParse(text) || !/^https?:\/\/.*@/i.test(text),
+    "Invalid URL. In a password, write / as %2F, ? as %3F and # as %23",
+  )
+  .refine(
     (text) => URL.canParse(text) && /^https?:$/.test(new URL(text).protocol),
     "Enter a URL that starts with https://",
   );

@@ -1,3 +1,4 @@
+import { unescape as decoded } from "node:querystring";
 import { type Channel, headline, lines, manualOf } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
@@ -13,9 +14,7 @@ export const ntfy: Channel<{ url: string; token?: string | undefined }> = (
   message,
   targets,
 ) => {
-  const address = new URL(url);
-  const topic = decodeURIComponent(address.pathname.split("/").at(-1) ?? "");
-  const server = new URL("./", address);
+  const { server, topic } = splitTopic(url);
   const isQuiet = message.kind === "resolved" || message.kind === "test";
   const title = headline(message);
   const below = lines(message, messageBytesMax).join("\n");
@@ -30,5 +29,14 @@ export const ntfy: Channel<{ url: string; token?: string | undefined }> = (
   };
   const headers: Record<string, string> = token ? { authorization: `Bearer ${token}` } : {};
   // The name of a topic is enough to read it.
-  return postJson(server.href, body, targets, { headers, caFile, secrets: [topic, token] });
+  return postJson(server, body, targets, { headers, caFile, secrets: [topic, token] });
 };
+
+/** The server's URL keeps the user, the password and the query, in which ntfy accepts a token as `auth`. */
+function splitTopic(url: string): { server: string; topic: string } {
+  const server = new URL(url);
+  const folders = server.pathname.replace(/\/+$/, "").split("/");
+  const topic = decoded(folders.pop() ?? "");
+  server.pathname = `${folders.join("/")}/`;
+  return { server: server.href, topic };
+}

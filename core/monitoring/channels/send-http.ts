@@ -1,4 +1,5 @@
 import { request } from "undici";
+import { basicAuthOf } from "#core/kernel/basic-auth.ts";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { createDispatcher } from "#core/kernel/dispatcher.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
@@ -31,7 +32,8 @@ type Outgoing = {
 };
 
 /**
- * Sends a request to another server. Doesn't follow redirects, because they could lead to a forbidden address.
+ * Sends a request to another server. Doesn't follow redirects, because they could lead to a forbidden address. A user
+ * and password in the URL are sent as Basic authentication, unless `headers` has an `authorization`.
  * @throws AppError `conflict` for a refused target, an error or a response other than 2xx, with the server's own words;
  * `outcome_unknown` if the server may have received everything.
  */
@@ -47,13 +49,14 @@ export async function sendHttp(
   if (reason !== null || !/^https?:$/.test(protocol))
     throw failed(host, reason ?? "only HTTP and HTTPS are supported");
   const ca = readCaFile(caFile);
-  const hidden = [...addressSecrets(url), ...secrets];
+  const authorization = basicAuthOf(new URL(url));
+  const hidden = [...addressSecrets(url), authorization?.split(" ")[1], ...secrets];
   const dispatcher = createDispatcher(targets, { timeout: waitMs, ca });
   try {
     const answer = await request(url, {
       dispatcher,
       method,
-      headers: { "user-agent": "snapkeep", ...headers },
+      headers: { "user-agent": "snapkeep", ...(authorization !== null && { authorization }), ...headers },
       ...(body === undefined ? {} : { body }),
       headersTimeout: waitMs,
       bodyTimeout: waitMs,

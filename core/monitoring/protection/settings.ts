@@ -116,5 +116,7 @@ function lockOf(config: DriverConfig | null): Lock | null {
 function recipientOf(config: ChannelConfig): string {
   if (config.kind === "email") return `email ${config.host} ${config.to}`;
   if (config.kind === "consul") return `consul ${config.address ?? ""} ${config.service}`;
-  return `${config.kind} ${config.url} ${config.kind === "pagerduty" ? config.routingKey : ""}`;
+  const url = new URL(config.url);
+  url.password = "";
+  return `${config.kind} ${url.href} ${config.kind === "pagerduty" ? config.routingKey : ""}`;
 }
