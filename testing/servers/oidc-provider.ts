@@ -13,6 +13,8 @@ export type OidcUser = {
   groups: string[];
   /** How the user authenticates at the next sign-in. */
   login?: { amr?: string[]; acr?: string };
+  /** The claims that the ID token has, too. All others only come from the userinfo endpoint. */
+  inIdToken?: string[];
 };
 
 export const oidcClient = { id: "snapkeep", secret: "the-secret-of-the-test-client" };
@@ -41,13 +43,17 @@ export async function startOidcProvider(redirectUris: string[]) {
   const issuer = `http://127.0.0.1:${port}`;
   const users = oidcUsers();
   const seen: URL[] = [];
+  /** `userInfo`: the status with which that endpoint fails, or `reset` for a closed connection. */
+  const faults: { userInfo?: number | "reset" } = {};
   const provider = createProvider(issuer, redirectUris, users);
   const callback = provider.callback();
   const handle = async (req: IncomingMessage, res: ServerResponse) => {
     const url = new URL(req.url ?? "/", issuer);
     seen.push(url);
     if (url.pathname.startsWith("/interaction/")) await interact(provider, users, req, res);
-    else await callback(req, res);
+    else if (url.pathname !== "/me" || faults.userInfo === undefined) await callback(req, res);
+    else if (faults.userInfo === "reset") res.destroy();
+    else res.writeHead(faults.userInfo).end();
   };
   let server: Server | null = null;
 
@@ -77,6 +83,7 @@ export async function startOidcProvider(redirectUris: string[]) {
     people: users,
     /** All received requests. */
     seen,
+    faults,
     /** Simulates an outage. */
     stop,
     /** Ends the outage, with the same users and keys. */
@@ -108,13 +115,18 @@ function createProvider(issuer: string, redirectUris: string[], users: Record<st
       email: ["email", "email_verified"],
       profile: ["preferred_username", "groups"],
     },
+    conformIdTokenClaims: false,
     acrValues: ["silver", "gold"],
     pkce: { required: () => true },
     features: { devInteractions: { enabled: false } },
     interactions: { url: (_ctx, interaction) => `/interaction/${interaction.uid}` },
     findAccount: (_ctx, sub) => {
       const found = Object.values(users).find((one) => one.sub === sub);
-      return found === undefined ? undefined : { accountId: sub, claims: async () => ({ ...found }) };
+      if (found === undefined) return undefined;
+      const signed = Object.entries(found).filter(([name]) => found.inIdToken?.includes(name));
+      const claims = (use: string) =>
+        use === "id_token" ? { sub, ...Object.fromEntries(signed) } : { ...found };
+      return { accountId: sub, claims };
     },
     // No consent page, as in a company with consent for all users.
     loadExistingGrant: async (ctx) => {

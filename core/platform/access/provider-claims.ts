@@ -4,9 +4,12 @@ import type { GroupRole, OidcSettings } from "./oidc-settings.ts";
 /** The identity provider's verified claims about a user. */
 export type Claims = Record<string, unknown>;
 
+const claimIn = (claims: Claims, claim: string): unknown =>
+  claims[claim] ?? claim.split(".").reduce<unknown>(memberOf, claims);
+
 /** The groups in this claim, which can be nested: `realm_access.roles`. */
 export function groupsIn(claims: Claims, claim: string): string[] {
-  const found = claims[claim] ?? claim.split(".").reduce<unknown>(memberOf, claims);
+  const found = claimIn(claims, claim);
   if (typeof found === "string") return [found];
   return Array.isArray(found) ? found.filter((group): group is string => typeof group === "string") : [];
 }
@@ -39,6 +42,17 @@ export function isAllowedDomain(
   // Exactly one @: mail programs disagree about the domain of `a@one@other`.
   const [, domain] = typeof claims.email === "string" ? (/^[^@\s]+@([^@\s]+)$/.exec(claims.email) ?? []) : [];
   return verified && domain !== undefined && domains.includes(domain.toLowerCase());
+}
+
+/** The checks that an ID token can't decide alone, because more claims could change their result. */
+export function undecidedBy(idToken: Claims, settings: OidcSettings): { domain?: boolean; groups?: boolean } {
+  const { allowedDomains, groupRoles, groupsClaim } = settings;
+  const atBest = { email: `user@${allowedDomains[0]}`, email_verified: true, ...idToken };
+  const atWorst = { email: "", email_verified: false, ...idToken };
+  return {
+    domain: isAllowedDomain(atBest, settings) !== isAllowedDomain(atWorst, settings),
+    groups: groupRoles.length > 0 && claimIn(idToken, groupsClaim) === undefined,
+  };
 }
 
 /**

@@ -13,6 +13,7 @@ import {
 import { createOidcBrowser } from "#testing/servers/oidc-browser.ts";
 import {
   type OidcProvider,
+  type OidcUser,
   oidcClient,
   oidcUsers,
   startOidcProvider,
@@ -354,6 +355,66 @@ describe("while the identity provider is down", () => {
       "forbidden: Only break-glass accounts can sign in with a password. Continue with Okta.",
     );
     expect(await local("glass")).toBe("ok");
+  });
+});
+
+describe("if the userinfo endpoint fails", () => {
+  afterEach(() => void delete okta.faults.userInfo);
+  const email = ["email", "email_verified"];
+  const elsewhere = "linus@elsewhere.example";
+  const anyDomain = { allowedDomains: [] };
+
+  it.each<[string, number | "reset", Partial<OidcUser>, Partial<OidcSettings>, string, string[]]>([
+    ["nothing", 503, {}, {}, "unreachable", ["operator"]],
+    ["no groups", 429, { inIdToken: email }, {}, "unreachable", ["operator"]],
+    ["no groups", "reset", { inIdToken: email }, {}, "unreachable", ["operator"]],
+    [
+      "no groups, with a default role",
+      500,
+      { inIdToken: email },
+      { defaultRole: "viewer" },
+      "unreachable",
+      ["operator"],
+    ],
+    [
+      "higher groups, but no email",
+      503,
+      { inIdToken: ["groups"], groups: ["sre-leads"] },
+      {},
+      "unreachable",
+      ["operator"],
+    ],
+    [
+      "no email_verified",
+      503,
+      { inIdToken: ["email"] },
+      { groupRoles: [], defaultRole: "viewer" },
+      "unreachable",
+      ["operator"],
+    ],
+    ["all that counts", 503, { inIdToken: ["groups"] }, anyDomain, "signed in", ["operator"]],
+    [
+      "no groups, which don't count",
+      503,
+      {},
+      { ...anyDomain, groupRoles: [], defaultRole: "viewer" },
+      "signed in",
+      ["viewer"],
+    ],
+    ["groups without a role", 503, { inIdToken: ["groups"], groups: [] }, {}, "groups", []],
+    ["another domain", 503, { inIdToken: ["email"], email: elsewhere }, {}, "domain", []],
+    ["an unverified email", 503, { inIdToken: email, email_verified: false }, {}, "domain", []],
+    ["no groups, and the endpoint refuses", 401, { inIdToken: email }, {}, "groups", []],
+  ])("and the ID token has %s (%s)", async (_, fault, user, more, result, roles) => {
+    const earlier = await signedIn("linus");
+    Object.assign(okta.people.linus ?? {}, user);
+    okta.faults.userInfo = fault;
+    const outcome = await signIn("linus", fixture.build({ oidc: settings(more) }));
+    expect("problem" in outcome ? outcome.problem : "signed in").toBe(result);
+    expect((await fixture.access.grantsOfUser(earlier.caller.userId))?.map(({ role }) => role)).toEqual(
+      roles,
+    );
+    expect((await fixture.access.authenticate(browserAfter(earlier))) !== null).toBe(roles.length > 0);
   });
 });
 

@@ -21,6 +21,7 @@ import {
   hasTooManyGroups,
   isAllowedDomain,
   nameFrom,
+  undecidedBy,
 } from "./provider-claims.ts";
 import { demandsOf, provedAtOf, reportsTwoFactor } from "./provider-proof.ts";
 import { forLibrary, toCookieHeader } from "./request-headers.ts";
@@ -88,33 +89,31 @@ export function createProviderSignIn(deps: {
   }
 
   /** Stores the groups' roles in the attempt. The user gets them when the session starts. */
-  async function judge(claims: Claims): Promise<boolean> {
+  async function judge(claims: Claims, isPartial: boolean): Promise<boolean> {
     const attempt = currentAttempt() as ProviderAttempt | null;
     if (attempt === null) return false;
     attempt.who = nameFrom(claims, settings.issuer);
-    if (!isAllowedDomain(claims, settings)) {
-      attempt.problem = "domain";
+    const undecided = isPartial ? undecidedBy(claims, settings) : {};
+    const granted = await grantsOfGroups(groupsIn(claims, settings.groupsClaim), settings, deps.findCluster);
+    const isCut = hasTooManyGroups(claims, settings.groupsClaim);
+    if (!undecided.domain && !isAllowedDomain(claims, settings)) attempt.problem = "domain";
+    else if (!undecided.groups && granted === null) attempt.problem = isCut ? "many-groups" : "groups";
+    if (attempt.problem !== null) {
       await revokeAccess(claims);
       return false;
     }
-    attempt.granted = await grantsOfGroups(
-      groupsIn(claims, settings.groupsClaim),
-      settings,
-      deps.findCluster,
-    );
-    const isCut = hasTooManyGroups(claims, settings.groupsClaim);
-    if (attempt.granted !== null) {
-      if (isCut) attempt.granted.from += `, since ${settings.name} didn't send the groups: too many`;
-      const request = { issuer: settings.issuer, again: (await getOAuthState())?.again === true };
-      attempt.proof = {
-        provedAt: await provedAtOf(claims, request, store, deps.clock.nowMs()),
-        twoFactor: reportsTwoFactor(claims, settings),
-      };
-      return true;
+    if (undecided.domain || undecided.groups || granted === null) {
+      attempt.problem = "unreachable";
+      return false;
     }
-    attempt.problem = isCut ? "many-groups" : "groups";
-    await revokeAccess(claims);
-    return false;
+    if (isCut) granted.from += `, since ${settings.name} didn't send the groups: too many`;
+    attempt.granted = granted;
+    const request = { issuer: settings.issuer, again: (await getOAuthState())?.again === true };
+    attempt.proof = {
+      provedAt: await provedAtOf(claims, request, store, deps.clock.nowMs()),
+      twoFactor: reportsTwoFactor(claims, settings),
+    };
+    return true;
   }
 
   /** The log has the change in the same transaction, so that it always shows who had which role. */

@@ -61,12 +61,13 @@ export async function discover(issuer: string, proxies: Proxies): Promise<Discov
 /**
  * The settings of the sign-in library for the provider: PKCE with S256, state and nonce. The ID token is verified
  * against the issuer, the client and the published keys before its claims are used.
- * @param judge decides about the claims. Rejected users get no account and no session.
+ * @param judge decides about the claims. Rejected users get no account and no session. `isPartial`: the userinfo
+ * endpoint has failed, so a missing claim is unknown.
  */
 export function toProviderConfig(
   settings: OidcSettings,
   discovered: Discovered,
-  judge: (claims: Claims) => Promise<boolean>,
+  judge: (claims: Claims, isPartial: boolean) => Promise<boolean>,
 ): GenericOAuthConfig {
   return {
     providerId,
@@ -88,8 +89,11 @@ export function toProviderConfig(
     accountSubject: ({ tokens }) => accountOf(settings, claimsOf(tokens.idToken)),
     getUserInfo: async (tokens) => {
       if (tokens.idToken === undefined || tokens.idToken === "") return null;
-      const claims = await withUserInfo(settings, discovered, claimsOf(tokens.idToken), tokens.accessToken);
-      if (typeof claims.sub !== "string" || claims.sub === "" || !(await judge(claims))) return null;
+      const signed = claimsOf(tokens.idToken);
+      const more = await readUserInfo(settings, discovered, signed, tokens.accessToken).catch(() => null);
+      const claims = { ...more, ...signed };
+      if (typeof claims.sub !== "string" || claims.sub === "") return null;
+      if (!(await judge(claims, more === null))) return null;
       // A unique address, so that an identity is never merged with an account by its email.
       const mailbox = createHash("sha256")
         .update(`${settings.issuer} ${claims.sub}`)
@@ -119,8 +123,12 @@ function claimsOf(idToken: string | undefined): Claims {
   return typeof claims === "object" && claims !== null ? (claims as Claims) : {};
 }
 
-/** Many providers leave groups out of the ID token and return them from the userinfo endpoint. */
-async function withUserInfo(
+/**
+ * Many providers leave groups out of the ID token and return them from the userinfo endpoint. A refusal adds no claims,
+ * because some providers always refuse Snapkeep's access token.
+ * @throws if the endpoint can't answer now.
+ */
+async function readUserInfo(
   settings: OidcSettings,
   discovered: Discovered,
   claims: Claims,
@@ -128,13 +136,15 @@ async function withUserInfo(
 ): Promise<Claims> {
   const complete = settings.groupsClaim in claims && "email" in claims;
   const endpoint = discovered.userinfo_endpoint;
-  if (complete || accessToken === undefined || endpoint === undefined) return claims;
+  if (complete || accessToken === undefined || endpoint === undefined) return {};
   const response = await fetch(endpoint, {
     headers: { authorization: `Bearer ${accessToken}` },
     signal: AbortSignal.timeout(answerMs),
     redirect: "error",
   });
+  if (response.status === 429 || response.status >= 500)
+    throw new ProviderError("unreachable", `The userinfo endpoint responded with ${response.status}.`);
   const answer: unknown = response.ok ? await response.json() : null;
-  if (typeof answer !== "object" || answer === null || (answer as Claims).sub !== claims.sub) return claims;
-  return { ...(answer as Claims), ...claims };
+  if (typeof answer !== "object" || answer === null || (answer as Claims).sub !== claims.sub) return {};
+  return answer as Claims;
 }
