@@ -24,6 +24,8 @@ it.each<[string, CopyRole, Row[], Row]>([
   ["a datacenter that isn't connected", null, [], from(null)],
   ["a copy's safety snapshot", "rollback", [copy], back],
   ["the same after an unproven attempt", "rollback", [copy, { ...back, state: "unknown" }], back],
+  ["the same after a restore of another datacenter", "rollback", [copy, { datacenter: "dc2" }], back],
+  ["the same after a restore of another cluster", "rollback", [copy, { clusterId: null }], back],
   ["the same after the rollback", null, [copy, back], back],
   ["the safety snapshot of a failed copy", null, [{ ...copy, state: "failed" }], back],
   ["the safety snapshot of an ordinary restore", null, [{ safetySnapshotId: "s-own" }], back],
