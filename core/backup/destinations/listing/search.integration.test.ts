@@ -21,6 +21,11 @@ function put(name: string, content: Buffer | string): void {
 }
 const history = async () => (await snapkeep.execute("snapshots.list", {})).rows;
 const copies = async () => (await snapkeep.execute("copies.list", {})).rows;
+/** The file exists a moment before the row says so. */
+const untilDownloaded = (id: string) =>
+  expect
+    .poll(() => snapkeep.execute("snapshots.get", { id }))
+    .toMatchObject({ awayAt: null, fetching: null });
 async function search(): Promise<void> {
   nowMs += 2 * hourMs;
   await snapkeep.runtime.copy();
@@ -80,9 +85,7 @@ it("is downloaded when a user opens it, and removed a day later, while the file 
   const [row] = (await history()).filter(({ raftIndex }) => raftIndex === 100);
   const id = row?.id ?? "";
   await snapkeep.execute("snapshots.fetch", { id });
-  await expect
-    .poll(() => snapkeep.execute("snapshots.get", { id }), { timeout: 10_000 })
-    .toMatchObject({ awayAt: null, fetching: null });
+  await untilDownloaded(id);
   const sha256 = createHash("sha256")
     .update(readFileSync(snapkeep.archivePath(id)))
     .digest("hex");
@@ -121,7 +124,7 @@ it("one that was deleted there leaves the history, and a pinned one is downloade
   const [pinned] = (await history()).filter(({ raftIndex }) => raftIndex === 100);
   await snapkeep.execute("snapshots.pin", { id: pinned?.id ?? "", pinned: true });
   await search();
-  await expect.poll(() => existsSync(snapkeep.archivePath(pinned?.id ?? ""))).toBe(true);
+  await untilDownloaded(pinned?.id ?? "");
   rmSync(path.join(folder, "consul-1700000000.snap"));
   rmSync(path.join(folder, "agent"), { recursive: true });
   await search();
