@@ -32,9 +32,9 @@ export class OutputFailed extends Error {
 export class RequestFailed extends Error {
   override readonly name = "RequestFailed";
   /** Whether the same request may succeed later, for example after a restart. */
-  readonly isPassing: boolean;
-  constructor(message: string, isPassing: boolean) {
+  readonly isTransient: boolean;
+  constructor(message: string, isTransient: boolean) {
     super(message);
-    this.isPassing = isPassing;
+    this.isTransient = isTransient;
   }
 }

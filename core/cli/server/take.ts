@@ -60,7 +60,7 @@ async function waitForEnd(api: Api, id: string, io: CommandIo): Promise<Snapshot
       bytes = bytesDone;
     } catch (error) {
       if (!(error instanceof RequestFailed)) throw error;
-      if (!error.isPassing || performance.now() - answeredMs > unreachedMsMax) return error;
+      if (!error.isTransient || performance.now() - answeredMs > unreachedMsMax) return error;
     }
   }
 }

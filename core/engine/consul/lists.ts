@@ -26,7 +26,7 @@ export async function readAgentNodes(client: ConsulClient, where: Where) {
   // Consul before 1.5 ignores the filter.
   return checks
     .filter(({ CheckID }) => CheckID === "serfHealth")
-    .map(({ Node, Status }) => ({ node: Node, isPassing: Status === "passing" }));
+    .map(({ Node, Status }) => ({ node: Node, isHealthy: Status === "passing" }));
 }
 
 export type CheckCounts = { total: number; passing: number };

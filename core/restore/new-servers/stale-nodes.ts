@@ -70,7 +70,7 @@ async function findAbsent(
   if (absent.length === 0) return [];
   // External nodes have no agent, and therefore no such check.
   const passing = new Set(
-    (await readAgentNodes(where.client, where)).filter(({ isPassing }) => isPassing).map(({ node }) => node),
+    (await readAgentNodes(where.client, where)).filter(({ isHealthy }) => isHealthy).map(({ node }) => node),
   );
   return absent.filter((name) => passing.has(name));
 }
