@@ -1,4 +1,5 @@
 import { defineConfig, devices } from "@playwright/test";
+import { cores } from "./testing/cores.ts";
 
 // A browser that calls home slows the tests down where there is no network, and adds errors that aren't ours.
 const quiet = [
@@ -18,7 +19,7 @@ export default defineConfig({
   testDir: "e2e",
   // Only this folder is emptied at the start; the other results beside it stay.
   outputDir: "test-results/e2e",
-  workers: 2,
+  workers: cores,
   // Generous, since two cores may be busy with much else; nothing here measures time.
   timeout: 480_000,
   expect: { timeout: 120_000 },

@@ -1,4 +1,5 @@
 import { configDefaults, defineConfig } from "vitest/config";
+import { cores } from "./testing/cores.ts";
 import { LongestFirst } from "./testing/longest-first.ts";
 import { nodeFlags } from "./testing/node-flags.mjs";
 
@@ -74,9 +75,9 @@ const tags = [{ name: "linux", skip: process.platform !== "linux" }];
 
 const integrationTests = {
   exclude: excluded,
-  // Each file starts Consul servers of its own, and often waits for them. With three at once, elections still held.
+  // Each file starts Consul servers of its own, and often waits for them. With three on two cores, elections still held.
   pool: "forks" as const,
-  maxWorkers: 3,
+  maxWorkers: cores + 1,
   execArgv: nodeFlags,
   // Files share the modules that their process has loaded, and nothing else.
   isolate: false,
@@ -107,7 +108,7 @@ export default defineConfig({
           tags,
           // Half of the time went into new processes that loaded the same modules. No test here changes one.
           isolate: false,
-          maxWorkers: 2,
+          maxWorkers: cores,
           execArgv: nodeFlags,
           // Some try tens of thousands of damaged archives; a busy machine must not make them fail.
           testTimeout: 120_000,

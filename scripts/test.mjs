@@ -2,6 +2,7 @@
 // Continues after a failure; the last line has the result.
 // --all             what CI runs for every commit
 // --long            the rest: *.long.integration.test.ts, and more files on PostgreSQL
+// --all 2/5         the second of five parts, for jobs that run side by side. --long has parts, too
 // --fast            format, lint, types, architecture, dead code, migrations, wording, unit (npm run check)
 // --only <step>     a single step by its ID, with optional filters: --only unit core/engine/archive
 
@@ -114,7 +115,7 @@ async function main() {
   // npm keeps the options of `npm test --all` and `npm test --long` for itself.
   for (const option of ["all", "long"])
     if (args.length === 0 && process.env[`npm_config_${option}`] === "true") args.push(`--${option}`);
-  const { chosen, filters } = planTests(args, checks);
+  const { chosen, filters, part } = planTests(args, checks);
   checkNode();
   const programs = await preparePrograms(chosen, filters);
   if (programs === null) return finish({ passed: 0, failed: 1, skipped: 0 });
@@ -126,7 +127,8 @@ async function main() {
     await stopAll({ graceMs: 3_000 });
     await sandbox.close(500);
   });
-  const outcomes = await runAll(chosen, { environment: { ...sandbox.environment(), ...programs }, filters });
+  const environment = { ...sandbox.environment(), ...programs };
+  const outcomes = await runAll(chosen, { environment, filters, part });
   if (args[0] === "--all") {
     const name = "no secret in logs and pages";
     outcomes.push(await runCheck({ name, run: async () => checkSecrets(name, sandbox.evidence) }, {}));

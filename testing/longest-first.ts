@@ -1,4 +1,5 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { filesOfPart } from "./parts.mjs";
 
 /** From the summary of `npm test -- --all`. Vitest only knows the durations after a first run in the same clone. */
 const longest = [
@@ -33,6 +34,15 @@ function rankOf({ moduleId }: TestSpecification): number {
 
 /** Starts the longest files of each project first, so that none of them runs alone at the end. */
 export class LongestFirst extends BaseSequencer {
+  /** Vitest's own shards follow a hash of the path, so one could get most of the longest files. */
+  override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const nameOf = ({ project, moduleId }: TestSpecification) => `${project.name} ${moduleId}`;
+    const ordered = files.toSorted(
+      (one, other) => rankOf(one) - rankOf(other) || (nameOf(one) < nameOf(other) ? -1 : 1),
+    );
+    return filesOfPart(ordered, this.ctx.config.shard ?? { index: 1, count: 1 });
+  }
+
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     // A worker is only reused within a project, so the projects stay in one piece.

@@ -44,6 +44,7 @@ jobs:
     uses: ./.github/workflows/suite.yml
     with:
       suite: all
+      parts: "[1, 2, 3, 4, 5, 6]"
 
   audit:
     name: Known vulnerabilities

@@ -40,3 +40,4 @@ jobs:
     uses: ./.github/workflows/suite.yml
     with:
       suite: long
+      parts: "[1, 2]"

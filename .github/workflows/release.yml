@@ -20,12 +20,14 @@ jobs:
     uses: ./.github/workflows/suite.yml
     with:
       suite: all
+      parts: "[1, 2, 3, 4, 5, 6]"
 
   long:
     name: Long tests
     uses: ./.github/workflows/suite.yml
     with:
       suite: long
+      parts: "[1, 2]"
 
   build:
     name: Package and image for ${{ matrix.arch }}

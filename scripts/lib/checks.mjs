@@ -1,5 +1,6 @@
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { nodeFlags } from "../../testing/node-flags.mjs";
+import { filesOfPart } from "../../testing/parts.mjs";
 import { pathOfProgram } from "../../testing/programs/find-program.mjs";
 import { ensureBuilt } from "../build.mjs";
 import { addFallbacks } from "../package/fallback-drivers.mjs";
@@ -41,7 +42,7 @@ async function runTests(name, { file, node, args, env, read, times }, step) {
   return { ...judgeRun(name, read(report), ended), times: times(report) };
 }
 
-function runVitest(name, projects, { environment, filters }, step, node = process.execPath) {
+function runVitest(name, projects, { environment, filters, part }, step, node = process.execPath) {
   const file = inRepo("test-results", `${projects[0]}.json`);
   const reporters = [
     "--reporter=verbose",
@@ -61,6 +62,7 @@ function runVitest(name, projects, { environment, filters }, step, node = proces
         ...projects.map((project) => `--project=${project}`),
         "--allowOnly=false",
         ...reporters,
+        ...(part ? [`--shard=${part.index}/${part.count}`] : []),
         ...filters,
       ],
       env: environment,
@@ -71,14 +73,22 @@ function runVitest(name, projects, { environment, filters }, step, node = proces
   );
 }
 
-async function runBrowserTests(name, { environment, filters }, step) {
+/** Playwright's own shards follow the order of the projects, so the first would get all the longest files. */
+function browserFilesOf(part) {
+  const names = readdirSync(inRepo("e2e"), { recursive: true, encoding: "utf8" });
+  const files = names.filter((name) => /\.(?:spec|test)\./.test(name)).map((name) => `e2e/${name}`);
+  return filesOfPart(files.sort(), part);
+}
+
+async function runBrowserTests(name, { environment, filters, part }, step) {
   await ensureBuilt();
+  const files = part ? browserFilesOf(part) : filters;
   return runTests(
     name,
     {
       file: inRepo("test-results", "e2e.json"),
       node: process.execPath,
-      args: [...nodeFlags, tool("@playwright/test/cli.js"), "test", ...filters],
+      args: [...nodeFlags, tool("@playwright/test/cli.js"), "test", ...files],
       env: environment,
       read: readPlaywrightReport,
       times: playwrightTimes,
@@ -117,7 +127,8 @@ const knip = ["--no-concurrent-recompilation", tool("knip/bin/knip.js"), "--no-p
 /**
  * All checks of `npm test` in their order: first those that others wait for, and last those that can run at the same
  * time. test-plan.mjs chooses among them. `after`: checks that must end first. `programs`: what it needs of
- * testing/programs/programs.mjs. `run(name, { environment, filters }, step)` returns a result.
+ * testing/programs/programs.mjs. `hasFiles`: it runs test files, which the parts of a run share.
+ * `run(name, { environment, filters, part }, step)` returns a result.
  */
 export const checks = [
   {
@@ -142,9 +153,10 @@ export const checks = [
     name: "guards and main job",
     after: ["packages"],
     programs: ["consul"],
+    hasFiles: true,
     run: vitest("quick"),
   },
-  { id: "unit", name: "unit", after: ["packages"], run: vitest("unit") },
+  { id: "unit", name: "unit", after: ["packages"], hasFiles: true, run: vitest("unit") },
   // tsc needs the generated types of the routes.
   sourceCheck("types", "types", [
     [tool("next/dist/bin/next"), "typegen"],
@@ -183,6 +195,7 @@ export const checks = [
     name: "integration",
     after: ["drivers", "build"],
     programs: ["consul", "postgresql", ...s3, "azurite", "age", "promtool", "systemd", "node"],
+    hasFiles: true,
     run: vitest("integration", "quick", "built"),
   },
   {
@@ -190,6 +203,7 @@ export const checks = [
     name: "end to end",
     after: ["drivers", "build"],
     programs: ["consul", "chromium", "nginx", "node", ...s3],
+    hasFiles: true,
     run: runBrowserTests,
   },
   {
@@ -197,6 +211,7 @@ export const checks = [
     name: "on PostgreSQL",
     after: ["packages"],
     programs: ["consul", "postgresql", ...s3],
+    hasFiles: true,
     run: vitest("postgresql"),
   },
   {
@@ -204,6 +219,7 @@ export const checks = [
     name: "on the other SQLite driver",
     after: ["drivers"],
     programs: ["consul", "node"],
+    hasFiles: true,
     run: async (name, context, step) => {
       await addFallbacks(repoRoot);
       return runVitest(name, ["other-driver"], context, step, await pathOfProgram("node"));
@@ -214,6 +230,7 @@ export const checks = [
     name: "long tests",
     after: ["packages"],
     programs: ["consul", "postgresql", ...s3],
+    hasFiles: true,
     run: vitest("long", "long-postgresql"),
   },
 ];
