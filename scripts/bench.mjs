@@ -117,11 +117,11 @@ async function checkMachine(size) {
   checkNode();
   if (!(await isThere("curl", ["--version"])))
     throw new Trouble("The bench needs curl, which isn't installed.");
-  const { bavail, bsize } = statfsSync(os.tmpdir());
+  const { bavail, bsize, frsize } = statfsSync(os.tmpdir());
   const gigabytes = (bytes) => (bytes / 1e9).toFixed(0);
-  if (bavail * bsize >= size.diskBytes) return;
+  if (bavail * (frsize || bsize) >= size.diskBytes) return;
   throw new Trouble(
-    `The bench needs ${gigabytes(size.diskBytes)} GB in ${os.tmpdir()}, and ${gigabytes(bavail * bsize)} GB are free there. Set TMPDIR to a larger disk, or use --quick.`,
+    `The bench needs ${gigabytes(size.diskBytes)} GB in ${os.tmpdir()}, and ${gigabytes(bavail * (frsize || bsize))} GB are free there. Set TMPDIR to a larger disk, or use --quick.`,
   );
 }
 

@@ -92,8 +92,8 @@ function existingParent(folder) {
 }
 
 async function checkDisk(dataFolder) {
-  const { bavail, bsize } = await fs.statfs(existingParent(dataFolder));
-  const freeBytes = bavail * bsize;
+  const { bavail, bsize, frsize } = await fs.statfs(existingParent(dataFolder));
+  const freeBytes = bavail * (frsize || bsize);
   const text = `${(freeBytes / 1e9).toFixed(1)} GB free`;
   return freeBytes < freeBytesMin
     ? missing(`${text}: low disk space for archives. Set SNAPKEEP_DATA to a larger disk.`)

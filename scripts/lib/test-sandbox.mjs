@@ -34,8 +34,8 @@ function fastestFolder() {
   const mounts = readFileSync("/proc/self/mounts", "utf8").split("\n");
   const mount = mounts.findLast((line) => line.includes(` ${memoryFolder} tmpfs rw`));
   if (mount === undefined || mount.includes("noexec")) return tmpdir();
-  const { bavail, bsize } = statfsSync(memoryFolder);
-  return bavail * bsize >= memoryBytesMin ? memoryFolder : tmpdir();
+  const { bavail, bsize, frsize } = statfsSync(memoryFolder);
+  return bavail * (frsize || bsize) >= memoryBytesMin ? memoryFolder : tmpdir();
 }
 
 /**

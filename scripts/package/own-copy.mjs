@@ -28,8 +28,8 @@ export function copyToRun(app, dataFolder) {
   const remove = () => folder !== "" && rmSync(folder, { recursive: true, force: true });
   try {
     mkdirSync(dataFolder, { recursive: true, mode: 0o700 });
-    const { bavail, bsize } = statfsSync(dataFolder);
-    if (bavail * bsize < freeBytesMin) return inPlace;
+    const { bavail, bsize, frsize } = statfsSync(dataFolder);
+    if (bavail * (frsize || bsize) < freeBytesMin) return inPlace;
     folder = mkdtempSync(path.join(path.resolve(dataFolder), prefix));
     const mode = constants.COPYFILE_FICLONE;
     cpSync(app, folder, { recursive: true, mode, filter: (file) => !isCommand(file) });

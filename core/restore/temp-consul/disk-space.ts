@@ -1,4 +1,5 @@
-import { mkdir, statfs } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
+import { readDiskSize } from "#core/kernel/disk-size.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /**
@@ -11,8 +12,7 @@ const neededBytesMin = 64 * 1024 * 1024;
 /** @throws AppError `storage_full` if a drill with a state of this size would fill the disk. */
 export async function assertDiskSpace(folder: string, stateBytes: number): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const { bavail, bsize } = await statfs(folder);
-  const freeBytes = bavail * bsize;
+  const { freeBytes } = await readDiskSize(folder);
   const neededBytes = Math.max(stateBytes * stateSizeFactor, neededBytesMin);
   if (freeBytes >= neededBytes) return;
   throw new AppError({

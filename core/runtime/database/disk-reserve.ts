@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
-import { open, rm, stat, statfs } from "node:fs/promises";
+import { open, rm, stat } from "node:fs/promises";
 import path from "node:path";
+import { readDiskSize } from "#core/kernel/disk-size.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 
@@ -19,9 +20,8 @@ export function createDiskReserve(
   const file = path.join(dataFolder, "reserve");
 
   async function runRound(): Promise<void> {
-    const { bavail, blocks, bsize } = await statfs(dataFolder);
-    const freeBytes = bavail * bsize;
-    const wanted = Math.min(reserveBytesMax, Math.floor(blocks * bsize * reserveShare));
+    const { freeBytes, diskBytes } = await readDiskSize(dataFolder);
+    const wanted = Math.min(reserveBytesMax, Math.floor(diskBytes * reserveShare));
     const held = await stat(file).then(
       ({ size }) => size,
       () => 0,

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
-import { statfs } from "node:fs/promises";
 import path from "node:path";
 import { checkDatabase, damagedWords, databaseUrl } from "#core/engine/db/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import { reachable } from "#core/kernel/command-access.ts";
+import { readDiskSize } from "#core/kernel/disk-size.ts";
 import { type Env, keptOddPaths, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
@@ -133,12 +133,11 @@ async function checkDiskSpace(folder: string): Promise<Finding> {
   const name = "archives";
   if (!existsSync(folder))
     return { name, result: "block", text: `${folder} doesn't exist. Check whether a volume is missing.` };
-  const { bavail, bsize } = await statfs(folder);
-  const free = bavail * bsize;
+  const { freeBytes } = await readDiskSize(folder);
   return {
     name,
-    result: free < lowBytes ? "warning" : "pass",
-    text: `${folder}, ${bytesText(free)} free on its disk`,
+    result: freeBytes < lowBytes ? "warning" : "pass",
+    text: `${folder}, ${bytesText(freeBytes)} free on its disk`,
   };
 }
 

@@ -1,4 +1,4 @@
-import { statfs } from "node:fs/promises";
+import { readDiskSize } from "#core/kernel/disk-size.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /**
@@ -9,13 +9,8 @@ const keptFreeShare = 0.05;
 
 /** The disk space that archives can still use. Below zero, other files have used the reserve. */
 export async function freeForArchives(folder: string): Promise<number> {
-  const { bavail, blocks, bsize } = await statfs(folder);
-  return bavail * bsize - Math.min(keptFreeBytesMax, Math.floor(blocks * bsize * keptFreeShare));
-}
-
-export async function diskSizeOf(folder: string): Promise<number> {
-  const { blocks, bsize } = await statfs(folder);
-  return blocks * bsize;
+  const { freeBytes, diskBytes } = await readDiskSize(folder);
+  return freeBytes - Math.min(keptFreeBytesMax, Math.floor(diskBytes * keptFreeShare));
 }
 
 /** @throws AppError `storage_full` once only the reserve is left. */

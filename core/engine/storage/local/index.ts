@@ -1,12 +1,13 @@
 import { createReadStream } from "node:fs";
 import { link, open, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { readDiskSize } from "#core/kernel/disk-size.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { isOwnedAs, makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
 import type { ArchivePart, ArchiveWriter, RemovableStore } from "../contract.ts";
 import { createBatchWriter } from "./batch-writer.ts";
-import { assertDiskSpace, diskSizeOf, freeForArchives, storageFull } from "./disk-space.ts";
+import { assertDiskSpace, freeForArchives, storageFull } from "./disk-space.ts";
 
 const suffixes: Record<ArchivePart, { readonly whole: string; readonly partial: string }> = {
   archive: { whole: ".snap", partial: ".partial" },
@@ -112,7 +113,7 @@ export function createLocalStore(folder: string): RemovableStore {
       return Math.max(0, await freeForArchives(await nearestFolder(root)));
     },
 
-    diskBytes: async () => diskSizeOf(await nearestFolder(root)),
+    diskBytes: async () => (await readDiskSize(await nearestFolder(root))).diskBytes,
 
     async mark() {
       try {
