@@ -1,5 +1,6 @@
-import { type FileHandle, open } from "node:fs/promises";
+import { type FileHandle, link, lstat, open, rename, rm } from "node:fs/promises";
 import path from "node:path";
+import { AppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/out-of-space.ts";
 import { UsageError } from "./exit.ts";
 import { visible } from "./visible-text.ts";
@@ -15,6 +16,7 @@ export function unwritableText(file: string, error: unknown): string {
     ENOTDIR: `${folder} isn't a folder. Choose another path.`,
     EACCES: `You have no permission to write to ${folder}. Choose another folder.`,
     EROFS: `The folder ${folder} is read-only. Choose another one.`,
+    EEXIST: `${file} already exists and won't be overwritten.`,
   };
   const code = error instanceof Error && "code" in error ? String(error.code) : "";
   if (isOutOfSpace(error))
@@ -30,3 +32,27 @@ export const openNewFile = (file: string): Promise<FileHandle> =>
   open(file, "wx+", 0o600).catch((error: unknown) => {
     throw new UsageError(visible(unwritableText(file, error)));
   });
+
+/**
+ * Gives a file a name that no other file has. A hard link guarantees that. Where there are none, as on exFAT and many
+ * shares, the name is checked right before the rename.
+ * @throws AppError
+ */
+export async function renameToFree(from: string, to: string): Promise<void> {
+  const isTaken = () =>
+    lstat(to).then(
+      () => true,
+      (error: NodeJS.ErrnoException) => (error.code === "ENOENT" ? false : Promise.reject(error)),
+    );
+  await link(from, to)
+    .then(
+      () => rm(from),
+      async (cause: unknown) => {
+        if (await isTaken()) throw Object.assign(new Error("name in use", { cause }), { code: "EEXIST" });
+        await rename(from, to);
+      },
+    )
+    .catch((cause: unknown) => {
+      throw new AppError({ code: "storage_failed", userMessage: unwritableText(to, cause), cause });
+    });
+}

@@ -1,6 +1,7 @@
-import { link, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import path from "node:path";
 import { type ServerIds, serverIdsIn } from "#core/kernel/consul-servers.ts";
+import { renameToFree } from "../new-file.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
 
@@ -23,19 +24,14 @@ export function safetyFileOf(datacenter: string, nowMs: number): string {
 /**
  * Saves the datacenter's current data. The file only gets its name when it is complete, so that it can be trusted even
  * after a crash.
- * @throws AppError in Consul's words, or the disk's error. Nothing is left then.
+ * @throws AppError in Consul's words, or why the file can't be written. Nothing is left then.
  */
 export async function takeSafety(target: RestoreTarget, file: string): Promise<Safety> {
   const partial = `${file}.partial`;
   // Only a killed process leaves this file.
   await rm(partial, { force: true });
   const report = await fetchSnapshot(target, partial, undefined, new AbortController().signal);
-  try {
-    // Unlike a rename, this never replaces a file that was created in the meantime.
-    await link(partial, file);
-  } finally {
-    await rm(partial, { force: true });
-  }
+  await renameToFree(partial, file).finally(() => rm(partial, { force: true }));
   return {
     file,
     bytes: report.archiveBytes,
