@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import next from "next";
+import { isAnyFolderBlocked } from "#core/engine/storage/index.ts";
 import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
@@ -160,6 +161,11 @@ function stopOnSignal(next: () => Promise<void>): void {
     });
   }
 }
+
+// At its very end, Node waits for its file threads, which a file server that hangs never releases. A signal doesn't wait.
+process.on("exit", () => {
+  if (isAnyFolderBlocked()) process.removeAllListeners("SIGTERM").kill(process.pid, "SIGTERM");
+});
 
 main().catch((error: unknown) => {
   // It was stopped while waiting for another instance, which is no error.

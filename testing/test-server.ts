@@ -13,6 +13,8 @@ export interface TestServer {
   readonly cookie: string;
   /** The user of the cookie, for operations. */
   readonly user: UserCaller;
+  /** Signs that user in again with the password. */
+  signIn(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -27,15 +29,17 @@ export async function openTestServer(runtime: Runtime): Promise<TestServer> {
   const { port } = server.address() as AddressInfo;
   const { setupToken, sessions } = runtime;
   const username = "grace";
+  const signIn = () => sessions.signIn({ username, password }, new Headers(), testRequest());
   const { caller, setCookies } =
     setupToken === null
-      ? await sessions.signIn({ username, password }, new Headers(), testRequest())
+      ? await signIn()
       : await sessions.createFirstAdmin({ setupToken, username, password }, new Headers(), testRequest());
   if (caller === null) throw new Error("The administrator has no second factor here.");
   return {
     origin: `http://127.0.0.1:${port}`,
     cookie: setCookies.map((line) => line.split(";")[0]).join("; "),
     user: caller,
+    signIn: async () => void (await signIn()),
     close: () => closeServer(server),
   };
 }

@@ -1,5 +1,5 @@
 import { chmodSync, chownSync, statSync } from "node:fs";
-import { mkdir } from "node:fs/promises";
+import { chown, mkdir, stat } from "node:fs/promises";
 import { userInfo } from "node:os";
 import path from "node:path";
 import { AppError } from "./errors.ts";
@@ -17,13 +17,27 @@ export function ownAsFolder(file: string): void {
   try {
     chownSync(file, uid, gid);
   } catch (cause) {
-    throw new AppError({
-      code: "storage_failed",
-      userMessage: `Can't change the owner of ${file} to the owner of its folder (UID ${uid}). Run this command as that user, not as root.`,
-      cause,
-    });
+    throw ownerFault(file, uid, cause);
   }
 }
+
+/** The same without blocking the process, for a folder that may be on a file server. */
+async function ownAsFolderAsync(file: string): Promise<void> {
+  if (process.geteuid?.() !== 0) return;
+  const { uid, gid } = await stat(path.dirname(file));
+  const own = await stat(file);
+  if (own.uid === uid && own.gid === gid) return;
+  await chown(file, uid, gid).catch((cause: unknown) => {
+    throw ownerFault(file, uid, cause);
+  });
+}
+
+const ownerFault = (file: string, uid: number, cause: unknown): AppError =>
+  new AppError({
+    code: "storage_failed",
+    userMessage: `Can't change the owner of ${file} to the owner of its folder (UID ${uid}). Run this command as that user, not as root.`,
+    cause,
+  });
 
 /** Lets only its owner read a file. That of another user stays as it is: a pod with a new UID reads it through the group. */
 export function makePrivateIfOwn(file: string): void {
@@ -50,9 +64,9 @@ export async function makeFolder(folder: string): Promise<void> {
   if (first === undefined) return;
   const below = path.relative(first, path.resolve(folder)).split(path.sep).filter(Boolean);
   let made = first;
-  ownAsFolder(made);
+  await ownAsFolderAsync(made);
   for (const name of below) {
     made = path.join(made, name);
-    ownAsFolder(made);
+    await ownAsFolderAsync(made);
   }
 }

@@ -41,7 +41,11 @@ async function main(): Promise<void> {
         void hold.next(order.point).reached.then(() => tell({ kind: "reached", call: order.call }));
         return null;
       case "sweep":
-        return runtime.sweep();
+      case "copy":
+      case "watch":
+        return runtime[order.kind]();
+      case "signIn":
+        return server.signIn();
       case "stop":
         await server.close();
         await runtime.stop();

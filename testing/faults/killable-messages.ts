@@ -8,6 +8,8 @@ export type ToServer =
   | { kind: "hold"; call: number; point: HoldPoint }
   /** Applies retention now. */
   | { kind: "sweep"; call: number }
+  /** Runs a round of the copier or of the alerts now, or signs the administrator in again. */
+  | { kind: "copy" | "watch" | "signIn"; call: number }
   | { kind: "stop"; call: number };
 
 export type FromServer =

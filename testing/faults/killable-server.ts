@@ -42,6 +42,11 @@ export async function startKillableServer(options: KillableServerOptions) {
     kill: () => line.end("SIGKILL"),
     /** Applies retention. Resolves when that is done. */
     sweep: () => line.order({ kind: "sweep" }),
+    /** Resolves when all destinations have ended their round. */
+    copy: () => line.order({ kind: "copy" }),
+    /** Looks for alerts, and sends them. */
+    watch: () => line.order({ kind: "watch" }),
+    signIn: () => line.order({ kind: "signIn" }),
     /** Ends it regularly. */
     async stop(): Promise<void> {
       await line.order({ kind: "stop" });

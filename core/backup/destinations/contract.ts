@@ -77,6 +77,8 @@ export const destination = z.object({
   /** When other programs' archives were last searched there, and the error. */
   searchedAt: z.string().nullable(),
   searchText: z.string().nullable(),
+  /** The folders that the last listing left out, because Snapkeep has no permission to read them. */
+  skippedFolders: z.array(z.string()),
   /** null: copies stay as long as their snapshots, and outliveDays more. */
   rules: keepRules.nullable(),
   enabled: z.boolean(),

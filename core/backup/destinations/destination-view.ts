@@ -4,6 +4,7 @@ import type { Destination, HeldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import { lostKeysText } from "./encryption/keys.ts";
 import { ownRules } from "./expiry/own-rules.ts";
+import type { ListingTimes } from "./listing/listing-times.ts";
 import { badCopyStates, type CopyState, type LostWith } from "./names.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { faultText, isOnHold } from "./views.ts";
@@ -14,13 +15,14 @@ const lostConfigText =
 /** A destination and its copies for pages, without secrets. */
 export function createDestinationView(deps: {
   store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted" | "unencrypted">;
-  drivers: Pick<Drivers, "isEncrypted" | "keysOf" | "knownConfigOf">;
+  drivers: Pick<Drivers, "isEncrypted" | "keysOf" | "knownConfigOf" | "noResponseText">;
+  listingTimes: Pick<ListingTimes, "skippedIn">;
   managed: Managed;
   /** For Snapkeep's database. */
   backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
   lostWith: (record: DestinationRecord) => Promise<LostWith | null>;
 }) {
-  const { store, drivers, managed, backups, lostWith } = deps;
+  const { store, drivers, listingTimes, managed, backups, lostWith } = deps;
   return async (record: DestinationRecord): Promise<Destination> => {
     const {
       sealedConfig: _,
@@ -59,6 +61,7 @@ export function createDestinationView(deps: {
         bad: count(...badCopyStates),
       },
       searchedAt: record.searchedAt?.toISOString() ?? null,
+      skippedFolders: listingTimes.skippedIn(record),
       bytes: Number(good?._sum.bytes ?? 0n),
       older: await store.older(record),
       unaccepted: await store.unaccepted(record.id),
@@ -74,7 +77,11 @@ export function createDestinationView(deps: {
             text: heldText ?? "",
             since: (heldSince ?? new Date(0)).toISOString(),
           },
-      fault: lostText ?? heldText ?? faultText(await store.newestFault(record.id), true),
+      fault:
+        lostText ??
+        heldText ??
+        drivers.noResponseText(record) ??
+        faultText(await store.newestFault(record.id), true),
     };
   };
 }

@@ -5,6 +5,7 @@ import {
   createEncryptingDriver,
   createReadOnlyDriver,
   type Driver,
+  noResponseText,
   openDriver,
 } from "#core/engine/storage/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
@@ -34,6 +35,11 @@ export function createDrivers({
   const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
   const configOf = ({ id, sealedConfig }: DestinationRecord): DriverConfig =>
     storedConfig(box.decrypt(sealedConfig, contextOf(id)));
+  /** null where the key of its settings is lost. */
+  function knownConfigOf({ id, sealedConfig }: DestinationRecord): DriverConfig | null {
+    const text = openIfFits(box, sealedConfig, contextOf(id));
+    return text === null ? null : storedConfig(text);
+  }
   const keysOf = ({
     id,
     sealedKeys,
@@ -61,10 +67,11 @@ export function createDrivers({
         ? null
         : createHash("sha256").update(recipient).digest("hex").slice(0, 8);
     },
-    /** null where the key of its settings is lost. */
-    knownConfigOf({ id, sealedConfig }: DestinationRecord): DriverConfig | null {
-      const text = openIfFits(box, sealedConfig, contextOf(id));
-      return text === null ? null : storedConfig(text);
+    knownConfigOf,
+    /** Says that its folder doesn't respond right now, or null. */
+    noResponseText(destination: DestinationRecord): string | null {
+      const config = knownConfigOf(destination);
+      return config?.kind === "folder" ? noResponseText(config.path) : null;
     },
     /** Whether locks follow the retention rules. */
     locksByRules(destination: DestinationRecord): boolean {

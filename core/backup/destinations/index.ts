@@ -5,6 +5,7 @@ export { createDrivers, type Drivers } from "./drivers.ts";
 export { readKeys, withNewIdentity } from "./encryption/keys.ts";
 export { keepingOf } from "./expiry/own-rules.ts";
 export { createListingTimes } from "./listing/listing-times.ts";
+export { holdsBackups } from "./listing/reconcile.ts";
 export { findUnrecordedCopies } from "./listing/unrecorded-copies.ts";
 export { createDestinationOperations } from "./operations.ts";
 export { homeOf, readMarker } from "./ownership/marker.ts";

@@ -64,8 +64,7 @@ export function createDestinationOperations(deps: { copies: DestinationService }
       auditAction: "destination.set",
       auditFields,
       target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
-      // The settings file must not keep Snapkeep from starting. There, a wrong location ends in an alert.
-      before: async (input, caller) => (caller?.kind === "system" ? undefined : copies.checkMove(input)),
+      before: (input, caller) => copies.checkLocation(input, { isSystem: caller?.kind === "system" }),
       run: async (context, input) => {
         const { before, after } = await copies.save(input, context.caller.name, context.tx);
         context.changed(before && copies.toAudited(before), copies.toAudited(after));

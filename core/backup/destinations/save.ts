@@ -49,11 +49,17 @@ export function createSave(deps: {
   }
 
   return {
-    /** Call it before `save`, outside of the transaction. @throws AppError if a new location lacks needed archives. */
-    async checkMove(input: SaveInput): Promise<void> {
+    /**
+     * Call it before `save`, outside of the transaction, which must not wait for a destination.
+     * @param isSystem the settings file must not keep Snapkeep from starting. There, a wrong location ends in an alert.
+     * @throws AppError if a new location overlaps with the archive folder, or lacks needed archives.
+     */
+    async checkLocation(input: SaveInput, { isSystem }: { isSystem: boolean }): Promise<void> {
       const before = input.id === undefined ? null : await find(input.id);
-      const { config, isMoved } = locationOf(input, before);
-      if (before === null || config === undefined || !isMoved) return;
+      const { known, config, isMoved } = locationOf(input, before);
+      if (config === undefined || (known !== null && !isMoved)) return;
+      await assertNoOverlap(config, deps.archivesFolder, { isSystem });
+      if (before === null || !isMoved || isSystem) return;
       await assertNothingLeftBehind(deps, before, {
         ...before,
         sealedConfig: drivers.encrypt(before.id, config),
@@ -66,7 +72,7 @@ export function createSave(deps: {
       if (before !== null) managed.assertFree(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
-      const { known, config, isMoved } = locationOf(input, before);
+      const { config, isMoved } = locationOf(input, before);
       const id = before?.id ?? newDestinationId();
       const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encrypt(id, config);
       if (sealedConfig === undefined)
@@ -75,8 +81,6 @@ export function createSave(deps: {
           field: "config",
           userMessage: "Enter the location of the destination.",
         });
-      if (config !== undefined && (known === null || isMoved))
-        await assertNoOverlap(config, deps.archivesFolder);
       const now = new Date(clock.nowMs());
       const after: DestinationRecord = {
         ...rest,

@@ -1,3 +1,4 @@
+import { holdsBackups } from "#core/backup/destinations/index.ts";
 import type { HiddenObject, Listed, RemovableDriver } from "#core/engine/storage/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 
@@ -17,7 +18,7 @@ export type DestinationContents = {
  */
 export async function listWithHidden(driver: RemovableDriver): Promise<DestinationContents> {
   const visible: Listed[] = [];
-  for await (const object of driver.list()) visible.push(object);
+  for await (const object of driver.list("", (folder) => !holdsBackups(folder))) visible.push(object);
   const hidden = new Map<string, HiddenObject>();
   let hiddenFault: string | null = null;
   try {

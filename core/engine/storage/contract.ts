@@ -98,9 +98,10 @@ export type Driver = {
   /**
    * Lists objects with the names that `open` accepts.
    * @param start only names that begin with this. It has no slash.
+   * @param canSkip without it, a folder that Snapkeep has no permission to read fails the list.
    * @throws AppError if the list is incomplete.
    */
-  list(start?: string): AsyncIterable<Listed>;
+  list(start?: string, canSkip?: CanSkip): AsyncIterable<Listed>;
   /**
    * Extends the lock of an object. @returns the end of the lock according to the destination, or null if it has no
    * locks.
@@ -122,6 +123,8 @@ export type Driver = {
   check?(): Promise<void>;
   close(): void;
 };
+/** Whether a list can do without an unreadable folder, such as the recycle bin of a share. Its name has no final slash. */
+export type CanSkip = (folder: string) => boolean | Promise<boolean>;
 /** The result of `openDriver`. Only `core/backup/deletion` uses the parts that delete. */
 export type RemovableDriver = Driver & {
   /**

@@ -1,4 +1,4 @@
-import type { CopyStore, createListingTimes } from "#core/backup/destinations/index.ts";
+import type { CopyStore, createListingTimes, Drivers } from "#core/backup/destinations/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { readTokenSelf } from "#core/engine/consul/index.ts";
@@ -66,7 +66,7 @@ export type SnapkeepStatus = {
   tokens: readonly Ending[];
   /** Clusters that have never responded, so that their datacenters are unknown. */
   unreached: readonly UnreachedCluster[];
-  /** Only destinations with a problem: on hold, with the reason, or without a new copy for a day. */
+  /** Only destinations with a problem: on hold, with the reason, not responding, or without a new copy for a day. */
   destinations: readonly {
     id: string;
     name: string;
@@ -105,6 +105,7 @@ export function createStatusReader(deps: {
     CopyStore,
     "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unencrypted" | "unlocked"
   >;
+  drivers: Pick<Drivers, "noResponseText">;
   listingTimes: Pick<ReturnType<typeof createListingTimes>, "faultOf">;
   clock: Clock;
 }) {
@@ -132,14 +133,16 @@ export function createStatusReader(deps: {
     return ends;
   }
 
-  /** Destinations on hold, and those that stored nothing for a day although copies were waiting. */
+  /** Destinations on hold, folders that hang, and those that stored nothing for a day although copies were waiting. */
   async function troubledDestinations(yesterday: Date): Promise<SystemStatus["own"]["destinations"]> {
     const found = (await copies.destinations()).filter(({ enabled }) => enabled);
-    const troubled = found.map(async ({ id, name, heldFor, heldText, failingSince }) => {
+    const troubled = found.map(async (destination) => {
+      const { id, name, heldFor, heldText, failingSince } = destination;
       if (heldFor !== null && heldFor !== "confirmed" && heldFor !== "unreachable")
         return [{ id, name, held: heldText ?? "", failingSince: null, text: null }];
-      if (failingSince === null || (failingSince > yesterday && heldFor !== "unreachable")) return [];
-      const text = heldText ?? (await copies.newestFault(id))?.text ?? null;
+      const known = deps.drivers.noResponseText(destination) ?? (heldFor === "unreachable" ? heldText : null);
+      if (failingSince === null || (failingSince > yesterday && known === null)) return [];
+      const text = known ?? (await copies.newestFault(id))?.text ?? null;
       return [{ id, name, held: null, failingSince: failingSince.toISOString(), text }];
     });
     return (await Promise.all(troubled)).flat();
@@ -148,7 +151,8 @@ export function createStatusReader(deps: {
   async function listings(): Promise<SystemStatus["own"]["listings"]> {
     const found = (await copies.destinations()).map(async (destination) => {
       const { id, name, enabled, heldFor } = destination;
-      const fault = enabled && heldFor === null ? deps.listingTimes.faultOf(destination) : null;
+      const isInUse = enabled && heldFor === null && deps.drivers.noResponseText(destination) === null;
+      const fault = isInUse ? deps.listingTimes.faultOf(destination) : null;
       const unchecked = !enabled && heldFor !== null ? (await copies.onlyThere(id)).length : 0;
       const unencrypted = await copies.unencrypted(id);
       return { id, name, unaccepted: await copies.unaccepted(id), fault, unchecked, unencrypted };

@@ -1,4 +1,4 @@
-import { createListingTimes, createOwnership, homeOf } from "#core/backup/destinations/index.ts";
+import { createOwnership, homeOf } from "#core/backup/destinations/index.ts";
 import { createDestinationBackups, noBackups } from "#core/backup/self/index.ts";
 import type { Base, TestIntervals } from "../base.ts";
 import type { DestinationServices } from "./destinations.ts";
@@ -12,8 +12,7 @@ export function wireDatabaseBackups(
   deps: Base & SnapshotServices & RetentionServices & DestinationServices,
   options: TestIntervals,
 ) {
-  const { dataFolder, images, stores } = deps;
-  const listingTimes = createListingTimes(deps.clock);
+  const { dataFolder, images, stores, listingTimes } = deps;
   const ownership = createOwnership({
     ...deps,
     store: stores.copies,
@@ -30,5 +29,5 @@ export function wireDatabaseBackups(
           ownership,
           backupsEveryMs: options.backupsEveryMs,
         });
-  return { listingTimes, ownership, backups };
+  return { ownership, backups };
 }

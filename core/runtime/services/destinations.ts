@@ -1,4 +1,8 @@
-import { createDestinationService, createDrivers } from "#core/backup/destinations/index.ts";
+import {
+  createDestinationService,
+  createDrivers,
+  createListingTimes,
+} from "#core/backup/destinations/index.ts";
 import { createBackupStates, noBackups } from "#core/backup/self/index.ts";
 import { createSettingsReader } from "#core/monitoring/protection/index.ts";
 import type { RetentionServices } from "./retention.ts";
@@ -9,14 +13,22 @@ export type DestinationServices = ReturnType<typeof wireDestinations>;
 /** The destinations and their copies, as users see and change them. */
 export function wireDestinations(deps: SnapshotServices & RetentionServices) {
   const drivers = createDrivers(deps);
+  const listingTimes = createListingTimes(deps.clock);
   const backsUpDatabase = deps.db.dialect.database === "sqlite";
   const backupStates = createBackupStates({ ...deps, drivers });
   const copies = createDestinationService({
     ...deps,
     store: deps.stores.copies,
     drivers,
+    listingTimes,
     backups: backsUpDatabase ? backupStates : noBackups,
     backsUpDatabase,
   });
-  return { drivers, backupStates, copies, readSettings: createSettingsReader({ ...deps, drivers }) };
+  return {
+    drivers,
+    listingTimes,
+    backupStates,
+    copies,
+    readSettings: createSettingsReader({ ...deps, drivers }),
+  };
 }

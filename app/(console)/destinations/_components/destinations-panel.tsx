@@ -71,7 +71,7 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<OpenDestina
 
 /** Why copies are missing, and what waits for a decision. */
 function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
-  const { hold, fault, searchText, older, unaccepted, enabled } = destination;
+  const { hold, fault, searchText, skippedFolders, older, unaccepted, enabled } = destination;
   const problem = hold?.text ?? fault ?? searchText;
   const lines: { text: string; act?: Act; href?: string; label?: string }[] = [];
   if (hold !== null && hold.reason !== "unreachable")
@@ -87,6 +87,7 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
     const text = `${countOf(unaccepted, "unknown snapshot")} found here. Retention won't delete unknown snapshots until you release them.`;
     lines.push({ text, href: "/schedules#kept", label: "Show list" });
   }
+  if (skippedFolders.length > 0) lines.push({ text: skippedText(skippedFolders) });
   if (lines.length === 0) return null;
   return lines.map(({ text, act, href, label }) => (
     <div key={text} className={css.more}>
@@ -103,6 +104,14 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
       )}
     </div>
   ));
+}
+
+const namedMost = 5;
+
+function skippedText(folders: readonly string[]): string {
+  const more = folders.length > namedMost ? ` and ${folders.length - namedMost} more` : "";
+  const names = `${folders.slice(0, namedMost).join(", ")}${more}`;
+  return `Snapkeep skips ${countOf(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;
 }
 
 type MenuProps = { destination: Destination; onTest: () => void; onAsk: (act: Act) => void };

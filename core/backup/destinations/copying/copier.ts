@@ -16,6 +16,7 @@ import { createListing, type ListingDeps } from "../listing/listing.ts";
 import { createFromCopies } from "../local-archives/from-copies.ts";
 import { createLocalArchiveRemoval } from "../local-archives/remove-local-archives.ts";
 import { destinationPatienceMs } from "../names.ts";
+import { readMarker } from "../ownership/marker.ts";
 import type { Ownership } from "../ownership/ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { createChecks } from "../verification/checks.ts";
@@ -147,6 +148,15 @@ export function createCopier(deps: CopierDeps) {
       await checks.check(destination, driver, copy);
   }
 
+  /** A copy can take hours. */
+  async function lookMeanwhile(destination: DestinationRecord): Promise<void> {
+    // Another instance that claims the location only waits for minutes.
+    if (!ownership.isFresh(destination))
+      await withDriver(destination, (driver) => ownership.whyHeld(destination, driver, { atOnce: false }));
+    // Only a second call tells a folder that hangs from one that flushes a large copy.
+    else if (destination.kind === "folder") await withDriver(destination, readMarker);
+  }
+
   async function startAll(): Promise<void> {
     const left = await store.left();
     for (const { id } of left)
@@ -165,11 +175,7 @@ export function createCopier(deps: CopierDeps) {
       if (!destination.enabled) await store.holdIfUnread(destination, now());
       if (!destination.enabled || stopping.signal.aborted) continue;
       const warn = warnOf(destination);
-      // A copy can take hours, but another instance that claims the location only waits for minutes.
-      if (lanes.isBusy(destination.id) && !ownership.isFresh(destination))
-        withDriver(destination, (driver) => ownership.whyHeld(destination, driver, { atOnce: false })).catch(
-          warn,
-        );
+      if (lanes.isBusy(destination.id)) lookMeanwhile(destination).catch(warn);
       void lanes.startUnlessBusy(destination.id, () => work(destination).catch(warn));
     }
   }

@@ -1,7 +1,8 @@
-import { readFile, realpath } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
+import { realFolder } from "#core/engine/storage/index.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
 import type { LostWith } from "../names.ts";
 
@@ -41,14 +42,12 @@ export function mountOf(folder: string, table: string): Mount | null {
 export function createLostWith(archivesFolder: string) {
   const asked = new Map<string, Promise<string>>();
 
-  /**
-   * Follows links. Only one request per folder at a time, because each blocks one of few threads until it completes.
-   */
+  /** Follows links. Pages ask often, so they share one request per folder. */
   function real(folder: string): Promise<string> {
     const typed = path.resolve(folder);
     const asking =
       asked.get(typed) ??
-      realpath(typed)
+      realFolder(typed)
         .catch(() => typed)
         .finally(() => asked.delete(typed));
     asked.set(typed, asking);

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { noRules } from "#core/backup/retention/names.ts";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { noResponse } from "#testing/faults/folder-faults.ts";
 import {
   ago,
   type CopyChange,
@@ -282,6 +283,11 @@ describe("a copy that can't be deleted", () => {
     [
       "doesn't count as good after a stop, because it may be gone",
       stopMeanwhile,
+      { state: "expired", copiedAt: daysAgo(30) },
+    ],
+    [
+      "doesn't count as good if its folder hangs, because the deletion can still happen",
+      (r) => Object.assign(r.hooks, { beforeDeletion: noResponse }),
       { state: "expired", copiedAt: daysAgo(30) },
     ],
   ])("%s", async (_, change, row) => {

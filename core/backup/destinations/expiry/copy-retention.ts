@@ -2,7 +2,7 @@ import type { Deletion } from "#core/backup/deletion/index.ts";
 import { type SharedHoldDeps, sharedHolds } from "#core/backup/retention/index.ts";
 import { graceMs } from "#core/backup/retention/names.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
+import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
@@ -155,8 +155,8 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     try {
       await deletion.removeCopy(driver, copy);
     } catch (error) {
-      // After a stop, it is unknown whether the copy was deleted. The next start deletes it again.
-      if (!driver.signal.aborted) await stay(driver, copy, toAppError(error));
+      // After a stop or without a response, it is unknown whether the copy was deleted. It is deleted again later.
+      if (!driver.signal.aborted && !isNoResponse(error)) await stay(driver, copy, toAppError(error));
       return false;
     }
     if (leftAt === null) await store.noteGone(id);

@@ -4,8 +4,10 @@ import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import { backupPrefix } from "#core/backup/deletion/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
+import { whileUnreadable } from "#testing/faults/folder-faults.ts";
 import { content, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import { copyRow } from "../copying/copy-row.ts";
 import { queueCopies } from "../copying/queue-copies.ts";
 import { writeMarker } from "../ownership/marker.ts";
@@ -150,6 +152,41 @@ it.each([
   await fixture.put(file);
   expect(await fixture.list()).toMatchObject({ removed, unknown: [{ name: file }] });
 });
+
+const known =
+  (objectName: string, change: object = {}): Step<Fixture> =>
+  async (r) => {
+    const data = { ...(await r.copy(copyId)), id: "a/file", snapshotId: other, isFound: true };
+    await r.db.prisma.copy.create({ data: { ...data, objectName, ...change } });
+  };
+
+it.each<[string, string, string[] | null, Step<Fixture>, number?]>([
+  ["is a recycle bin", "#recycle", ["#recycle"], nothing],
+  ["can be listed, but not entered", "#recycle", ["#recycle"], nothing, 0o400],
+  ["is beside the copies", "prod/dc1/@eaDir", ["prod/dc1/@eaDir"], nothing],
+  ["only begins like the folder of a copy", "pro", ["pro"], nothing],
+  ["only had a file that is no snapshot", "old", ["old"], known("old/a.txt", { state: "expired" })],
+  ["belongs to the file system", "lost+found", [], nothing],
+  ["belongs to a file system below", "inner/lost+found", [], nothing],
+  ["is the root", ".", null, nothing],
+  ["has a copy", "prod/dc1", null, nothing],
+  ["has a copy further down", "prod", null, nothing],
+  ["has a found file", "old", null, known("old/backup.snap")],
+  ["has the backups of the database", backupPrefix, null, nothing],
+  ["is among the backups of the database", `${backupPrefix}inner`, null, nothing],
+])(
+  "an unreadable folder that %s (%s) is skipped and named as %j",
+  async (...[, inner, skipped, change, mode]) => {
+    const fixture = await openFixture();
+    const folder = path.join(fixture.root, inner);
+    await fixture.put(`${inner}/file`);
+    await change(fixture);
+    const listing = whileUnreadable({ top: path.dirname(fixture.folder), folder, mode }, fixture.list);
+    if (skipped === null) expect(await refusal(listing)).toMatch("permission denied, scandir");
+    else expect(await listing).toMatchObject({ skipped });
+    expect(await fixture.copy(copyId)).toMatchObject({ state: "good" });
+  },
+);
 
 it.each([false, true])("a copy is checked at once if it is listed as archived: %s", async (isArchived) => {
   const fixture = await openFixture();

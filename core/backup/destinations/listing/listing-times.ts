@@ -18,6 +18,8 @@ type Listed = {
   waitMs: number;
   hasSucceeded: boolean;
   failure: { sinceMs: number; text: string } | null;
+  /** The unreadable folders that the last complete listing left out. */
+  skipped: string[];
 };
 
 const settingsOf = ({ sealedConfig, sealedKeys, adopts }: DestinationRecord): string =>
@@ -46,7 +48,7 @@ export function createListingTimes(clock: Clock) {
     hasSucceeded: (destination: DestinationRecord): boolean => lastOf(destination)?.hasSucceeded ?? false,
     /** Call it before the listing, so that a surprise during it isn't lost. */
     begin(destination: DestinationRecord): void {
-      const failure = lastOf(destination)?.failure ?? null;
+      const { failure = null, skipped = [] } = lastOf(destination) ?? {};
       const settings = settingsOf(destination);
       const atMs = clock.monotonicMs();
       listed.set(destination.id, {
@@ -57,6 +59,7 @@ export function createListingTimes(clock: Clock) {
         waitMs: dayMs,
         hasSucceeded: false,
         failure,
+        skipped,
       });
     },
     /** @param text why the listing failed, or null. */
@@ -67,6 +70,11 @@ export function createListingTimes(clock: Clock) {
       last.hasSucceeded = text === null;
       last.isCurrent &&= text === null;
     },
+    noteSkipped({ id }: DestinationRecord, folders: string[]): void {
+      const last = listed.get(id);
+      if (last !== undefined) last.skipped = folders;
+    },
+    skippedIn: (destination: DestinationRecord): string[] => lastOf(destination)?.skipped ?? [],
     /** Asks for an earlier listing, without doubting the last one. */
     again(id: string, waitMs: number): void {
       const last = listed.get(id);

@@ -1,5 +1,5 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
+import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
 import { isCopyName } from "../copying/object-name.ts";
@@ -10,6 +10,8 @@ import { type Listing, type ReconcileDeps, reconcile } from "./reconcile.ts";
 import { createUnknownFiles, type UnknownFileDeps } from "./unknown-files.ts";
 
 const faultsMost = 5;
+/** When to read the remaining files after a folder has stopped responding. */
+const retryMs = 10 * minuteMs;
 const betweenEveryMs = 15_000;
 /** Longer than any upload, including those of other installations. The lock of a test has ended by then. */
 const leftoverMs = 25 * hourMs;
@@ -46,6 +48,10 @@ export function createListing(deps: ListingDeps) {
       }
       await unknownFiles.read(destination, driver, file).catch((error: unknown) => {
         driver.signal.throwIfAborted();
+        if (isNoResponse(error)) {
+          listingTimes.again(destination.id, retryMs);
+          throw error;
+        }
         faults.push(`${file.name}: ${fullText(toAppError(error))}`);
       });
     }
@@ -95,7 +101,12 @@ export function createListing(deps: ListingDeps) {
       if (listing === null) return listingTimes.doubt(destination.id);
       const hasFailed = listing instanceof Error;
       listingTimes.end(destination, hasFailed ? listing.userMessage : null);
-      if (!hasFailed) await noteUnencrypted(destination, listing);
+      // The destination shows that itself, and only while it is true.
+      if (isNoResponse(listing)) throw listing;
+      if (!hasFailed) {
+        listingTimes.noteSkipped(destination, listing.skipped);
+        await noteUnencrypted(destination, listing);
+      }
       const text = hasFailed ? fullText(listing) : await readUnknown(destination, driver, listing, between);
       if (text !== null)
         log.warn({ destination: destination.name, text }, "destination could not be scanned");

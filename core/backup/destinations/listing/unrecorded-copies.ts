@@ -1,4 +1,3 @@
-import { once } from "node:events";
 import type { Clock } from "#core/kernel/clock.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -24,8 +23,6 @@ type Deps = QueueDeps & {
  */
 export async function findUnrecordedCopies(deps: Deps): Promise<void> {
   const signal = AbortSignal.timeout(patienceMs);
-  // A file server that hangs doesn't notice the signal.
-  const timeout = once(signal, "abort");
   const searches = (await deps.store.destinations())
     .filter(({ enabled }) => enabled)
     .map((destination) =>
@@ -36,7 +33,7 @@ export async function findUnrecordedCopies(deps: Deps): Promise<void> {
         ),
       ),
     );
-  await Promise.race([Promise.all(searches), timeout]);
+  await Promise.all(searches);
 }
 
 async function search(deps: Deps, destination: DestinationRecord, signal: AbortSignal): Promise<void> {

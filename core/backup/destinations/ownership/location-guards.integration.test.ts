@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
+import { noResponse } from "#testing/faults/folder-faults.ts";
 import { daysAgo, inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import type { HeldReason } from "../names.ts";
 import { createCopyStore } from "../store.ts";
 import { whyWrong } from "./location.ts";
-import type { FoundMarker } from "./marker.ts";
+import { type FoundMarker, readMarker } from "./marker.ts";
 
 const newFixture = prepareDeletionFixtures();
 
@@ -55,4 +56,18 @@ it.each<[string, Step, HeldReason | null]>([
   ["is foreign to a new bucket", (r) => r.setDestination("a", { kind: "s3" }), "foreign"],
 ])("a location with an unreadable marker %s", async (_, change, reason) => {
   expect(await reasonAfter(change, "unreadable")).toBe(reason);
+});
+
+it("a folder that stops responding is neither the wrong location, nor without a marker", async () => {
+  const fixture = await newFixture();
+  await fixture.addDestinations({ a: { marker: "1/own" } });
+  await fixture.addSnapshots({ s: {} });
+  await goodCopy(fixture);
+  const driver = await fixture.open("a");
+  const [store, destination] = [createCopyStore(fixture.db), await fixture.destination("a")];
+  await expect(whyWrong(store, destination, { ...driver, open: noResponse }, null)).rejects.toThrow(
+    "respond",
+  );
+  const list = () => ({ [Symbol.asyncIterator]: () => ({ next: noResponse }) });
+  await expect(readMarker({ ...driver, list })).rejects.toThrow("respond");
 });

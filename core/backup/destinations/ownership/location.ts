@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { readBack } from "#core/backup/deletion/index.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
+import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import type { HeldReason } from "../names.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import type { FoundMarker } from "./marker.ts";
@@ -30,7 +30,10 @@ export async function whyWrong(
   if (found === null && destination.kind !== "folder") return null;
   const samples = await store.samples(destination.id);
   for (const copy of samples) {
-    const sample = await readBack(driver, copy).catch(() => null);
+    const sample = await readBack(driver, copy).catch((error: unknown) => {
+      if (isNoResponse(error)) throw error;
+      return null;
+    });
     if (sample === "good" || sample === "hidden") return null;
   }
   if (found !== null) return { reason: "foreign", text: "The marker file of this location can't be read." };
@@ -44,7 +47,7 @@ export async function whyWrong(
 }
 
 async function missingText(driver: Driver): Promise<string> {
-  for await (const _ of driver.list())
+  for await (const _ of driver.list("", () => true))
     return "The folder has neither its marker file nor a known copy. Check that it is the right folder.";
   return "The folder is empty. Is the disk mounted?";
 }

@@ -2,7 +2,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { Readable } from "node:stream";
 import { z } from "zod";
-import type { Driver } from "#core/engine/storage/index.ts";
+import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { readStart } from "../listing/read-start.ts";
 
@@ -61,7 +61,8 @@ async function lastFileIn(driver: Driver): Promise<number> {
   try {
     for await (const { name } of driver.list(`${markerPrefix}-`))
       last = Math.max(last, Number(numbered.exec(name)?.[1] ?? 1));
-  } catch {
+  } catch (error) {
+    if (isNoResponse(error)) throw error;
     driver.signal.throwIfAborted();
   }
   return last;

@@ -1,6 +1,7 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
+import { noResponse, whileUnreadable } from "#testing/faults/folder-faults.ts";
 import { ago, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { withRetention } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -27,6 +28,24 @@ it.each<[string, boolean, { moved: string[]; lost?: string[]; isLocal?: true }]>
   const deps = { store: fixture.copies, drivers: { open: ({ id }: { id: string }) => fixture.open(id) } };
   const check = assertNothingLeftBehind(deps, await fixture.destination("a"), await fixture.destination("b"));
   expect(await refusal(check)).toMatch(canMove ? /^ok$/ : "stored only at this destination");
+});
+
+it.each<[string, RegExp, { unreadable?: string; hangs?: string }]>([
+  ["the new location has an unreadable recycle bin", /^ok$/, { unreadable: "b/#recycle" }],
+  ["the old one hangs, and may have what the new one lacks", /doesn't respond/, { hangs: "a" }],
+])("a move if %s: %s", async (_, outcome, { unreadable = "other", hangs }) => {
+  const fixture = withRetention(await newFixture());
+  await fixture.addDestinations({ a: {}, b: {} });
+  await fixture.addSnapshots({ s: { awayAt: ago(0) }, t: { awayAt: ago(0) } });
+  await fixture.addCopies({ "s@a": {}, "t@a": {} });
+  renameSync(fixture.copyFile("s@a"), path.join(fixture.folder, "copies", "b", "s@a"));
+  rmSync(fixture.copyFile("t@a"));
+  const folder = path.join(fixture.folder, "copies", unreadable);
+  mkdirSync(folder);
+  const open = ({ id }: { id: string }) => (id === hangs ? noResponse() : fixture.open(id));
+  const [before, after] = [await fixture.destination("a"), await fixture.destination("b")];
+  const check = () => assertNothingLeftBehind({ store: fixture.copies, drivers: { open } }, before, after);
+  expect(await refusal(whileUnreadable({ top: path.dirname(fixture.folder), folder }, check))).toMatch(outcome);
 });
 
 it.each([

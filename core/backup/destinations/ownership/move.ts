@@ -1,4 +1,4 @@
-import type { Driver } from "#core/engine/storage/index.ts";
+import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { Drivers } from "../drivers.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
@@ -25,7 +25,8 @@ export async function assertNothingLeftBehind(
     const driver: Driver = await drivers.open(destination, AbortSignal.timeout(listMs));
     const missing = new Set(names);
     try {
-      for await (const { name } of driver.list()) missing.delete(name);
+      const hasNone = (folder: string) => !names.some((name) => `${name}/`.startsWith(`${folder}/`));
+      for await (const { name } of driver.list("", hasNone)) missing.delete(name);
       return missing;
     } finally {
       driver.close();
@@ -35,7 +36,10 @@ export async function assertNothingLeftBehind(
   if (missing.size === 0) return;
   if (missing.size === names.length)
     throw conflict(`${onlyThereText(names.length)} The new location doesn't have them.`);
-  const lost = await missingIn(before).catch(() => missing);
+  const lost = await missingIn(before).catch((error: unknown) => {
+    if (isNoResponse(error)) throw error;
+    return missing;
+  });
   const left = [...missing].filter((name) => !lost.has(name));
   if (left.length > 0)
     throw conflict(

@@ -1,19 +1,26 @@
-import { realpath } from "node:fs/promises";
 import path from "node:path";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
+import { realFolder } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
-/** Follows links. A missing folder stays as written. */
-const real = (folder: string): Promise<string> => realpath(folder).catch(() => path.resolve(folder));
+/** With an aborted signal, it only waits for a moment. */
+const realOrAsWritten = (folder: string): Promise<string> =>
+  realFolder(folder, AbortSignal.abort()).catch(() => path.resolve(folder));
 const holds = (outer: string, inner: string): boolean =>
   `${inner}${path.sep}`.startsWith(`${outer}${path.sep}`);
 
 /**
  * @throws AppError if a destination and the archive folder overlap, because each would mistake the other's files for
- * its own.
+ * its own. Also if the folder doesn't respond, except for the settings file, which must not keep Snapkeep from
+ * starting. Its path is then compared as written.
  */
-export async function assertNoOverlap(config: DriverConfig, archivesFolder: string): Promise<void> {
+export async function assertNoOverlap(
+  config: DriverConfig,
+  archivesFolder: string,
+  { isSystem = false } = {},
+): Promise<void> {
   if (config.kind !== "folder") return;
+  const real = isSystem ? realOrAsWritten : realFolder;
   const [location, archives] = await Promise.all([real(config.path), real(archivesFolder)]);
   if (!holds(location, archives) && !holds(archives, location)) return;
   throw new AppError({

@@ -87,12 +87,14 @@ export function createOwnership(deps: {
   /** @returns why the destination can't be used, or null. */
   async function look(destination: DestinationRecord, driver: Driver): Promise<string | null> {
     const { id, heldFor, sealedConfig } = destination;
-    const found = await readMarker(driver).catch((error: unknown) => {
+    const doubt = (error: unknown): never => {
       lastRead.delete(id);
       throw error;
-    });
+    };
+    const found = await readMarker(driver).catch(doubt);
     const marker = found === "unreadable" ? null : found;
-    const wrong = heldFor === "confirmed" ? null : await whyWrong(store, destination, driver, found);
+    const wrong =
+      heldFor === "confirmed" ? null : await whyWrong(store, destination, driver, found).catch(doubt);
     if (wrong !== null) {
       written.delete(id);
       return hold(destination, wrong);

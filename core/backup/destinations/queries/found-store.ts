@@ -49,6 +49,14 @@ export function createFoundStore({ prisma, dialect }: Database) {
         after = rows.at(-1)?.id ?? "";
       }
     },
+    /** Whether a copy or a found file has this name, or is below it. Deleted copies and passed-over files don't count. */
+    async hasObjectsIn(destinationId: string, folder: string): Promise<boolean> {
+      const start = `${folder}/`;
+      const rows = await prisma.$queryRaw<{ id: string }[]>`
+        SELECT "id" FROM "Copy" WHERE "destinationId" = ${destinationId} AND "state" <> 'expired'
+          AND substr("objectName" || '/', 1, length(CAST(${start} AS TEXT))) = ${start} LIMIT 1`;
+      return rows.length > 0;
+    },
     /** What the database says about the snapshot that a file is named after. `found`: it isn't accepted yet. */
     async standingOf(destinationId: string, id: string) {
       if ((await prisma.copy.count({ where: { id: copyIdOf(destinationId, id) } })) > 0) return "has a row";

@@ -1,0 +1,140 @@
+// A call to a file server that hangs can't be cancelled, and blocks one of the threads that Node also needs for
+// archives, passwords and name lookups. So each call to a destination's folder waits here for its turn.
+
+import { realpath } from "node:fs/promises";
+import path from "node:path";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+
+/** With two, a folder can be read while it flushes a large copy. */
+export const callsPerFolder = 2;
+/** A quarter of the threads stays free, however many folders hang. Node has four, unless it is started with more. */
+const callsTogether = Math.max(1, Math.floor((Number(process.env.UV_THREADPOOL_SIZE) || 4) * 0.75));
+const patienceMs = minuteMs;
+/** After an abort, a folder that responds can still finish and clean up. */
+const afterAbortMs = 2_000;
+
+type Call = {
+  folder: string;
+  /** It has used up its patience, and still blocks its thread. */
+  isOverdue: boolean;
+  start(): void;
+  /** Stops waiting for it. */
+  giveUp(): void;
+};
+
+// The threads belong to the process, so all drivers share these.
+const running = new Map<Call, { sinceMs: number }>();
+const waiting = new Set<Call>();
+
+const runningIn = (folder: string): Call[] => [...running.keys()].filter((call) => call.folder === folder);
+
+const isSilent = (folder: string): boolean => runningIn(folder).some(({ isOverdue }) => isOverdue);
+
+const silentText = (folder: string): string => `${folder} doesn't respond. Check its file server or disk.`;
+const crowdedText = (folder: string): string =>
+  `Can't use ${folder}, because too many other folders don't respond.`;
+
+/** Says that a folder doesn't respond, until its overdue calls have returned. null: it has none. */
+export const noResponseText = (folder: string): string | null =>
+  isSilent(path.resolve(folder)) ? silentText(folder) : null;
+
+/** Such an error says nothing about the files in the folder. A change that was under way can still happen. */
+export const isNoResponse = (error: unknown): boolean => isAppError(error) && error.reason === "no_response";
+
+const noResponse = (userMessage: string): AppError =>
+  new AppError({ code: "storage_failed", reason: "no_response", retryable: true, userMessage });
+
+/** Whether a call has blocked its thread for a second or more. */
+export const isAnyFolderBlocked = (): boolean =>
+  [...running.values()].some(({ sinceMs }) => performance.now() - sinceMs >= 1_000);
+
+function startWaiting(): void {
+  for (const call of waiting) {
+    if (running.size >= callsTogether) return;
+    if (runningIn(call.folder).length >= callsPerFolder || isSilent(call.folder)) continue;
+    waiting.delete(call);
+    running.set(call, { sinceMs: performance.now() });
+    call.start();
+  }
+}
+
+async function inThread<T>(call: Call, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } finally {
+    running.delete(call);
+    startWaiting();
+  }
+}
+
+type CallOptions<T> = {
+  /** For a call that can take long although the folder works. */
+  extraMs?: number;
+  /** Gets a result that nobody waits for anymore. */
+  onLate?: (result: T) => void;
+  /** It keeps its place in the queue when nobody waits for it anymore. */
+  mustRun?: boolean;
+};
+
+export type FolderCalls = ReturnType<typeof createFolderCalls>;
+
+/** The work that these functions get must make one call to the file system at a time, and no synchronous one. */
+export function createFolderCalls(root: string, signal?: AbortSignal) {
+  const folder = path.resolve(root);
+
+  /** @throws AppError for which `isNoResponse` is true, after a minute, or at once while the folder doesn't respond. */
+  const run = <T>(work: () => Promise<T>, { extraMs = 0, onLate, mustRun }: CallOptions<T> = {}) =>
+    new Promise<T>((resolve, reject) => {
+      let isLate = false;
+      let hurry: NodeJS.Timeout | undefined;
+      const deadline = setTimeout(() => {
+        if (!running.has(call)) return call.giveUp();
+        call.isOverdue = true;
+        for (const other of [...running.keys(), ...waiting]) if (other.folder === folder) other.giveUp();
+      }, patienceMs + extraMs).unref();
+      const call: Call = {
+        folder,
+        isOverdue: false,
+        start() {
+          deadline.refresh();
+          inThread(call, work)
+            .then((result) => (isLate ? onLate?.(result) : resolve(result)), reject)
+            .finally(end);
+        },
+        giveUp() {
+          isLate = true;
+          if (!mustRun && waiting.delete(call)) end();
+          reject(noResponse(runningIn(folder).length > 0 ? silentText(root) : crowdedText(root)));
+        },
+      };
+      function onAbort(): void {
+        hurry = setTimeout(call.giveUp, afterAbortMs);
+      }
+      function end(): void {
+        clearTimeout(deadline);
+        clearTimeout(hurry);
+        signal?.removeEventListener("abort", onAbort);
+      }
+      if (signal?.aborted) onAbort();
+      else signal?.addEventListener("abort", onAbort);
+      waiting.add(call);
+      if (isSilent(folder)) call.giveUp();
+      else startWaiting();
+    });
+
+  return {
+    run,
+    /** Runs the work now, or whenever the folder responds again. Never fails, and doesn't wait for a silent folder. */
+    cleanUp: (work: () => Promise<void>): Promise<void> =>
+      run(work, { mustRun: true }).catch(() => undefined),
+  };
+}
+
+/**
+ * Follows the links in a folder's path. A missing folder stays as written.
+ * @throws AppError if it doesn't respond.
+ */
+export function realFolder(folder: string, signal?: AbortSignal): Promise<string> {
+  return createFolderCalls(folder, signal).run(() => realpath(folder).catch(() => path.resolve(folder)));
+}
