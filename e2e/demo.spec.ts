@@ -1,56 +1,73 @@
-import { execSync, spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { minuteMs } from "#core/kernel/durations.ts";
-import { registerChild } from "#testing/leftovers.ts";
-import { waitFor } from "#testing/wait-for.ts";
-import { applyPlan } from "./support/acts.ts";
-import { partsOf } from "./support/datacenter-page.ts";
+import type { Page } from "@playwright/test";
+import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
+import type { AuditEntry } from "#core/platform/audit/contract.ts";
+import { applyPlan, stored } from "./support/acts.ts";
+import { dc1Page, partsOf } from "./support/datacenter-page.ts";
+import { commandOf, type Demo, startDemo, tryItOf } from "./support/demo.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 
-const program = fileURLToPath(new URL("../scripts/demo.mjs", import.meta.url));
+async function expectStatuses(page: Page, expected: { dc1: string; dc2: string }): Promise<void> {
+  const statuses = async () => {
+    const { datacenters } = await stored<VerdictList>(page, "/api/v1/verdicts");
+    return Object.fromEntries(datacenters.map(({ datacenter, verdict }) => [datacenter, verdict.kind]));
+  };
+  await expect.poll(statuses).toEqual(expected);
+}
 
-test("the demo has something to show, and each thing to try works", async ({ browser }) => {
-  const demo = spawn(process.execPath, [program], { stdio: ["ignore", "pipe", "pipe"] });
-  registerChild(demo);
-  let said = "";
-  for (const stream of [demo.stdout, demo.stderr])
-    stream.setEncoding("utf8").on("data", (text: string) => {
-      said += text;
-    });
-  const saidAs = (pattern: RegExp) =>
-    waitFor(`the demo to say ${pattern}`, async () => pattern.exec(said)?.[1] ?? null, {
-      timeoutMs: 2 * minuteMs,
-    });
-  const address = await saidAs(/Address\s+(http\S+)/);
-  const password = await saidAs(/Password\s+(\S+)/);
-  const folder = await saidAs(/Data\s+(.+) \(deleted/);
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
-  const page = await context.newPage();
-  const errors = watchConsole(page);
-  await page.goto(address);
-  await page.getByLabel("Username").fill("admin");
-  await page.getByLabel("Password", { exact: true }).fill(password);
-  await page.getByRole("button", { name: "Sign in", exact: true }).click();
-  const tryIt = page.getByRole("region", { name: "Try it" });
-  const { headline, verdict, facts, picked, steps } = partsOf(page);
-  const commandOf = async (program: string) =>
-    (await tryIt.getByText(`$ ${program}`).textContent())?.slice(2) ?? "";
-  await expect(tryIt).toBeInViewport({ ratio: 1 });
-  await expect(facts).toContainText("Restore proven");
-  const cookies = (await context.cookies()).map(({ name }) => name);
-  expect(cookies.filter((name) => name.includes("session"))).toEqual(["snapkeep-demo.session_token"]);
-  expect(await (await page.request.get(new URL("/api/v1/clusters", address).href)).json()).toMatchObject({
-    clusters: [{ id: "c-environment", name: "demo", objectiveFollows: true }],
-  });
+async function expectStory(page: Page): Promise<void> {
+  const { datacenters } = await stored<VerdictList>(page, "/api/v1/verdicts");
+  for (const { facts } of datacenters)
+    expect(facts.filter(({ state }) => state !== "ok")).toMatchObject([
+      { name: "copy", state: "not_needed" },
+    ]);
+  const snapshots = await stored<{ rows: { takenAt: string }[] }>(page, "/api/v1/snapshots?limit=200");
+  expect(new Set(snapshots.rows.map(({ takenAt }) => takenAt.slice(0, 10))).size).toBeGreaterThanOrEqual(7);
+  const { rows } = await stored<{ rows: AuditEntry[] }>(page, "/api/v1/audit?limit=200");
+  expect(rows.map(({ actorName, action, outcome }) => `${actorName} ${action} ${outcome}`)).toEqual(
+    expect.arrayContaining([
+      "api:deploy snapshot.take ok",
+      "developer secret.reveal denied",
+      "on-call secret.reveal ok",
+      "on-call recovery.apply ok",
+      "on-call snapshot.download ok",
+    ]),
+  );
+}
 
-  execSync(await commandOf("curl -X DELETE"), { stdio: "ignore" });
+async function restoreWithTwoClicks(page: Page, demo: Demo): Promise<void> {
+  await expect(tryItOf(page)).toContainText("clock that jumps");
+  expect((await tryItOf(page).boundingBox())?.height).toBeLessThan(48);
+  await expectStatuses(page, { dc1: "loss", dc2: "protected" });
+  expect(demo.output()).toContain("Alert: dc1 is missing 30 keys.");
+  await tryItOf(page).getByRole("button", { name: "Restore it…" }).click();
+  await page.getByRole("button", { name: "Restore 30 keys in dc1" }).click();
+  await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();
+  await expectStatuses(page, { dc1: "protected", dc2: "protected" });
+  await expect.poll(demo.output).toMatch(/Resolved: dc1 .* 30 keys/);
+}
+
+async function followLinks(page: Page): Promise<void> {
+  for (const [name, text] of [
+    ["history", "from a follower"],
+    ["drills", "Passed"],
+    ["audit log", "on-call"],
+  ] as const) {
+    await page.goto("/");
+    await tryItOf(page).getByRole("link", { name }).click();
+    await expect(page.getByRole("row").filter({ hasText: text }).first()).toBeVisible();
+  }
+}
+
+async function deleteAndRestore(page: Page, demo: Demo): Promise<void> {
+  const { headline, verdict, picked } = partsOf(page);
+  await page.goto(dc1Page);
+  demo.run(await commandOf(page, "curl -X DELETE"));
   await expect(headline).toContainText("dc1 lost payments/routes/");
   await verdict.getByRole("button", { name: "Restore 30 keys…" }).click();
   await applyPlan(page, "30 keys");
-  await page.goto(address);
+  await page.goto(dc1Page);
   await picked.getByRole("link", { name: "Restore everything…" }).click();
   await page.waitForURL(/preflight=p-/);
   await expect(page.getByText(/no blockers/).first()).toBeVisible();
@@ -60,32 +77,49 @@ test("the demo has something to show, and each thing to try works", async ({ bro
     await box.check();
   await page.getByRole("button", { name: /^Restore dc1 to / }).click();
   await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible();
-  await page.goto(address);
-  await tryIt.getByRole("link", { name: "drill" }).click();
-  await expect(page.getByText("Passed").first()).toBeVisible();
+}
 
-  await page.goto(address);
-  execSync(await commandOf("curl -o"), { cwd: dirname(folder), stdio: "ignore" });
-  await tryIt.getByRole("link", { name: "history" }).click();
-  await expect(page.getByRole("row").filter({ hasText: "From a follower" })).toBeVisible();
-  await page.goto(address);
-  await tryIt.getByRole("link", { name: "upload it" }).click();
+async function saveAndUpload(page: Page, demo: Demo): Promise<void> {
+  await page.goto("/");
+  demo.run(await commandOf(page, "curl -o"));
+  await tryItOf(page).getByRole("link", { name: "upload it" }).click();
   const upload = page.getByRole("dialog");
-  await upload.locator("input[type=file]").setInputFiles(join(dirname(folder), "demo.snap"));
+  await upload.locator("input[type=file]").setInputFiles(join(dirname(demo.dataFolder), "demo.snap"));
   await upload.getByRole("button", { name: /^Upload/ }).click();
   await expect(upload).toContainText(/verified/i);
-  await page.goto(address);
-  await tryIt.getByRole("link", { name: "audit log" }).click();
-  await expect(page.getByRole("row").filter({ hasText: "admin uploaded" })).toBeVisible();
+}
 
-  await page.goto(address);
-  execSync(await commandOf("kill"));
-  await expect(headline).toContainText("dc1 has no leader");
-  await expect(steps).toBeVisible();
-  expect(errors).toEqual([]);
-  await context.close();
-  expect(existsSync(folder)).toBe(true);
-  demo.kill("SIGINT");
-  await once(demo, "exit");
-  expect(existsSync(folder)).toBe(false);
+async function pauseAndResume(page: Page, demo: Demo): Promise<void> {
+  await page.goto(dc1Page);
+  demo.run(await commandOf(page, "kill -STOP"));
+  await expect(partsOf(page).headline).toContainText("dc1 has no leader");
+  await expect(partsOf(page).steps).toBeVisible();
+  demo.run(await commandOf(page, "kill -CONT"));
+  await expectStatuses(page, { dc1: "protected", dc2: "protected" });
+}
+
+test("the demo opens with a lost folder, two clicks restore it, and each step to try works", async ({
+  browser,
+}) => {
+  test.slow();
+  const demo = await startDemo();
+  const page = await browser.newPage({ baseURL: demo.address, viewport: { width: 1440, height: 900 } });
+  try {
+    const errors = watchConsole(page);
+    await demo.signIn(page, "admin");
+    const cookies = (await page.context().cookies()).map(({ name }) => name);
+    expect(cookies.filter((name) => name.includes("session"))).toEqual(["snapkeep-demo.session_token"]);
+    await expectStory(page);
+    await restoreWithTwoClicks(page, demo);
+    await followLinks(page);
+    await deleteAndRestore(page, demo);
+    await saveAndUpload(page, demo);
+    await pauseAndResume(page, demo);
+    expect(errors).toEqual([]);
+    expect(existsSync(demo.dataFolder)).toBe(true);
+  } finally {
+    await page.close();
+    await demo.stop();
+  }
+  expect(existsSync(demo.dataFolder)).toBe(false);
 });

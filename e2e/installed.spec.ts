@@ -9,6 +9,7 @@ import { readKey, writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { pathOfProgram } from "#testing/programs/find-program.mjs";
 import { stored, take, takeInDialog } from "./support/acts.ts";
+import { startDemo } from "./support/demo.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -69,8 +70,9 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   const installed = { ...as, ...timeLimit, cwd: home, env: { ...env, CONSUL_BIN: consul } };
   const head = (await run("git", ["rev-parse", "--short=12", "HEAD"])).stdout.trim();
   expect((await run(command, ["--version"], installed)).stdout).toContain(`+${head}`);
-  const demo = await run(command, ["demo", "--once"], installed);
-  expect(demo.stdout).toMatch(/Taking a snapshot of dc2 .* verified/);
+  const demo = await startDemo({ ...as, cwd: home, env: installed.env }, [command, "demo"]);
+  await demo.stop();
+  expect(demo.output()).toContain("Alert: dc1 is missing 30 keys.");
 
   const args = [command, "serve"];
   const snapkeep = await startSnapkeep(

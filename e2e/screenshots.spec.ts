@@ -1,19 +1,15 @@
-// Follows the guides "Getting started" and "Snapshots". With `npm run screenshots`, it replaces their pictures and the README's.
-import { execFile } from "node:child_process";
+// Follows the guides "Getting started" and "Snapshots", and the demo's story. With `npm run screenshots`, it replaces the
+// pictures of the guides and the README.
 import path from "node:path";
-import { promisify } from "node:util";
 import type { Page } from "@playwright/test";
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
-import { startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
-import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { makeTempFolder } from "#testing/leftovers.ts";
-import { startWebhookReceiver } from "#testing/servers/webhook-receiver.ts";
-import { applyPlan, ended, openTake, send, stored } from "./support/acts.ts";
-import { partsOf } from "./support/datacenter-page.ts";
+import { startConsulCluster } from "#testing/consul-cluster.ts";
+import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { applyPlan, ended, openTake, send } from "./support/acts.ts";
+import { dc1Page, partsOf } from "./support/datacenter-page.ts";
+import { commandOf, type Demo, startDemo, tryItOf } from "./support/demo.ts";
 import { expect, test } from "./support/fixtures.ts";
-import { admin, type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
-import { signInAs } from "./support/users.ts";
+import { admin, startSnapkeep } from "./support/snapkeep.ts";
 
 const key = "tutorial/greeting";
 
@@ -45,13 +41,8 @@ async function setUp(page: Page, consulAddress: string): Promise<void> {
   await shoot(page, "gaps");
 }
 
-async function prodId(page: Page): Promise<string | undefined> {
-  const { clusters } = await stored<{ clusters: ClusterView[] }>(page, "/api/v1/clusters");
-  return clusters.find(({ name }) => name === "prod")?.id;
-}
-
 async function take(page: Page, mode: "consistent" | "stale", note: string): Promise<string> {
-  const input = { clusterId: await prodId(page), datacenter: "dc1", mode, note };
+  const input = { clusterId: "c-environment", datacenter: "dc1", mode, note };
   const { id } = await send<{ id: string }>(page, "post", "/snapshots", input);
   return (await ended(page, `/snapshots/${id}`)).state;
 }
@@ -109,88 +100,55 @@ test("the guides lead from the setup to a restored key", async ({ browser }) => 
   }
 });
 
-/** Two weeks take some minutes, so a test run has only enough to fill the screen. */
-async function sampleHistory(clusters: string[]): Promise<string> {
-  const folder = makeTempFolder("snapkeep-sample-");
-  const days = process.env.SCREENSHOTS === undefined ? "0.35" : "14";
-  await promisify(execFile)(process.execPath, [
-    "--import",
-    "tsx",
-    "testing/sample-history.ts",
-    folder,
-    days,
-    ...clusters,
-  ]);
-  return folder;
-}
-
-async function drillLatest(page: Page): Promise<void> {
-  const { rows } = await stored<{ rows: { id: string }[] }>(page, "/api/v1/snapshots?limit=1");
-  const { id } = await send<{ id: string }>(page, "post", "/drills", { snapshotId: rows[0]?.id });
-  await expect
-    .poll(async () => (await stored<{ state: string }>(page, `/api/v1/drills/${id}`)).state)
-    .toBe("passed");
-}
-
-/** The engineer on call restores a deleted folder. */
-async function restoreFolder(page: Page, snapkeep: Snapkeep, consul: ConsulTarget): Promise<void> {
-  const adminCookies = await page.context().cookies();
-  await page.context().addCookies((await signInAs(snapkeep, "on-call", ["--role", "restorer"])).cookies);
-  await callConsul(consul, "DELETE", "/v1/kv/payments/?recurse");
-  await page.goto(`/datacenters/${await prodId(page)}/dc1`);
-  await expect(partsOf(page).headline).toContainText("lost payments/");
-  await expect(
-    partsOf(page)
-      .picked.getByRole("checkbox", { name: /payments/ })
-      .first(),
-  ).toBeChecked();
+/** The engineer on call restores the folder that the story has left deleted. */
+async function restoreFolder(page: Page, demo: Demo): Promise<void> {
+  const { headline, picked, timeline, verdict } = partsOf(page);
+  await demo.signIn(page, "on-call");
+  await page.goto(dc1Page);
+  await expect(headline).toContainText("lost payments/routes/");
+  await expect(picked.getByRole("checkbox", { name: /payments/ }).first()).toBeChecked();
+  await expect(timeline).toContainText("before deploy 413");
   await shoot(page, "deleted-folder");
-  await press(page, "Restore 242 keys…");
-  await page.getByLabel("Reason").fill("INC-215: a cleanup job deleted the routes");
-  await page.getByRole("button", { name: /^Restore 242 keys in / }).click();
-  await expect(page.getByRole("heading", { name: /^242 keys restored in / })).toBeVisible();
-  await page.context().addCookies(adminCookies);
+  await verdict.getByRole("button", { name: "Restore 30 keys…" }).click();
+  await page.getByLabel("Reason").fill("INC-215: deploy 413 deleted the routes");
+  await press(page, "Restore 30 keys in dc1");
+  await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();
+}
+
+async function takeWithoutLeader(page: Page, demo: Demo, commands: { pause: string; resume: string }) {
+  await page.goto(dc1Page);
+  demo.run(commands.pause);
+  await expect(partsOf(page).headline).toContainText("has no leader");
+  expect(await take(page, "stale", "during the outage")).toBe("stale");
+  demo.run(commands.resume);
+  await expect(partsOf(page).now).toContainText("3 of 3 servers healthy");
+  expect(await take(page, "consistent", "after the outage")).toBe("verified");
 }
 
 test("a small laptop shows twelve snapshots in one line each, a deleted folder, and who restored it", async ({
   browser,
 }) => {
-  test.slow(process.env.SCREENSHOTS !== undefined);
-  const [prod, staging] = await Promise.all([
-    startConsulCluster({ servers: 3 }),
-    startConsulServer({ datacenter: "eu1", dev: true }),
-  ]);
-  const leader = await prod.leader();
-  const follower = prod.servers.find((server) => server !== leader) ?? leader;
-  const others = prod.servers.filter((server) => server !== follower);
-  const snapkeep = await startSnapkeep({
-    CONSUL_BIN: process.env.CONSUL_BIN ?? "consul",
-    SNAPKEEP_DATA: await sampleHistory([
-      `prod=${follower.httpAddress}`,
-      `staging=${staging.server.httpAddress}`,
-    ]),
-  });
-  const laptop = { width: 1280, height: 720 };
-  const page = await browser.newPage({
-    baseURL: snapkeep.baseUrl,
-    storageState: await signUp(snapkeep),
-    viewport: laptop,
-  });
-  const knownLeader = async () => (await fetch(`${follower.httpAddress}/v1/status/leader`)).json();
-  const receiver = await startWebhookReceiver();
+  test.slow();
+  // More snapshots take longer, so a test run has those of the demo.
+  const more = process.env.SCREENSHOTS === undefined ? {} : { DEMO_EVERY_HOURS: "2" };
+  const demo = await startDemo({ env: { ...process.env, ...more } });
+  const page = await browser.newPage({ baseURL: demo.address, viewport: screen });
+  const rows = page.locator("[data-row-id]");
   try {
-    await send(page, "put", "/alerts/channels", { name: "pager", config: receiver.config });
-    expect(await take(page, "stale", "from a follower")).toBe("verified");
-    for (const server of others) await server.kill("SIGKILL");
-    await expect.poll(knownLeader).toBe("");
-    expect(await take(page, "stale", "during the outage")).toBe("stale");
-    await Promise.all(others.map((server) => server.restart()));
-    await expect.poll(knownLeader).not.toBe("");
-    await writeKey(prod.target(), key, "hello");
-    expect(await take(page, "consistent", "after the outage")).toBe("verified");
+    await demo.signIn(page, "admin");
+    const [pause, resume] = [await commandOf(page, "kill -STOP"), await commandOf(page, "kill -CONT")];
+    await tryItOf(page).getByRole("button", { name: "Close" }).click();
+    const adminCookies = await page.context().cookies();
+    await restoreFolder(page, demo);
+    await page.context().addCookies(adminCookies);
+    await page.goto("/audit");
+    await expect(page.getByText(/^Hash chain verified up to entry [\d,]+$/)).toBeVisible();
+    await expect(rows.filter({ hasText: /restored .*payments/ }).first()).toContainText("on-call");
+    await shoot(page, "audit");
 
+    await takeWithoutLeader(page, demo, { pause, resume });
+    await page.setViewportSize({ width: 1280, height: 720 });
     await page.goto("/snapshots");
-    const rows = page.locator("[data-row-id]");
     await expect(rows.filter({ hasText: "during the outage" })).toContainText("No leader");
     await expect(rows.filter({ hasText: "from a follower" })).toContainText("dc1-server-");
     await expect(page.getByRole("button", { name: "Show the values as a table" })).toBeEnabled();
@@ -206,18 +164,8 @@ test("a small laptop shows twelve snapshots in one line each, a deleted folder, 
     await page.goto("/snapshots?chart=size");
     await expect(page.getByRole("slider").first()).toBeVisible();
     await shoot(page, "history", { x: 0, y: 0, ...tall });
-
-    await page.setViewportSize(screen);
-    await drillLatest(page);
-    await restoreFolder(page, snapkeep, prod.target());
-    await page.goto("/audit");
-    await expect(page.getByText(/^Hash chain verified up to entry [\d,]+$/)).toBeVisible();
-    await expect(rows.filter({ hasText: /restored .*payments/ }).first()).toContainText("on-call");
-    await shoot(page, "audit");
   } finally {
     await page.close();
-    await snapkeep.stop();
-    receiver.stop();
-    await Promise.all([prod.stop(), staging.stop()]);
+    await demo.stop();
   }
 });

@@ -1,5 +1,6 @@
 // npm run demo, and `snapkeep demo` in a checkout: builds Snapkeep if necessary, and runs the demo.
 import { ensureBuilt } from "./build.mjs";
+import { inCheckout } from "./lib/demo-checkout.mjs";
 import { runDemo } from "./lib/demo-run.mjs";
 import { inRepo } from "./lib/paths.mjs";
 import { runMain } from "./lib/trouble.mjs";
@@ -9,6 +10,6 @@ await runMain(() =>
     command: "npm run demo",
     build: ensureBuilt,
     server: inRepo("dist", "main.mjs"),
-    consulArguments: ["--import", "tsx", inRepo("scripts/lib/demo-consul.ts")],
+    ...inCheckout,
   }),
 );

@@ -1,9 +1,10 @@
 // npm run dev: runs the server from its sources. A change in core/ or server/ restarts it. Next.js applies changes in
 // app/ without a restart. Without a Consul or data of the contributor's own, it has those of the demo.
 import { ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
+import { inCheckout } from "./lib/demo-checkout.mjs";
 import { runDemo } from "./lib/demo-run.mjs";
 import { devArguments, devEnvironment, whyNoDemo } from "./lib/dev-server.mjs";
-import { inRepo, repoRoot } from "./lib/paths.mjs";
+import { repoRoot } from "./lib/paths.mjs";
 import { isPortFree, wantedAddress } from "./lib/port.mjs";
 import { endOnSignals, runNode, stopAll } from "./lib/run.mjs";
 import { say } from "./lib/say.mjs";
@@ -34,8 +35,8 @@ await runMain(async () => {
   await runDemo(process.argv.slice(2), {
     command: "npm run dev",
     reloads: true,
-    // The lines about each minute's snapshot would push the password off the screen.
+    // The server's log would push the password off the screen.
     env: { SNAPKEEP_LOG_LEVEL: process.env.SNAPKEEP_LOG_LEVEL || "warn" },
-    consulArguments: ["--import", "tsx", inRepo("scripts/lib/demo-consul.ts")],
+    ...inCheckout,
   });
 });

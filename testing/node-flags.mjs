@@ -13,5 +13,5 @@ const collectLess = [
   "--single-threaded-gc",
 ];
 
-/** Flags for the Node processes of tests. Later versions of Node don't have all of them. */
+/** Flags for the Node processes of tests, and for the demo's story. Later versions of Node don't have all of them. */
 export const nodeFlags = process.versions.node.startsWith("20.") ? [...optimizeLater, ...collectLess] : [];

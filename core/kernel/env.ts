@@ -263,7 +263,7 @@ const schema = z.object({
   PATH: text,
   /**
    * Set by the demo: it has its own cookie name. With its own Consul, the value has a line for each command of "Try it":
-   * delete a folder, save a snapshot, stop two servers. Otherwise it is `true`.
+   * delete a folder, save a snapshot, pause two servers, resume them. Otherwise it is `true`.
    */
   SNAPKEEP_DEMO: text,
   CONSUL_HTTP_ADDR: text,

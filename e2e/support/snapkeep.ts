@@ -23,7 +23,7 @@ export type Snapkeep = {
 type Program = { args: string[]; uid?: number };
 
 /**
- * @param env CONSUL_HTTP_* and other variables. SNAPKEEP_DATA is a temporary folder with data, but without users.
+ * @param env CONSUL_HTTP_* and other variables.
  * @param own a base URL on this host, if the test must know it in advance.
  */
 export async function startSnapkeep(
@@ -31,7 +31,7 @@ export async function startSnapkeep(
   own?: string,
   { args, uid }: Program = { args: [builtProgram("main")] },
 ): Promise<Snapkeep> {
-  const dataFolder = env.SNAPKEEP_DATA ?? makeTempFolder("snapkeep-e2e-");
+  const dataFolder = makeTempFolder("snapkeep-e2e-");
   if (uid !== undefined) chownSync(dataFolder, uid, uid);
   const reserved = own === undefined ? await reservePorts(1) : null;
   const baseUrl = own ?? `http://127.0.0.1:${reserved?.ports[0] ?? 0}`;

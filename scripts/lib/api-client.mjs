@@ -16,10 +16,6 @@ export class ApiClient {
     return this.#call("POST", path, body);
   }
 
-  put(path, body) {
-    return this.#call("PUT", path, body);
-  }
-
   async #call(method, path, body) {
     const response = await fetch(`${this.baseUrl}${path}`, {
       method,

@@ -1,18 +1,18 @@
-// The demo, for `npm run demo`, `npm run dev` and `snapkeep demo`: starts a temporary Consul and Snapkeep, and takes first
-// snapshots. Ctrl-C ends both.
-// --once            ends after the first snapshots
+// The demo, for `npm run demo`, `npm run dev` and `snapkeep demo`: starts a temporary Consul, plays the sample story, and
+// starts Snapkeep. Ctrl-C ends both.
+// --once            takes a snapshot of each datacenter instead of the story, and ends
 // --port, --host    as for `snapkeep serve`
-// CONSUL_HTTP_ADDR  uses that server (and the other CONSUL_* variables) instead of starting one
-import { randomBytes } from "node:crypto";
+// CONSUL_HTTP_ADDR  uses that server (and the other CONSUL_* variables) instead of starting one, without the story
+// DEMO_EVERY_HOURS  the time between the story's scheduled snapshots, for the pictures
 import path from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { findConsul } from "../../testing/consul-binary.mjs";
-import { ApiClient } from "./api-client.mjs";
+import { playStory, startConsul } from "./demo-children.mjs";
+import { takeFirstSnapshots } from "./demo-first-snapshots.mjs";
 import { makeDemoFolder, removeDemoFolder } from "./demo-folder.mjs";
+import { startReceiver } from "./demo-receiver.mjs";
 import { startSnapkeep } from "./demo-server.mjs";
-import { nameCluster, tellStory, writeRoutes } from "./demo-story.mjs";
 import { isPortFree, nextFreePort, wantedAddress } from "./port.mjs";
-import { endOnSignals, start, stopAll } from "./run.mjs";
+import { endOnSignals, stopAll } from "./run.mjs";
 import { progress, say, withStep } from "./say.mjs";
 import { readServeArguments } from "./serve-arguments.mjs";
 import { withoutOwnSettings } from "./test-sandbox.mjs";
@@ -26,11 +26,10 @@ import { Trouble } from "./trouble.mjs";
  * @property {boolean} [reloads] runs the server from its sources instead
  * @property {Record<string, string>} [env] more variables for the server
  * @property {string[]} consulArguments Node's arguments for demo-consul.ts
+ * @property {(demoFolder: string) => Promise<string>} story gives the bundle of demo-story.ts
  * @property {() => Promise<unknown>} [build]
  * @property {(demoFolder: string) => string} [consulCache] the folder for a downloaded Consul
  */
-
-const username = "admin";
 
 function readArguments(args) {
   try {
@@ -63,22 +62,6 @@ async function fetchConsul({ command, consulCache }, folder) {
   });
 }
 
-/** Resolves with the child's message that contains Consul's address. */
-function startConsul(binary, { consulArguments }, folder, step) {
-  const consul = start(process.execPath, consulArguments, {
-    ipc: true,
-    env: { ...withoutOwnSettings(), CONSUL_BIN: binary.path, TMPDIR: folder },
-  });
-  return new Promise((resolve, reject) => {
-    consul.child.on("message", (/** @type {any} */ message) => {
-      if (message.kind === "doing") step.detail(message.text);
-      if (message.kind === "ready") resolve({ ...message, version: binary.version, program: binary.path });
-      if (message.kind === "failed") reject(new Trouble(`The demo's Consul did not start: ${message.text}`));
-    });
-    void consul.ended.then(({ output }) => reject(new Trouble(`The demo's Consul exited.\n${output}`)));
-  });
-}
-
 /**
  * The variables for Snapkeep: the address of the temporary Consul, or the user's own variables for Consul. Never those of
  * a real Snapkeep on this host, whose database and archives the demo would use.
@@ -89,78 +72,46 @@ async function prepareConsul(binary, programs, folder) {
     const ofConsul = Object.entries(process.env).filter(([name]) => name.startsWith("CONSUL_"));
     return {
       env: { ...withoutOwnSettings(), ...Object.fromEntries(ofConsul), SNAPKEEP_DEMO: "true" },
-      datacenters: null,
+      consul: null,
     };
   }
-  const consul = await withStep("Starting Consul", (step) => startConsul(binary, programs, folder, step));
-  say(`  Consul ${consul.version} at ${consul.address}; leader of dc1 is ${consul.leader}`);
+  const consul = await startConsul(programs, binary, folder);
+  const { httpAddress, token } = consul.targets.dc1;
+  say(`  Consul ${binary.version} at ${httpAddress}; leader of dc1 is ${consul.leader}`);
   return {
     env: {
       ...withoutOwnSettings(),
-      CONSUL_HTTP_ADDR: consul.address,
-      CONSUL_HTTP_TOKEN: consul.token,
-      CONSUL_BIN: consul.program,
+      CONSUL_HTTP_ADDR: httpAddress,
+      CONSUL_HTTP_TOKEN: token,
+      CONSUL_BIN: binary.path,
       SNAPKEEP_DEMO: commandsToTry(consul).join("\n"),
     },
-    datacenters: consul.datacenters,
     consul,
   };
 }
 
-function commandsToTry({ address, token, stop }) {
+function commandsToTry({ targets, otherPids }) {
+  const { httpAddress: address, token } = targets.dc1;
   const header = `-H "X-Consul-Token: ${token}"`;
   return [
-    `curl -X DELETE ${header} "${address}/v1/kv/payments/routes/?recurse"`,
-    `curl -o demo.snap ${header} "${address}/v1/snapshot"`,
-    stop,
+    `curl -X DELETE "${address}/v1/kv/payments/routes/?recurse" ${header}`,
+    `curl -o demo.snap "${address}/v1/snapshot" ${header}`,
+    `kill -STOP ${otherPids.join(" ")}`,
+    `kill -CONT ${otherPids.join(" ")}`,
   ];
 }
 
-async function knownDatacenters(api) {
-  for (let attempt = 0; attempt < 40; attempt++) {
-    const { datacenters } = await api.get("/api/v1/datacenters");
-    const names = datacenters.filter((one) => one.state === "ok").map((one) => one.datacenter);
-    if (names.length > 0) return names;
-    await sleep(500);
-  }
-  throw new Trouble("No datacenter found at CONSUL_HTTP_ADDR. Check the address and the token.");
-}
-
-async function takeSnapshot(api, clusterId, datacenter, step) {
-  const { id } = await api.post("/api/v1/snapshots", { clusterId, datacenter, mode: "consistent" });
-  for (;;) {
-    const row = await api.get(`/api/v1/snapshots/${id}`);
-    if (row.state === "verified")
-      return `index ${row.raftIndex}, ${(row.archiveBytes / 1_000).toFixed(0)} kB, verified`;
-    if (row.state !== "taking") {
-      throw new Trouble(
-        `The snapshot of ${datacenter} ${row.state === "failed" ? "failed" : `is ${row.state}`}. ${row.failureText ?? ""}`,
-      );
-    }
-    step.detail(row.progress?.phase ?? "");
-    await sleep(200);
-  }
-}
-
-async function takeFirstSnapshots(api, datacenters) {
-  const { clusters } = await api.get("/api/v1/clusters");
-  const cluster = clusters.find((one) => one.source === "environment") ?? clusters[0];
-  if (cluster === undefined) throw new Trouble("Snapkeep has no cluster, although CONSUL_HTTP_ADDR is set.");
-  for (const datacenter of datacenters ?? (await knownDatacenters(api))) {
-    await withStep(`Taking a snapshot of ${datacenter}`, (step) =>
-      takeSnapshot(api, cluster.id, datacenter, step),
-    );
-  }
-}
-
-function printClosing({ url, password, folder }) {
+function printClosing({ url, accounts: [{ username, password }, ...others], folder }) {
   const bold = (text) => progress.paint("bold", text);
+  const more = others.map(
+    (other) => `\n    Or          ${other.username} with password ${other.password} (${other.role})`,
+  );
   say(`
   ${bold("Snapkeep is ready")}
 
     Address     ${bold(url)}
     Username    ${bold(username)}
-    Password    ${bold(password)}
+    Password    ${bold(password)}${more.join("")}
     Data        ${folder} (deleted when the demo ends)
 `);
 }
@@ -211,34 +162,31 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
   // Consul comes first, because the build takes minutes and is of no use without it.
   const binary = await fetchConsul(programs, folder);
   await programs.build?.();
-  const consul = await prepareConsul(binary, programs, folder);
+  const [{ consul, env: ofConsul }, story] = await Promise.all([
+    prepareConsul(binary, programs, folder),
+    // The story writes to Consul, so the user's own cluster has none.
+    binary === null || isOnce ? null : programs.story(folder),
+  ]);
   const dataFolder = path.join(folder, "data");
+  // The story needs the server's address for the links in its alerts.
+  const address = { SNAPKEEP_HOST: host, SNAPKEEP_PORT: String(port) };
+  const env = { ...ofConsul, ...programs.env, ...address, SNAPKEEP_DATA: dataFolder };
+  const team =
+    story === null
+      ? null
+      : await playStory(story, env, {
+          consul: consul.targets,
+          webhookUrl: await startReceiver(),
+          everyHours: Number(process.env.DEMO_EVERY_HOURS) || 12,
+        });
+  const { server: program, reloads } = programs;
   const { server, setupToken } = await withStep("Starting Snapkeep", () =>
-    startSnapkeep({
-      host,
-      port,
-      program: programs.server,
-      reloads: programs.reloads,
-      env: { ...consul.env, ...programs.env, SNAPKEEP_DATA: dataFolder },
-    }),
+    startSnapkeep({ host, port, program, reloads, env, isSetUp: team !== null }),
   );
   const url = `http://${host}:${port}`;
-  const password = randomBytes(12).toString("base64url");
-  const api = new ApiClient(url);
-  await withStep("Creating the administrator", () =>
-    api.post("/api/v1/setup", { setupToken, username, password }).then(() => ""),
-  );
-  // The user's own cluster isn't changed.
-  const hasStory = !isOnce && consul.consul !== undefined;
-  if (consul.consul !== undefined) await nameCluster(api);
-  if (hasStory) await writeRoutes(consul.consul);
-  await takeFirstSnapshots(api, consul.datacenters);
-  if (hasStory)
-    await withStep("Creating a history for dc1", (step) =>
-      tellStory({ api, consul: consul.consul, dataFolder }, (text) => step.detail(text)),
-    );
-  const page = consul.consul === undefined ? "/" : "/datacenters/c-environment/dc1";
-  printClosing({ url: `${url}${page}`, password, folder: dataFolder });
-  if (!isOnce) say("  Press Ctrl-C to stop the demo.");
+  const datacenters = consul === null ? undefined : Object.keys(consul.targets);
+  const accounts = team ?? (await takeFirstSnapshots(url, setupToken, datacenters));
+  printClosing({ url, accounts, folder: dataFolder });
+  if (!isOnce) say(`  ${team === null ? "" : "Alerts appear here. "}Press Ctrl-C to stop the demo.`);
   return server;
 }

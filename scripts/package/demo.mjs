@@ -27,6 +27,7 @@ await runMain(() =>
     command: "snapkeep demo",
     server: inRepo("dist", "app", "main.mjs"),
     consulArguments: [inRepo("dist", "app", "demo-consul.mjs")],
+    story: async () => inRepo("dist", "app", "demo-story.mjs"),
     consulCache,
   }),
 );

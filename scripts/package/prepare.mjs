@@ -15,7 +15,11 @@ import { addFallbacks } from "./fallback-drivers.mjs";
 import { leaveGlobalInstall } from "./global-place.mjs";
 import { visibleOutput } from "./visible-output.mjs";
 
-const demoPrograms = { demo: "scripts/package/demo.mjs", "demo-consul": "scripts/lib/demo-consul.ts" };
+const demoPrograms = {
+  demo: "scripts/package/demo.mjs",
+  "demo-consul": "scripts/lib/demo-consul.ts",
+  "demo-story": "scripts/lib/demo-story.ts",
+};
 
 async function prepareCheckout() {
   if (!existsSync(inRepo(fallbackFolder))) return;

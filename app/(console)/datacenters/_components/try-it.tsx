@@ -1,90 +1,75 @@
 "use client";
 
-import { Button } from "@mantine/core";
-import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { ActionIcon, Button } from "@mantine/core";
+import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import { useStored } from "#app/_client/use-stored.ts";
-import { Link } from "#app/_ui/controls/link.tsx";
-import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
-import { openUpload } from "../../snapshots/index.ts";
 import css from "./try-it.module.css";
+import { lossOf, stepsToTry } from "./try-it-steps.tsx";
+
+type Position = number | "closed";
+
+/** The next demo has other servers, so it starts at the first step again. */
+function usePosition(servers: string): [Position | null, (position: Position) => void] {
+  const [position, store] = useStored<[string, Position] | null>("snapkeep.try-it", (stored) =>
+    Array.isArray(stored) && stored[0] === servers
+      ? [servers, typeof stored[1] === "number" ? stored[1] : "closed"]
+      : null,
+  );
+  return [position?.[1] ?? null, (next) => store([servers, next])];
+}
 
 /**
- * Things to try in the demo. Once closed, it stays closed in this browser.
+ * Things to try in the demo, one at a time.
  * @param demo the commands of `SNAPKEEP_DEMO`
  */
-export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
-  const [isClosed, close] = useStored("snapkeep.try-it-closed", (stored) => stored === true);
-  if (isClosed) return null;
-  const [deleteCommand = "", saveCommand = "", stopCommand = ""] = demo.split("\n");
+export function TryIt({ demo, dc: { clusterId, datacenter } }: { demo: string; dc: Datacenter }) {
+  const dc = { clusterId, datacenter };
+  const [remove = "", save = "", pause = "", resume = ""] = demo.split("\n");
+  const [chosen, choose] = usePosition(pause);
+  const { data: page } = useQuery(datacenterPageQuery(dc));
+  if (chosen === "closed") return null;
+  const loss = page === undefined ? null : lossOf(page.verdict);
+  const steps = stepsToTry(dc, loss, { remove, save, pause, resume });
+  // Until the user chooses a step, the first one ends with the loss.
+  const at = chosen ?? (loss === null ? 1 : 0);
   return (
-    <Panel aria-label="Try it">
-      <PanelHeader
-        title="Try it"
-        sub="This demo runs its own Consul servers."
-        actions={
-          <Button size="xs" variant="ghost" onClick={() => close(true)}>
-            Close
-          </Button>
-        }
-      />
-      <PanelBody>
-        <ol className={css.steps}>
-          <li>
-            <p>
-              <b className="med">Delete a KV folder</b>{" "}
-              <span className="t2">with this command. Snapkeep then reports the missing keys.</span>
-            </p>
-            <CliStrip command={deleteCommand} label="Copy the command that deletes a folder" />
-          </li>
-          <li>
-            <p>
-              <b className="med">Restore the deleted keys</b>{" "}
-              <span className="t2">
-                from the{" "}
-                <Link className="link" href={datacenterHref(dc)}>
-                  {datacenterLabel(dc)}
-                </Link>{" "}
-                page, or restore a whole snapshot from the{" "}
-                <Link className="link" href="/snapshots">
-                  history
-                </Link>
-                . A restore{" "}
-                <Link className="link" href="/drills">
-                  drill
-                </Link>{" "}
-                has already passed.
-              </span>
-            </p>
-          </li>
-          <li>
-            <p>
-              <b className="med">Save a snapshot with curl</b>{" "}
-              <span className="t2">
-                and{" "}
-                <Link className="link" href="/snapshots" onClick={openUpload}>
-                  upload it
-                </Link>
-                . The upload appears in the{" "}
-                <Link className="link" href="/audit">
-                  audit log
-                </Link>
-                .
-              </span>
-            </p>
-            <CliStrip command={saveCommand} label="Copy the command that saves an archive" />
-          </li>
-          <li>
-            <p>
-              <b className="med">Stop two of the three servers</b>{" "}
-              <span className="t2">to see what happens without quorum.</span>
-            </p>
-            <CliStrip command={stopCommand} label="Copy the command that stops two servers" />
-          </li>
-        </ol>
-      </PanelBody>
+    <Panel aria-label="Try it" className={css.line}>
+      <h2>Try it</h2>
+      {(page !== undefined || chosen !== null) && (
+        <>
+          <div className={css.step} aria-live="polite">
+            {steps[at]}
+          </div>
+          <div className={css.controls}>
+            <ActionIcon
+              size="xs"
+              aria-label="Previous step"
+              disabled={at === 0}
+              onClick={() => choose(at - 1)}
+            >
+              <IconChevronLeft size={14} aria-hidden />
+            </ActionIcon>
+            <span className="fs12 t3">
+              {at + 1} of {steps.length}
+            </span>
+            <ActionIcon
+              size="xs"
+              aria-label="Next step"
+              disabled={at === steps.length - 1}
+              onClick={() => choose(at + 1)}
+            >
+              <IconChevronRight size={14} aria-hidden />
+            </ActionIcon>
+            <Button size="xs" variant="ghost" onClick={() => choose("closed")}>
+              Close
+            </Button>
+          </div>
+        </>
+      )}
     </Panel>
   );
 }

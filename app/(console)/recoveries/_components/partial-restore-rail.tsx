@@ -2,6 +2,7 @@
 
 import { Button, Textarea } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
+import { useSearchParams } from "next/navigation";
 import { useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
@@ -21,7 +22,8 @@ import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
 /** The last step. Not a form on purpose: Enter never writes to a datacenter. */
 export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
-  const [reason, setReason] = useState("");
+  const suggested = useSearchParams().get("reason") ?? "";
+  const [reason, setReason] = useState(suggested.slice(0, reasonCharsMax));
   const [token, setToken] = useState("");
   const [accepted, setAccepted] = useState<string[]>([]);
   const toggle = (name: string) =>

@@ -1,0 +1,22 @@
+/** What a program of the demo reports to demo-children.mjs. */
+type Message =
+  | { kind: "doing"; text: string }
+  | { kind: "ready"; result: object }
+  | { kind: "failed"; text: string };
+
+const send = (message: Message): Promise<unknown> =>
+  new Promise((resolve) => process.send?.(message, undefined, undefined, resolve));
+
+/** Shows the program's current activity in the demo's terminal. */
+export const sayDoing = (text: string): void => void send({ kind: "doing", text });
+
+/** Runs `main` as a child of the demo, and reports its result. The process ends with the demo at the latest. */
+export async function runForDemo(main: () => Promise<object>): Promise<void> {
+  process.on("disconnect", () => process.exit(0));
+  try {
+    await send({ kind: "ready", result: await main() });
+  } catch (error) {
+    await send({ kind: "failed", text: error instanceof Error ? error.message : String(error) });
+    process.exit(1);
+  }
+}

@@ -1,0 +1,78 @@
+import { minuteMs } from "#core/kernel/durations.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { Caller, UserCaller } from "#core/kernel/operation.ts";
+import { deleteFolder, routesFolder, searchFolder } from "./applications.ts";
+import { takeSnapshot } from "./safeguards.ts";
+import { dc1, newRequest, type Stage, until } from "./stage.ts";
+import type { Team } from "./team.ts";
+
+/** Snapkeep alerts two minutes after it has noticed a loss, so the last accident needs this much time. */
+export const lastAccidentMs = 5 * minuteMs;
+
+/** The pipeline takes a snapshot, its deploy deletes a folder, and the alert follows. @returns that snapshot's ID. */
+async function badDeploy(stage: Stage, team: Team, atMs: number, deploy: { note: string; folder: string }) {
+  const { runtime, jumpTo } = stage;
+  const snapshotId = await takeSnapshot(stage, await team.pipeline(), { ...dc1, note: deploy.note });
+  jumpTo(atMs + 2 * minuteMs);
+  await deleteFolder(stage.consul.dc1, deploy.folder);
+  await runtime.checkLive();
+  jumpTo(stage.nowMs() + 2 * minuteMs);
+  await followUp(stage);
+  return snapshotId;
+}
+
+/** Does now what Snapkeep does within a minute: it takes the snapshot that confirms or ends a loss, and alerts. */
+async function followUp({ runtime }: Stage): Promise<void> {
+  await runtime.checkRemovals();
+  await runtime.summarize();
+  await runtime.watch();
+}
+
+/** A developer may not read the lost API key. The engineer on call reads it, restores the folder and keeps the archive. */
+export async function loseAndRestoreSearch(stage: Stage, team: Team, atMs: number): Promise<void> {
+  const { act, jumpTo } = stage;
+  const id = await badDeploy(stage, team, atMs, { note: "before deploy 412", folder: searchFolder });
+  const keyId = Buffer.from(`${searchFolder}api-key`).toString("base64url");
+  const reveal = { id, keyId, reason: "INC-214: the shop's search needs its API key" };
+
+  jumpTo(atMs + 6.3 * minuteMs);
+  await act(await team.signInDeveloper(), "contents.revealValue", reveal).catch((error: unknown) => {
+    if (!isAppError(error) || error.code !== "forbidden") throw error;
+  });
+  jumpTo(atMs + 8.6 * minuteMs);
+  const onCall = await team.signInOnCall();
+  await act(onCall, "contents.revealValue", reveal);
+  jumpTo(atMs + 11.2 * minuteMs);
+  await restoreSearch(stage, onCall, id);
+  await stage.runtime.checkLive();
+  await followUp(stage);
+  jumpTo(atMs + 24.7 * minuteMs);
+  await download(stage, onCall, id);
+}
+
+/** This loss is left for the demo's user. */
+export const loseRoutes = (stage: Stage, team: Team, atMs: number): Promise<unknown> =>
+  badDeploy(stage, team, atMs, { note: "before deploy 413", folder: routesFolder });
+
+async function restoreSearch({ act }: Stage, caller: Caller, snapshotId: string): Promise<void> {
+  const selections = [{ prefix: searchFolder, onlyMissing: true }];
+  const { id } = await act(caller, "recoveries.plan", { ...dc1, snapshotId, selections });
+  const after = (...states: string[]) =>
+    until("the partial restore", async () => {
+      const restore = await act(caller, "recoveries.get", { id });
+      return states.includes(restore.state) ? null : restore;
+    });
+  await after("planning");
+  await act(caller, "recoveries.apply", { id, reason: "INC-214: deploy 412 deleted the search settings" });
+  const { state, outcomeText } = await after("planned", "applying");
+  if (state !== "applied") throw new Error(`Could not restore ${searchFolder}. ${outcomeText ?? ""}`);
+}
+
+/** Redeems the ticket and reads the whole archive, as the server does for a browser. */
+async function download({ act, runtime }: Stage, caller: UserCaller, id: string): Promise<void> {
+  const ticket = (await act(caller, "snapshots.download", { id })).url.split("/").at(-1) ?? "";
+  const { archive, finished } = await runtime.streams.download(ticket, caller, newRequest("stream"), "once");
+  let bytes = 0;
+  for await (const chunk of await archive.open()) bytes += chunk.length;
+  await finished(bytes, bytes === archive.bytes);
+}

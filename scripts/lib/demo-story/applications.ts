@@ -1,0 +1,55 @@
+// What the applications of the story write to Consul.
+import { putKeys } from "#testing/consul/consul-seed.ts";
+import { type ConsulTarget, callConsul } from "#testing/consul-http.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
+
+/** The folder that is missing when the demo opens. */
+export const routesFolder = "payments/routes/";
+/** The folder that was deleted and restored the day before. */
+export const searchFolder = "search/";
+
+const providers = ["ach", "adyen", "amex", "bacs", "ideal", "klarna", "paypal", "sepa", "stripe", "visa"];
+const routes = providers.flatMap((name) =>
+  ["eu", "uk", "us"].map((region): [string, string] => [
+    `${routesFolder}${name}-${region}`,
+    `https://${name}.${region}.example.com`,
+  ]),
+);
+const languages = ["da", "de", "en", "es", "fi", "fr", "it", "nl", "pl", "pt", "sv"];
+const settings = {
+  "payments/gateway/url": "https://gateway.example.com/v2",
+  "payments/gateway/timeout-ms": "2500",
+  "payments/gateway/currencies": '["EUR","GBP","USD"]',
+  [`${searchFolder}api-key`]: seedBytes("a sample key", 16).toString("hex"),
+  ...Object.fromEntries(languages.map((name) => [`${searchFolder}indexes/${name}`, `products-${name}-v42`])),
+};
+const services = ["web", "api", "payments", "search"];
+
+const write = (consul: ConsulTarget, entries: [string, string][]): Promise<void> =>
+  putKeys(
+    consul,
+    entries.map(([key, value]) => ({ key, value: Buffer.from(value), flags: 0 })),
+  );
+
+/** The first snapshot has to have these keys. Otherwise they count as new, and their deletion is only a notice. */
+export const writeSettings = (consul: ConsulTarget): Promise<void> =>
+  write(consul, [...routes, ...Object.entries(settings)]);
+
+export const deleteFolder = (consul: ConsulTarget, folder: string): Promise<unknown> =>
+  callConsul(consul, "DELETE", `/v1/kv/${folder}?recurse`);
+
+/** Most hours have a few builds, and about one a day has very many. */
+function buildsOf(datacenter: string, hour: number): [string, string][] {
+  const [dice = 0] = seedBytes(`${datacenter} ${hour}`, 1);
+  return Array.from({ length: dice > 246 ? 40 : dice % 3 }, (_, at) => {
+    const key = `builds/${services[(hour + at) % services.length]}/${1_000 + hour}.${at}`;
+    const signature = seedBytes(`${datacenter} ${key}`, 192).toString("base64");
+    return [key, JSON.stringify({ replicas: 2 + (at % 4), signature })];
+  });
+}
+
+/** Writes what has happened in some hours of the week, so a datacenter grows alike with any number of snapshots. */
+export function work(consul: ConsulTarget, datacenter: string, hours: readonly number[]): Promise<void> {
+  const builds = hours.flatMap((hour) => buildsOf(datacenter, hour));
+  return write(consul, [...builds, ["jobs/reports/last-run", String(hours.at(-1))]]);
+}
