@@ -167,6 +167,27 @@ test("a closed value is closed, and is revealed with a reason that the audit log
   await expect(entry).toContainText("revealed a secret");
 });
 
+test("a folder is downloaded with a reason, after a warning about the import", async ({ page }) => {
+  await page.goto(`/snapshots/${id}`);
+  await openRow(page, /^checkout\//);
+  await page.getByRole("button", { name: "Download folder…" }).click();
+  const dialog = page.getByRole("dialog", { name: "Download folder" });
+  await expect(dialog).toContainText(/no undo.*overwrites existing keys.*Vault/);
+  await dialog.getByRole("button", { name: "Download" }).click();
+  await expect(dialog).toContainText("Enter a reason");
+  await expectGoodLooks(page, "the dialog that downloads a folder");
+  await dialog.getByRole("textbox", { name: "Reason" }).fill("INC-4823 old settings");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.keyboard.press("Enter")]);
+  expect(download.suggestedFilename()).toBe(`${id}-checkout.json`);
+  expect(JSON.parse(readFileSync(await download.path(), "utf8"))).toContainEqual({
+    key: "checkout/config/image.bin",
+    flags: 0,
+    value: binary.toString("base64"),
+  });
+  await expect(dialog).toBeHidden();
+  await expect(page.getByRole("main")).toContainText(/folder checkout\/ with \d+ keys/);
+});
+
 test("revealed values are hidden after a minute", async ({ page }) => {
   await page.clock.install();
   await page.goto(`/snapshots/${id}?key=${keyId("checkout/config/payment_provider_key")}`);

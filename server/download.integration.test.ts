@@ -1,13 +1,16 @@
-import { readFileSync, truncateSync } from "node:fs";
+import { readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { type ClientRequest, request } from "node:http";
+import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { bytesText } from "#core/kernel/words.ts";
+import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { seedBytes } from "#testing/data/seed-bytes.ts";
+import { noteSecret } from "#testing/evidence.ts";
 import { exchangeRaw } from "#testing/faults/raw-exchange.ts";
 import { startRuntime, type TestRuntime, type UserCaller } from "#testing/runtime.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
@@ -78,6 +81,79 @@ async function lastIntent(id: string): Promise<string> {
   if (intent === undefined) throw new Error("No download was asked for.");
   return intent.correlationId;
 }
+
+describe("the download of a folder", () => {
+  const reason = "INC-2041";
+  const consulExport = () => runConsul(["kv", "export", "shop/"], consul.target());
+  const folderTicket = async (id: string, path: string) =>
+    (await snapkeep.execute("contents.exportFolder", { id, path, reason }, server.user)).url;
+  const entriesOf = (id: string) =>
+    waitFor("the outcome of each download", async () => {
+      const all = await snapkeep.auditRows();
+      const rows = all.filter(({ action, targetId }) => action === "secret.reveal" && targetId === id);
+      return rows.filter(({ outcome }) => outcome === "intent").length * 2 === rows.length ? rows : null;
+    });
+
+  it("has binary values and flags that consul kv import restores, for a browser and for a program", async () => {
+    await writeKey(consul.target(), "shop/binary", Buffer.from(Array.from({ length: 256 }, (_, at) => at)));
+    await writeKey(consul.target(), "shop/db/password", seedBytes("a value of several pieces", 100_000));
+    await writeKey(consul.target(), "shop-old/name", "another folder");
+    await runConsul(["kv", "put", "-flags=18446744073709551615", "shop/größe <&>"], consul.target());
+    const before = await consulExport();
+    const { id } = await snapkeep.take();
+    await runConsul(["kv", "delete", "-recurse", "shop/"], consul.target());
+
+    const answer = await get(await folderTicket(id, "shop/"));
+    expect(answer.headers).toMatchObject({
+      "content-disposition": `attachment; filename="${id}-shop.json"`,
+      "cache-control": "private, no-store",
+    });
+    const file = path.join(snapkeep.dataFolder, "shop.json");
+    writeFileSync(file, answer.body);
+    await runConsul(["kv", "import", `@${file}`], consul.target());
+    expect(await consulExport()).toBe(before);
+    const detail = `folder shop/ with 3 keys, downloaded as ${bytesText(answer.body.length)}`;
+    const [intent, outcome] = await entriesOf(id);
+    expect(intent).toMatchObject({ outcome: "intent", actorName: "grace", reason, detail: "folder shop/" });
+    expect(outcome).toMatchObject({
+      outcome: "ok",
+      correlationId: intent?.correlationId,
+      target: intent?.target,
+      reason,
+      detail,
+    });
+
+    const url = `/api/v1/snapshots/${id}/keys/export?path=shop&reason=${reason}`;
+    const grants = [{ role: "restorer" as const }];
+    const token = noteSecret(
+      (await snapkeep.execute("tokens.create", { name: "shop", grants }, server.user)).text,
+    );
+    const byToken = await get(url, { cookie: null, headers: { Authorization: `Bearer ${token}` } });
+    expect(byToken.body.toString()).toBe(before);
+    // A link on another site could send the cookie.
+    expect((await get(url)).status).toBe(401);
+  });
+
+  it("is aborted if the archive turns out to be damaged, and counts as a disclosure", async () => {
+    await writeKey(consul.target(), "sent/password", seedBytes("sent before the damage", 100_000));
+    const { id } = await snapkeep.takeIndexed();
+    const archive = readFileSync(snapkeep.archivePath(id));
+    // The checksum of gzip comes after all keys.
+    archive.writeInt32LE(~archive.readInt32LE(archive.length - 8), archive.length - 8);
+    const url = await folderTicket(id, "sent/");
+    writeFileSync(snapkeep.archivePath(id), archive);
+    const answer = await get(url);
+    expect(answer.errorCode).toBe("ECONNRESET");
+    expect(answer.body.toString()).not.toContain("]");
+    expect((await entriesOf(id)).at(-1)).toMatchObject({
+      outcome: "failed",
+      detail: expect.stringMatching(
+        /^folder sent\/ with 1 key \(The stored archive has changed.*interrupted after \d+ bytes$/,
+      ),
+    });
+    expect(await snapkeep.execute("snapshots.get", { id })).toMatchObject({ state: "corrupt" });
+  });
+});
 
 describe("a download", () => {
   it("returns the stored archive unchanged, with its length, checksum and name", async () => {

@@ -40,10 +40,11 @@ const connections: Connection[] = [
   ["PUT", "/stream/uploads/ticket", "transfer", "cookie"],
   ["GET", "/stream/exports/ticket", "transfer", "cookie"],
   ["GET", "/stream/audit-exports/ticket", "transfer", "cookie"],
+  ["GET", "/stream/folder-exports/ticket", "transfer", "cookie"],
   ...endpoints
     .filter(({ bytes, method }) => bytes !== undefined && method !== "HEAD")
     .map(({ method, path }): Connection => {
-      const query = "fileName=a.snap&format=csv";
+      const query = "fileName=a.snap&format=csv&path=app&reason=test";
       return [method, `/api/v1${path.replace("{id}", "s-1")}?${query}`, "transfer", "token"];
     }),
 ];

@@ -30,7 +30,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const archive = await findArchive(name, values, io);
   try {
     if (values.export === true)
-      return await (await import("./browse-export.ts")).exportKeys(archive, prefix ?? "", io);
+      return await (await import("./browse-export.ts")).writeExport(archive, prefix ?? "", io);
     if (key !== undefined) return await (await import("./browse-value.ts")).writeValue(archive, key, io);
     if (kind === "kv") throw new UsageError("To list keys, omit --records: snapkeep browse FILE [PREFIX].");
     if (kind !== null) {

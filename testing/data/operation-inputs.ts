@@ -163,6 +163,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "contents.value": { ...snapshot, keyId },
     "contents.revealValue": { ...snapshot, keyId, reason },
     "contents.revealRecord": { ...snapshot, kind: "node", identity: "n", reason },
+    "contents.exportFolder": { ...snapshot, path: "a/", reason },
     "changes.get": snapshot,
     "changes.list": {},
     "changes.suggestFolders": { clusterId },

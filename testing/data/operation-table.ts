@@ -155,6 +155,7 @@ export const operationTable: Record<OperationName, Line> = {
   "contents.value": ["read", "snapshot.values", restorer, "target", "contents"],
   "contents.revealValue": ["act", "secret.reveal", restorer, "target", "contents"],
   "contents.revealRecord": ["act", "secret.reveal", restorer, "target", "contents"],
+  "contents.exportFolder": ["long-act", "secret.reveal", restorer, "target", "transfer"],
   "changes.get": ["none", "snapshot.changes", all, "target"],
   "changes.list": ["none", "snapshot.changes", all, "somewhere", "contents"],
   "changes.suggestFolders": ["none", "snapshot.changes", all, "somewhere", "contents"],

@@ -4,3 +4,4 @@ import { action } from "#app/_server/action.ts";
 
 export const revealValue = action("contents.revealValue");
 export const revealRecord = action("contents.revealRecord");
+export const exportFolder = action("contents.exportFolder");

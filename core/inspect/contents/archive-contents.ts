@@ -123,7 +123,7 @@ async function readRecord(
   }
 }
 
-function damaged(text = "It failed verification."): AppError {
+export function damaged(text = "It failed verification."): AppError {
   return new AppError({
     code: "archive_invalid",
     userMessage: `The stored archive has changed since it was verified: ${text}`,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
-import { reasonCharsMax, reasonCharsMin } from "./names.ts";
+import { folderCharsMax, reasonCharsMax, reasonCharsMin } from "./names.ts";
 
 export * from "./names.ts";
 
@@ -240,3 +240,14 @@ export const revealRecordInput = z.object({
 /** The complete record without redaction. */
 export const revealedRecord = z.object({ fields: z.record(z.string(), z.json()) });
 export type RevealedRecord = z.infer<typeof revealedRecord>;
+
+export const exportFolderInput = z.object({
+  id: snapshotId,
+  /** The folder as plain text. `checkout` means `checkout/`, so it doesn't include `checkout-old/`. */
+  path: z
+    .string()
+    .min(1, "Enter a folder")
+    .overwrite((path) => (path.endsWith("/") ? path : `${path}/`))
+    .max(folderCharsMax),
+  reason: revealReason,
+});

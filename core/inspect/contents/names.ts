@@ -2,6 +2,8 @@
 
 /** The maximum size of a value on a page. By default, Consul itself rejects values over 512 KB. */
 export const shownValueBytesMax = 1024 * 1024;
+/** The longest name of a folder that can be downloaded. */
+export const folderCharsMax = 2_000;
 export const reasonCharsMin = 3;
 export const reasonCharsMax = 300;
 /** How long a page shows a revealed value, in seconds. */

@@ -1,9 +1,13 @@
+import { ticket } from "#core/backup/snapshots/contract.ts";
 import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { ticketOwnerId } from "#core/kernel/operation.ts";
+import type { TicketService } from "#core/platform/access/index.ts";
 import {
   childrenInput,
   childrenPage,
   contentsSummary,
+  exportFolderInput,
   historyInput,
   type KeyValue,
   keyHistory,
@@ -19,15 +23,19 @@ import {
   summaryInput,
   valueInput,
 } from "./contract.ts";
-import { keyIdOf, keyLabel } from "./rows.ts";
+import { folderLabel, keyIdOf, keyLabel } from "./rows.ts";
 import type { ContentsService } from "./service.ts";
 
 /** An answer without a value is no reading. */
 export const judgeValues = (...values: (KeyValue | null)[]) =>
   values.some((one) => one?.value.state === "open") ? { outcome: "ok" as const } : null;
 
-export function createContentsOperations(deps: { contents: ContentsService; snapshots: SnapshotService }) {
-  const { contents, snapshots } = deps;
+export function createContentsOperations(deps: {
+  contents: ContentsService;
+  snapshots: SnapshotService;
+  tickets: TicketService;
+}) {
+  const { contents, snapshots, tickets } = deps;
   const targetOf = (id: string) => snapshotTarget(snapshots, id);
   const lookedInto = (_: ActContext, { id }: { id: string }) => targetOf(id);
   const seenWith = "snapshot.read" as const;
@@ -131,6 +139,30 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
       reason: (input) => input.reason,
       detail: (input) => `${input.kind} ${input.identity.slice(0, 200)}`,
       run: (_, input) => contents.revealRecord(input.id, input.kind, input.identity),
+    }),
+    "contents.exportFolder": operation({
+      api: [
+        "GET /snapshots/{id}/keys/export",
+        "Download a folder for consul kv import; requires a reason",
+        { bytes: { responseTypes: ["application/json"] } },
+      ],
+      uses: "transfer",
+      input: exportFolderInput,
+      output: ticket,
+      ...revealing,
+      audit: "long-act",
+      target: lookedInto,
+      reason: (input) => input.reason,
+      detail: (input) => folderLabel(input.path),
+      before: (input) => contents.assertExportable(input.id, input.path),
+      run: async ({ caller, correlationId, tx }, input) => {
+        const userId = ticketOwnerId(caller);
+        const issued = await tickets.issue(
+          { kind: "folder-export", objectId: input.id, userId, correlationId, context: input },
+          tx,
+        );
+        return { url: `/stream/folder-exports/${issued.text}`, expiresAt: issued.expiresAt.toISOString() };
+      },
     }),
   };
 }

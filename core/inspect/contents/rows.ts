@@ -118,6 +118,9 @@ export function keyLabel(keyId: string): string {
   return `${text} (${namespaceWords({ partition, namespace })})`;
 }
 
+/** For the audit log. */
+export const folderLabel = (path: string): string => `folder ${keyLabel(keyIdOf({ key: path }))}`;
+
 function holdsSecret(value: unknown): boolean {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
   if (isRedactedValue(value)) return true;

@@ -32,6 +32,7 @@ import type {
 } from "./contract.ts";
 import { createDueIndexes } from "./due-indexes.ts";
 import { findKey } from "./find-key.ts";
+import { createFolderExport } from "./folder-export.ts";
 import { historyOf, historySnapshotsMax } from "./key-history.ts";
 import { createOpenIndexes } from "./open-indexes.ts";
 import { toKeyChild, toKeyEntry, toKeyValue, toRecordRow, toRevealed, toSummary } from "./rows.ts";
@@ -186,6 +187,8 @@ export function createContentsService(deps: {
       const record = await readOther(archive, entry);
       return { fields: toPlainFields(record.fields) };
     },
+
+    ...createFolderExport(snapshots, async (id) => (await open(id)).index),
 
     /**
      * Opens an index for a single pass, with little memory.

@@ -176,7 +176,10 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "schedule.remove": "remove the schedule for {datacenter}",
   "schedule.runs": "list the scheduled runs",
   "schedule.set": setOrChange("the schedule for {datacenter}"),
-  "secret.reveal": "reveal a secret in {snapshot}",
+  "secret.reveal": ({ detail }) =>
+    detail?.startsWith("folder ")
+      ? "reveal a folder's secrets in {snapshot}"
+      : "reveal a secret in {snapshot}",
   "session.confirm": "confirm their identity",
   "session.end": ({ target, actorName }) =>
     target === actorName ? "end one or more of their sessions" : "end the sessions of {user}",

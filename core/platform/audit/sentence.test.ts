@@ -74,6 +74,7 @@ it.each<[string, string, Partial<Shown>, string]>([
   ["snapshot.take", "dc1 in prod from s-2 (rollback of r-1)", {}, "ada took a safety snapshot of dc1 in prod"],
   ["snapshot.dismiss", "dc1 in prod", alone, "ada dismissed the offer of a snapshot for dc1"],
   ["snapshot.pin", "archive, s-1", { detail: "unpinned" }, "ada unpinned snapshot s-1"],
+  ["secret.reveal", "dc1, s-1", { detail: "folder app/ with 3 keys" }, "ada revealed a folder's secrets in snapshot s-1 of dc1"],
   ["snapshot.download", "a link", { outcome: "denied" }, "ada was not allowed to download a snapshot"],
   ["destination.set", "{user}", { changes: added }, "ada added the destination {user} (/mnt/backup)"],
   ["destination.set.request", "offsite", { targetId: "d-1" }, "ada asked for approval to change the destination offsite"],

@@ -35,7 +35,8 @@ const upload = {
   requestId: "req-1",
 };
 
-it.each<[TicketKind, string, string, UserCaller]>([
+// The rows for a folder are in core/inspect/contents/export-guards.integration.test.ts.
+it.each<[Exclude<TicketKind, "folder-export">, string, string, UserCaller]>([
   ["download", "ok", "still has the role", here],
   ["download", "forbidden", "is only a viewer now", user("ada", "viewer")],
   ["download", "forbidden", "has another datacenter now", elsewhere],

@@ -20,6 +20,9 @@ import { useTree } from "./use-tree.ts";
 // Loaded on demand.
 const KeySearch = lazy(() => import("./key-search.tsx").then((module) => ({ default: module.KeySearch })));
 const ValuePanel = lazy(() => import("./value-panel.tsx").then((module) => ({ default: module.ValuePanel })));
+const FolderDownload = lazy(() =>
+  import("./folder-download.tsx").then((module) => ({ default: module.FolderDownload })),
+);
 
 type Props = {
   id: string;
@@ -112,7 +115,7 @@ export function KvPanel({ id, url, wide, onWide }: Props) {
           />
         </LazyControl>
       )}
-      <RestoreKeys id={id} inView={inViewOf(url.pattern, folder, entry)} />
+      <SelectionBar id={id} inView={inViewOf(url.pattern, folder, entry)} />
     </Panel>
   );
 }
@@ -125,11 +128,13 @@ function inViewOf(pattern: string, folder: KeyChild | null, entry: KeyEntry | nu
   return prefix === null ? null : { type: "prefix", prefix };
 }
 
-function RestoreKeys({ id, inView }: { id: string; inView: InView | null }) {
+function SelectionBar({ id, inView }: { id: string; inView: InView | null }) {
   if (inView === null) return null;
   return (
     <LazyControl>
-      <PartialRestoreBar id={id} inView={inView} />
+      <PartialRestoreBar id={id} inView={inView}>
+        <FolderDownload id={id} inView={inView} />
+      </PartialRestoreBar>
     </LazyControl>
   );
 }

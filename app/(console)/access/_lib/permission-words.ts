@@ -20,7 +20,7 @@ const words: Record<Permission, { group: string; does: string; note?: string }> 
   "secret.reveal": {
     group: "Snapshots",
     does: "Reveal redacted values, with a reason",
-    note: "Credentials, ACL tokens and private keys. Each is shown for 60 seconds and logged.",
+    note: "Credentials, ACL tokens and private keys. Also downloads a folder with its secrets. Each use is logged.",
   },
   "snapshot.take": { group: "Snapshots", does: "Take and cancel snapshots" },
   "snapshot.save": {

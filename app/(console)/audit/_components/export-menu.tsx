@@ -5,6 +5,7 @@ import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useId, useRef } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
+import { startDownload } from "#app/_client/start-download.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { Popup } from "#app/_ui/popups/popup.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
@@ -69,10 +70,7 @@ function useExport(url: AuditUrl) {
   return useMutation({
     mutationFn: (format: ExportFormat) => unwrapped(exportEntries({ ...url.exportInput(), format })),
     onSuccess: (ticket) => {
-      const link = document.createElement("a");
-      link.href = ticket.url;
-      link.download = "";
-      link.click();
+      startDownload(ticket);
       void client.invalidateQueries({ queryKey: ["audit"] });
     },
     onError: sayFailed("Could not start the export"),

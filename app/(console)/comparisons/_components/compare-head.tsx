@@ -3,6 +3,7 @@
 import { IconDownload, IconRestore } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
+import { startDownload } from "#app/_client/start-download.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
@@ -61,12 +62,7 @@ function Actions({ state }: { state: ComparisonState }) {
 function useExport() {
   return useMutation({
     mutationFn: (id: string) => unwrapped(exportComparison({ id })),
-    onSuccess: (ticket) => {
-      const anchor = document.createElement("a");
-      anchor.href = ticket.url;
-      anchor.download = "";
-      anchor.click();
-    },
+    onSuccess: startDownload,
     onError: sayFailed("Could not start the export"),
   });
 }

@@ -1,5 +1,6 @@
 "use client";
 
+import type { ReactNode } from "react";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
@@ -14,8 +15,15 @@ export type InView =
   | { type: "folder"; child: KeyChild }
   | { type: "prefix"; prefix: string };
 
+type Props = {
+  id: string;
+  inView: InView;
+  /** Other buttons for the selection. */
+  children?: ReactNode;
+};
+
 /** The footer of the KV browser, with the button that restores the current selection. */
-export function PartialRestoreBar({ id, inView }: { id: string; inView: InView }) {
+export function PartialRestoreBar({ id, inView, children }: Props) {
   const choice = choiceOf(inView);
   const { text, isUtf8, size } = factsOf(inView);
   const reason = "reason" in choice ? choice.reason : null;
@@ -25,7 +33,10 @@ export function PartialRestoreBar({ id, inView }: { id: string; inView: InView }
         <KeyName text={text} isUtf8={isUtf8} charsMax={80} />
         <span className={`t3 fs12 ${reason === null ? "nowrap" : ""}`}>{reason ?? size}</span>
       </span>
-      <PartialRestoreButton id={id} choice={choice} label={keyWords(text, 80)} />
+      <span className={classes.buttons}>
+        {children}
+        <PartialRestoreButton id={id} choice={choice} label={keyWords(text, 80)} />
+      </span>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
+import { startDownload } from "#app/_client/start-download.ts";
 import { sayFailed } from "#app/_ui/status/say-failed.ts";
 import { toast } from "#app/_ui/status/toast.ts";
 import { exactName } from "#app/_ui/text/snapshot-name.ts";
@@ -15,12 +16,7 @@ type Target = Pick<SnapshotRow, "id" | "clusterName" | "datacenter" | "takenAt">
 export function useDownload() {
   return useMutation({
     mutationFn: (row: Target) => unwrapped(createDownloadTicket({ id: row.id })),
-    onSuccess: (ticket) => {
-      const anchor = document.createElement("a");
-      anchor.href = ticket.url;
-      anchor.download = "";
-      anchor.click();
-    },
+    onSuccess: startDownload,
     onError: sayFailed("Could not start the download"),
   });
 }

@@ -67,11 +67,11 @@ export function createOpening({
     openArchive,
 
     /**
-     * Opens an archive that will be sent to a Consul server, and refuses a corrupt one.
+     * Opens an archive whose data will reach a Consul server, and refuses a corrupt one.
      * @param purpose `This archive can't be <purpose>.`
      * @throws AppError `archive_invalid` if it is damaged, `not_found` if it is missing.
      */
-    async openIntact(id: string, purpose: "restored" | "used for a drill") {
+    async openIntact(id: string, purpose: "restored" | "exported" | "used for a drill") {
       const archive = await openArchive(id);
       if (archive.state !== "corrupt") return archive;
       if (isMissing(archive))

@@ -1,0 +1,56 @@
+"use client";
+import { TextInput } from "@mantine/core";
+import { useState } from "react";
+import { fieldErrors } from "#app/_client/field-errors.ts";
+import { startDownload } from "#app/_client/start-download.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { KeyName } from "#app/_ui/values/key-name.tsx";
+import { reasonCharsMax } from "#core/inspect/contents/names.ts";
+import { exportFolder } from "../actions.ts";
+
+type Props = { id: string; path: string; opened: boolean; onClose: () => void };
+
+/** Asks for the reason to download a folder, and says what importing it does. */
+export function FolderDialog({ id, path, opened, onClose }: Props) {
+  const [reason, setReason] = useState("");
+  const act = useAction(exportFolder, (ticket) => {
+    startDownload(ticket);
+    onClose();
+  });
+  return (
+    <ActionDialog
+      opened={opened}
+      onClose={onClose}
+      title="Download folder"
+      verb="Download"
+      failed="Could not download the folder."
+      act={act}
+      fields={["reason"]}
+      onAct={() => act.mutate({ id, path, reason })}
+    >
+      <p style={{ overflowWrap: "anywhere" }}>
+        You get all keys in <KeyName text={path} className="" /> as the JSON of{" "}
+        <code className="mono nowrap">consul kv export</code>, with their secrets in plain text.
+      </p>
+      <Note tone="warn" title="The import has no undo.">
+        <code className="mono nowrap">consul kv import</code> overwrites existing keys without asking. To
+        review the changes first, use <i>Restore…</i> instead.
+      </Note>
+      <Note title="If this is Vault's storage, seal or stop Vault before the import.">
+        Tokens and leases that were revoked since the snapshot can come back.
+      </Note>
+      <TextInput
+        label="Reason"
+        description="The audit log records the download as a revealed secret."
+        placeholder="e.g. incident number"
+        maxLength={reasonCharsMax}
+        autoComplete="off"
+        value={reason}
+        error={fieldErrors(act.error, ["reason"]).reason}
+        onChange={(event) => setReason(event.currentTarget.value)}
+      />
+    </ActionDialog>
+  );
+}

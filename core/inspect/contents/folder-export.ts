@@ -1,0 +1,78 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { exportKeys, importFault } from "#core/engine/archive/index.ts";
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { countOf, formatCount } from "#core/kernel/words.ts";
+import { damaged } from "./archive-contents.ts";
+
+const namedMax = 20;
+
+/** Exports one folder of a snapshot for `consul kv import`: with all of its keys, or not at all. */
+export function createFolderExport(
+  snapshots: Pick<SnapshotService, "openIntact" | "recheckArchive">,
+  indexOf: (id: string) => Promise<ContentsIndex>,
+) {
+  /** @throws AppError `not_found` or `archive_invalid` */
+  async function findFolder(id: string, path: string) {
+    const archive = await snapshots.openIntact(id, "exported");
+    const { kv } = await indexOf(id);
+    // Consul ignores a slash at the start, but a transaction can write keys that have one. Those are another folder.
+    for (const folder of new Set([path, path.replace(/^\/(?=.)/, "")])) {
+      const { keys } = await kv.stats(folder);
+      if (keys > 0) return { archive, kv, folder, keys };
+    }
+    const userMessage = `This snapshot has no keys in the folder ${quoted(path)}.`;
+    throw new AppError({ code: "not_found", userMessage });
+  }
+
+  return {
+    /** Reads only the index. @throws AppError `conflict` with the keys that the export would leave out */
+    async assertExportable(id: string, path: string): Promise<void> {
+      const { kv, folder, keys } = await findFolder(id, path);
+      const named: string[] = [];
+      let leftOut = 0;
+      let remaining = keys;
+      for await (const entries of kv.scan(folder)) {
+        for (const entry of entries.slice(0, remaining)) {
+          const fault = importFault(entry);
+          if (fault !== null && leftOut++ < namedMax)
+            named.push(faultWords(Buffer.from(entry.key).toString("utf8"), fault));
+        }
+        remaining -= entries.length;
+        if (remaining <= 0) break;
+      }
+      if (leftOut > 0) throw incomplete(folder, named, leftOut);
+    },
+
+    /** `pieces` throws before the end of the JSON if the archive is damaged, or if a key would be left out. */
+    async exportFolder(id: string, path: string) {
+      const { archive, folder, keys } = await findFolder(id, path);
+      async function* pieces(): AsyncGenerator<string> {
+        yield* exportKeys(await archive.open(), folder, {
+          // The index has only the start of a very long name.
+          onKey(key, fault) {
+            if (fault !== null) throw incomplete(folder, [faultWords(key, fault)], 1);
+          },
+          async onReport({ ok, findings, digests }) {
+            if (ok && digests.archiveSha256 === archive.sha256) return true;
+            await snapshots.recheckArchive(id);
+            throw damaged(findings[0]?.text ?? "It has another checksum.");
+          },
+        });
+      }
+      return { folder, keys, pieces: pieces() };
+    },
+  };
+}
+
+const quoted = (name: string): string => cleanText(JSON.stringify(name), 120);
+const faultWords = (key: string, fault: string): string => `${quoted(key)} (${fault})`;
+
+function incomplete(folder: string, named: readonly string[], count: number): AppError {
+  const more = count > named.length ? ` and ${formatCount(count - named.length)} more` : "";
+  return new AppError({
+    code: "conflict",
+    userMessage: `The folder ${quoted(folder)} has ${countOf(count, "key")} that consul kv import can't write: ${named.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
+  });
+}

@@ -1,0 +1,116 @@
+import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import { exportFolderInput } from "#core/inspect/contents/contract.ts";
+import { type ContentsService, folderLabel } from "#core/inspect/contents/index.ts";
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { RequestContext, TicketOwner } from "#core/kernel/operation.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { storedJson } from "#core/kernel/stored-json.ts";
+import { bytesText, countOf } from "#core/kernel/words.ts";
+import { exportInput } from "#core/platform/audit/contract.ts";
+import { exportName, exportTypes } from "#core/platform/audit/index.ts";
+import { interruptedDetail } from "#core/platform/audit/names.ts";
+import { assertStillAllowed, type Redeeming, type RedeemingDeps, subject } from "./redeeming.ts";
+
+const storedExport = storedJson("the filter of an export", exportInput);
+const storedFolder = storedJson("the folder of a download", exportFolderInput);
+
+/** A text that is sent in parts. */
+type Export = {
+  contentType: string;
+  fileName: string;
+  pieces: AsyncIterable<string>;
+  /** Called once, after success or failure. */
+  finished: (sentBytes: number, complete: boolean, error?: unknown) => Promise<unknown>;
+};
+
+/** The streams that write a text while they send it. */
+export function createExportStreams(
+  { snapshots, contents, comparisons, audit }: RedeemingDeps & { contents: ContentsService },
+  { redeem, scopesOf, recordingRefusal }: Redeeming,
+) {
+  return {
+    /** The filtered audit entries in the requested format. @throws AppError `ticket_invalid`. */
+    async exportAudit(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
+      const ticket = await redeem("audit-export", text, caller, request);
+      const target = { id: null, label: "audit log", scopes: [everywhere] };
+      const auditSubject = subject("audit.export", caller, request, target, ticket.correlationId);
+      const { format, ...filter } = await recordingRefusal(auditSubject, () => {
+        assertStillAllowed(caller, "audit.read", [everywhere]);
+        return storedExport.read(ticket.contextJson);
+      });
+      return {
+        contentType: exportTypes[format],
+        fileName: exportName(format, filter),
+        pieces: audit.export(filter, format),
+        finished: (sentBytes, complete) =>
+          audit.write(
+            auditSubject,
+            complete ? "ok" : "failed",
+            complete ? bytesText(sentBytes) : interruptedDetail(sentBytes),
+          ),
+      };
+    },
+
+    /** The results of a comparison, as parts of one JSON text. @throws AppError `ticket_invalid` or `not_found`. */
+    async exportDifferences(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
+      const { objectId, correlationId } = await redeem("export", text, caller, request);
+      const target = { id: objectId, label: objectId, scopes: await scopesOf("export", objectId) };
+      const auditSubject = subject("snapshot.exportDifferences", caller, request, target, correlationId);
+      const { a, b, summary } = await recordingRefusal(auditSubject, () => {
+        const comparison = comparisons.get(objectId);
+        assertStillAllowed(caller, "snapshot.read", [comparison.a, comparison.b]);
+        return comparisons.open(objectId);
+      });
+      return {
+        contentType: "application/json; charset=utf-8",
+        fileName: "differences.json",
+        pieces: differences(JSON.stringify({ a, b, summary }).slice(0, -1), comparisons.rows(objectId)),
+        // The export was recorded when the ticket was created, so only a failure is added.
+        finished: async (sentBytes, complete) =>
+          complete ? null : audit.write(auditSubject, "failed", interruptedDetail(sentBytes)),
+      };
+    },
+
+    /** A folder of a snapshot for `consul kv import`. @throws AppError `ticket_invalid`, `not_found` or `archive_invalid`. */
+    async exportFolder(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
+      const ticket = await redeem("folder-export", text, caller, request);
+      const { id, path, reason } = storedFolder.read(ticket.contextJson);
+      const scopes = await scopesOf("folder-export", id);
+      const target = { id, label: snapshotLabel(scopes[0]?.datacenter ?? null, id), scopes };
+      const auditSubject = {
+        ...subject("secret.reveal", caller, request, target, ticket.correlationId),
+        reason,
+      };
+      const { folder, keys, pieces } = await recordingRefusal(auditSubject, async () => {
+        assertStillAllowed(caller, "secret.reveal", [await snapshots.scopeOf(id)]);
+        return contents.exportFolder(id, path);
+      });
+      const what = `${folderLabel(folder)} with ${countOf(keys, "key")}`;
+      return {
+        contentType: "application/json; charset=utf-8",
+        fileName: folderFileName(id, folder),
+        pieces,
+        finished(sentBytes, complete, error) {
+          if (complete)
+            return audit.write(auditSubject, "ok", `${what}, downloaded as ${bytesText(sentBytes)}`);
+          const why = isAppError(error) ? ` (${cleanText(error.userMessage, 200)})` : "";
+          return audit.write(auditSubject, "failed", `${what}${why}, ${interruptedDetail(sentBytes)}`);
+        },
+      };
+    },
+  };
+}
+
+/** Only ASCII letters, digits and dashes of the folder, because the name goes into a header. */
+const folderFileName = (id: string, folder: string): string =>
+  `${[id, ...(folder.slice(0, 80).match(/\w+/g) ?? [])].join("-")}.json`;
+
+async function* differences(head: string, rows: AsyncIterable<unknown>): AsyncGenerator<string> {
+  let before = `${head},"differences":[\n`;
+  for await (const row of rows) {
+    yield before + JSON.stringify(row);
+    before = ",\n";
+  }
+  yield before.endsWith("[\n") ? `${before}]}\n` : "\n]}\n";
+}

@@ -1,0 +1,120 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { newCorrelationId } from "#core/kernel/ids.ts";
+import {
+  type ActSubject,
+  type RequestContext,
+  type TicketOwner,
+  ticketOwnerId,
+} from "#core/kernel/operation.ts";
+import type { Permission, Scope } from "#core/kernel/permission.ts";
+import { evaluate } from "#core/platform/access/contract.ts";
+import {
+  type Redeemed,
+  type TicketKind,
+  TicketRefused,
+  type TicketService,
+  type TicketUse,
+} from "#core/platform/access/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import { createRefusalRows } from "../execution/refusal-rows.ts";
+
+const actions: Record<TicketKind, string> = {
+  download: "snapshot.download",
+  upload: "snapshot.upload",
+  export: "snapshot.exportDifferences",
+  "audit-export": "audit.export",
+  "folder-export": "secret.reveal",
+};
+
+export type RedeemingDeps = {
+  tickets: TicketService;
+  snapshots: SnapshotService;
+  comparisons: ComparisonService;
+  audit: AuditService;
+  clock: Clock;
+};
+export type Redeeming = ReturnType<typeof createRedeeming>;
+
+/** What each stream does before its first byte: use the ticket, and record a refusal. */
+export function createRedeeming(deps: RedeemingDeps) {
+  const { tickets, snapshots, comparisons, audit } = deps;
+  const refusalRows = createRefusalRows(deps.clock);
+
+  /** Where the object of a ticket belongs, for the audit log. A rejection is also recorded if the object is gone. */
+  async function scopesOf(kind: TicketKind, id: string | null): Promise<Scope[]> {
+    if (id === null || kind === "audit-export") return [];
+    try {
+      if (kind !== "export") return [await snapshots.scopeOf(id)];
+      const { a, b } = comparisons.get(id);
+      return [a, b];
+    } catch {
+      return [];
+    }
+  }
+
+  async function writeRefusal(auditSubject: ActSubject, error: unknown): Promise<void> {
+    const { code, userMessage } = toAppError(error);
+    await audit.write(auditSubject, code === "forbidden" ? "denied" : "failed", userMessage);
+  }
+
+  /** Uses a ticket. A failed attempt is recorded, but only a limited number of times. */
+  async function redeem(
+    kind: TicketKind,
+    text: string,
+    caller: TicketOwner,
+    request: RequestContext,
+    use: TicketUse = "once",
+  ): Promise<Redeemed> {
+    try {
+      return await tickets.redeem(kind, text, ticketOwnerId(caller), use);
+    } catch (error) {
+      if (!(error instanceof TicketRefused)) throw error;
+      const words = refusalRows.words(request.address, error.why);
+      const { objectId } = error;
+      const target = { id: objectId, label: objectId ?? "a link", scopes: await scopesOf(kind, objectId) };
+      const auditSubject = subject(actions[kind], caller, request, target, newCorrelationId());
+      if (words !== null) await audit.write(auditSubject, "denied", words);
+      throw error;
+    }
+  }
+
+  /** Checks again that the transfer is allowed and possible when the ticket is used. Records a rejection. */
+  async function recordingRefusal<T>(auditSubject: ActSubject, open: () => T | Promise<T>): Promise<T> {
+    try {
+      return await open();
+    } catch (error) {
+      await writeRefusal(auditSubject, error);
+      throw error;
+    }
+  }
+
+  return { redeem, scopesOf, writeRefusal, recordingRefusal };
+}
+
+export const subject = (
+  action: string,
+  caller: TicketOwner,
+  request: RequestContext,
+  target: Required<Pick<ActSubject["target"], "id" | "label" | "scopes">>,
+  correlationId: string,
+): ActSubject => ({
+  action,
+  caller,
+  request,
+  target,
+  reason: null,
+  correlationId,
+});
+
+/** The role may have been removed since the ticket was created. @throws AppError `forbidden`. */
+export function assertStillAllowed(
+  caller: TicketOwner,
+  permission: Permission,
+  scopes: readonly Scope[],
+): void {
+  const verdict = evaluate(caller, permission, scopes);
+  if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
+}
